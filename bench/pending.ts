@@ -47,7 +47,7 @@ const deletion = message(count + 1, { kind: 'deletion', message: idOf(count + 1 
 const wanted = parseSearch('harbour');
 const empty = {
   title: '',
-  group: '',
+  origin: '',
   names: new Map(),
   commit: 0,
   rowCount: 0,

@@ -169,7 +169,7 @@ for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
   let most = memory;
   const source: ExportSource = {
     title: 'Years',
-    group: Buffer.from(GROUP_ID).toString('hex'),
+    origin: Buffer.from(GROUP_ID).toString('hex'),
     names: new Map(),
     commit: last,
     rowCount: again.rowCount(),

@@ -69,7 +69,7 @@ export async function connectRaw(
   const credentials = (who: PeerKey): Credentials => {
     return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
   };
-  return RawPeer.dial({ ...who, port, group, credentials, ...(hello && { hello }) });
+  return RawPeer.dial({ ...who, port, groupId: group, credentials, ...(hello && { hello }) });
 }
 
 /** Uses this invite link and claims, with evidence, to be admitted already. Returns `up`, or the refusal code. */
@@ -86,7 +86,7 @@ export async function claimAdmission(
   const credentials = (who: PeerKey): Credentials => {
     return { kind: 'member', roots, seq: 0, inviteChain: [admissionFromTicket(ticket, who)] };
   };
-  const peer = await RawPeer.dial({ id, port, group, credentials });
+  const peer = await RawPeer.dial({ id, port, groupId: group, credentials });
   return { outcome: await peer.join(), peer };
 }
 

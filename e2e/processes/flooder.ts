@@ -90,7 +90,7 @@ async function pour(kind: Flood, invite: string, port: number): Promise<void> {
     return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
   };
   for (let id = 1_000; ; id++) {
-    const peer = await RawPeer.dial({ id, port, group, credentials }).catch(() => null);
+    const peer = await RawPeer.dial({ id, port, groupId: group, credentials }).catch(() => null);
     if (peer !== null && (await peer.join()) === 'up') {
       const next = framesOf(kind, group, peer.hello.key);
       let isUp = true;

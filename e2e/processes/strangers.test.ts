@@ -32,7 +32,7 @@ test('the holder of an expired invite learns neither the listener’s identity n
     const stranger = await RawPeer.dial({
       id: 9,
       port,
-      group: id,
+      groupId: id,
       credentials: (who) => ({ kind: 'invited', admission: admissionFromTicket(ticket, who) }),
     });
     closing.push(() => stranger.destroy());

@@ -70,7 +70,7 @@ const honest = [
 function sourceOf(part: Partial<ExportSource>): ExportSource {
   return {
     title: 'Lake <weekend>',
-    group: Buffer.from(group).toString('hex'),
+    origin: Buffer.from(group).toString('hex'),
     names: new Map(members.map(({ key, name }) => [key, name])),
     commit: 0,
     rowCount: 0,

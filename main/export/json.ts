@@ -21,8 +21,8 @@ export const EXPORT_LAST_LINE = ']}';
 
 /** Streams the file in chunks. */
 export async function* jsonExportOf(source: ExportSource): AsyncGenerator<string> {
-  const authors = new LinkedAuthors(new RecordVerifier(Buffer.from(source.group, 'hex')));
-  yield exportHeaderLine(source.group);
+  const authors = new LinkedAuthors(new RecordVerifier(Buffer.from(source.origin, 'hex')));
+  yield exportHeaderLine(source.origin);
   for await (const entries of readExportEntries(source)) {
     yield entries
       .map(

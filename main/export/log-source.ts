@@ -65,7 +65,7 @@ export async function sourceOfLog({
   const view = ViewDatabase.temporary(group.origin);
   const log: ExportSource = {
     title: '',
-    group: hexOf(group.origin),
+    origin: hexOf(group.origin),
     names: new Map(),
     commit,
     rowCount: 0,

@@ -122,7 +122,7 @@ function saidAfter(datagram: Uint8Array): number {
       return { send: () => said++, close: () => undefined };
     },
   );
-  computer.seek({ group, port: 6002, found: () => undefined });
+  computer.seek({ groupId: group, port: 6002, found: () => undefined });
   hear(datagram, '10.0.0.66');
   computer.close();
   return said;
@@ -132,8 +132,8 @@ function saidAfter(datagram: Uint8Array): number {
 function calledAfter(bits: Uint8Array): string[] {
   const places: string[] = [];
   const [ann, ben] = [new MemberBeacons(), new MemberBeacons()];
-  ann.add({ group, port: 6001, found: () => undefined });
-  ben.add({ group, port: 6002, found: (found) => places.push(found) });
+  ann.add({ groupId: group, port: 6001, found: () => undefined });
+  ben.add({ groupId: group, port: 6002, found: (found) => places.push(found) });
   const answer = encodeDiscoveryMessage(ann.answer(ben.ask(), member));
   const turned = answer.map((byte, at) => byte ^ (bits[at] ?? 0));
   for (const word of decodeDiscoveryMessages(turned))

@@ -69,7 +69,7 @@ function helloOf(publicKey: string): Hello {
   return {
     versions: VERSIONS,
     features: 0,
-    group: new Uint8Array(16).fill(2),
+    groupId: new Uint8Array(16).fill(2),
     id: 2,
     name: 'Zoë',
     address: '127.0.0.1:6002',

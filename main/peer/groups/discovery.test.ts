@@ -32,7 +32,7 @@ test('on systems with a firewall prompt, discovery starts only when it is needed
   expect(opened).toHaveBeenCalledTimes(1);
 
   const member = discovery(true);
-  member.seek({ group: new Uint8Array(16), port: 6001, found: () => undefined });
+  member.seek({ groupId: new Uint8Array(16), port: 6001, found: () => undefined });
   expect(member.view().search).toBeNull();
   expect(opened).toHaveBeenCalledTimes(1);
 });

@@ -10,21 +10,21 @@ import { ALIAS_TAG_BYTES } from '../../../shared/record/direct.ts';
 import { bytesOfHex, concatBytes } from '../bytes.ts';
 import { hmac, type Identity, verifySignature } from './identity.ts';
 
-/** The statement that `device`, a key in `group`, belongs to `person` in the direct chat `chat`. Both group ids are hex. */
+/** The statement that `device`, a key in the group `origin`, belongs to `person` in the direct chat `chat`. Both origins are hex. */
 export interface AliasClaim {
-  readonly group: string;
+  readonly origin: string;
   readonly device: PeerKey;
   readonly chat: string;
   /** The device's owner in the chat; in an invitation, the device that has sent it. */
   readonly person: PersonKey;
 }
 
-function signedBytes({ chat, device, group, person }: AliasClaim): Uint8Array {
-  return concatBytes(encodeUtf8('lockstep alias\0'), bytesOfHex(group + device + chat + person));
+function signedBytes({ chat, device, origin, person }: AliasClaim): Uint8Array {
+  return concatBytes(encodeUtf8('lockstep alias\0'), bytesOfHex(origin + device + chat + person));
 }
 
 function tagOf(claim: AliasClaim): Uint8Array {
-  return hmac(bytesOfHex(claim.group), signedBytes(claim)).subarray(0, ALIAS_TAG_BYTES);
+  return hmac(bytesOfHex(claim.origin), signedBytes(claim)).subarray(0, ALIAS_TAG_BYTES);
 }
 
 export function createAlias(identity: Identity, of: Omit<AliasClaim, 'device'>): Uint8Array {

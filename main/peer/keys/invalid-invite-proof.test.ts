@@ -19,7 +19,7 @@ import { founder, testGroup } from './testing/groups.ts';
 const maker = createIdentity();
 const admin = createIdentity().publicKey;
 const ticket = ticketOf(maker, createInvite(maker, { until: 0, uses: 2 }));
-const held: HeldInvite = { group: testGroup.id, invite: ticket.invite };
+const held: HeldInvite = { groupId: testGroup.id, invite: ticket.invite };
 
 function act(author: string, type: number, content: Uint8Array): Message {
   return { ...messageOf(1, 1), author, body: unsigned(type, content) };

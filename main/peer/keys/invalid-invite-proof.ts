@@ -38,7 +38,7 @@ export interface InvalidInviteProof {
 export interface HeldInvite {
   readonly invite: Pick<Invite, 'device' | 'key' | 'maker' | 'uses'>;
   /** The id of its group; null for a join code, which contains none. */
-  readonly group: Uint8Array | null;
+  readonly groupId: Uint8Array | null;
 }
 
 export function encodeInvalidInviteProof({ records, uses, roots }: InvalidInviteProof): Uint8Array {
@@ -89,12 +89,12 @@ function isUsedUp({ invite }: HeldInvite, uses: readonly InviteUse[]): boolean {
 }
 
 function isInvalidatedByRecords(
-  { group, invite }: HeldInvite,
+  { groupId, invite }: HeldInvite,
   { records, roots }: InvalidInviteProof,
   isSigned: IsSignedInGroup,
 ) {
   const { id, origin } = groupOf(roots);
-  const isItsGroup = group !== null && (bytesEqual(group, id) || bytesEqual(group, origin));
+  const isItsGroup = groupId !== null && (bytesEqual(groupId, id) || bytesEqual(groupId, origin));
   if (!isItsGroup || !records.every((record) => isSigned(origin, record))) return false;
   const admins = new Set<PersonKey>([roots.founder]);
   const owners = new Map<PeerKey, PersonKey>();

@@ -83,7 +83,7 @@ export type MailData = Omit<Stored, 'posted' | keyof MailState> & MailState;
 type JoinState = NonNullable<MailData['joining']>;
 
 function fresh(
-  group: string,
+  groupId: string,
   {
     chosen,
     chosenServers,
@@ -95,7 +95,7 @@ function fresh(
     isOut,
     chosen,
     chosenServers,
-    group,
+    group: groupId,
     ...freshState(wallNow()),
     subscriptions,
     blobs: v.parse(BLOB_STATE, {}),
@@ -154,26 +154,26 @@ export class MailStore {
   #timer: Timer | null = null;
   #writing: Promise<void> = Promise.resolve();
 
-  private constructor(path: string, file: StateFile<Stored>, group: string, logger: Logger) {
+  private constructor(path: string, file: StateFile<Stored>, groupId: string, logger: Logger) {
     const stored = file.kind === 'read' ? file.data : null;
     this.damage = file.kind === 'damaged' ? file.warning : null;
     this.#path = file.kind === 'damaged' && !file.isSetAside ? null : path;
     this.#logger = logger;
     this.#data =
-      stored?.group === group
+      stored?.group === groupId
         ? migrated(stored)
         : fresh(
-            group,
+            groupId,
             stored ?? { chosen: [], chosenServers: [], isOut: false, subscriptions: {} },
           );
-    if (stored !== null && stored.group !== group)
+    if (stored !== null && stored.group !== groupId)
       this.#data.blobs = blobStateAfterFork(stored.blobs);
     this.machine = new MailMachine(this.#data);
   }
 
-  static async load(folder: string, group: Uint8Array, logger: Logger): Promise<MailStore> {
+  static async load(folder: string, groupId: Uint8Array, logger: Logger): Promise<MailStore> {
     const file = await readLargeStateFile({ folder, name: FILE, schema: STATE, logger });
-    return new MailStore(files.join(folder, FILE), file, hexOf(group), logger);
+    return new MailStore(files.join(folder, FILE), file, hexOf(groupId), logger);
   }
 
   get data(): Readonly<MailData> {

@@ -146,7 +146,7 @@ export interface CompactEntries {
   /** The frame with only its first entry. */
   readonly head: Entries;
   /** The whole frame; null if it is malformed, or expands to more than a frame may hold. Call it once. */
-  readonly expand: (group: Uint8Array) => Entries | null;
+  readonly expand: (origin: Uint8Array) => Entries | null;
 }
 
 /** Null if malformed. `content` must not change before `expand` has returned. */
@@ -156,14 +156,14 @@ export function decodeCompactEntries(content: Uint8Array): CompactEntries | null
   if (!decoded.ok || decoded.value.kind !== 'entries' || decoded.value.entries.length !== 1)
     return null;
   const head = decoded.value;
-  const expand = (group: Uint8Array): Entries | null => {
-    const entries = readAfter(reader, head.entries[0] as Entry, group);
+  const expand = (origin: Uint8Array): Entries | null => {
+    const entries = readAfter(reader, head.entries[0] as Entry, origin);
     return entries && { ...head, entries };
   };
   return { head, expand };
 }
 
-function readAfter(reader: ByteReader, first: Entry, group: Uint8Array): Entry[] | null {
+function readAfter(reader: ByteReader, first: Entry, origin: Uint8Array): Entry[] | null {
   const count = reader.u32();
   if (first.seq + count > Number.MAX_SAFE_INTEGER) return null;
   const [entries, authors, allocate] = [[first], new Authors(), blockAllocator()];
@@ -173,7 +173,7 @@ function readAfter(reader: ByteReader, first: Entry, group: Uint8Array): Entry[]
     const form = reader.u8();
     const entry =
       form < IN_FULL
-        ? readShort(reader, form, { allocate, authors, before, group })
+        ? readShort(reader, form, { allocate, authors, before, origin })
         : readInFull(reader, before);
     if (entry === null || form > IN_FULL || reader.error !== null) return null;
     bytes += framedBytes(entry.body);
@@ -197,11 +197,11 @@ interface ShortContext {
   readonly allocate: Allocate;
   readonly authors: Authors;
   readonly before: Entry;
-  readonly group: Uint8Array;
+  readonly origin: Uint8Array;
 }
 
 function readShort(reader: ByteReader, repeated: number, context: ShortContext): Entry | null {
-  const { allocate, authors, before, group } = context;
+  const { allocate, authors, before, origin } = context;
   const last = authors.lastMessageOf(reader.u8());
   const sentAt = before.sentAt + reader.u32() - TIME_BIAS;
   const body = allocate(reader.u16());
@@ -218,7 +218,7 @@ function readShort(reader: ByteReader, repeated: number, context: ShortContext):
   body.set(reader.bytes(body.length - from), from);
   if (reader.error !== null || chainedLength(body) === null) return null;
   const message = { author: last.author, after: last.id, sentAt, body };
-  return new DerivedEntry(group, before, message, allocate(HASH_BYTES));
+  return new DerivedEntry(origin, before, message, allocate(HASH_BYTES));
 }
 
 function blockAllocator(): Allocate {

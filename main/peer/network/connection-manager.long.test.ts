@@ -54,9 +54,9 @@ async function listening(options: TestPeerOptions): Promise<TestPeer> {
 
 async function raw(
   peer: TestPeer,
-  options: Omit<RawPeerOptions, 'port' | 'group'>,
+  options: Omit<RawPeerOptions, 'port' | 'groupId'>,
 ): Promise<RawPeer> {
-  const one = await RawPeer.dial({ group: group.id, port: peer.port, ...options });
+  const one = await RawPeer.dial({ groupId: group.id, port: peer.port, ...options });
   opened.push({ close: () => one.destroy() });
   return one;
 }
@@ -64,7 +64,7 @@ async function raw(
 /** A whole handshake: `up`, or the code of the refusal. */
 async function joined(
   peer: TestPeer,
-  options: Omit<RawPeerOptions, 'port' | 'group'>,
+  options: Omit<RawPeerOptions, 'port' | 'groupId'>,
 ): Promise<string> {
   return (await raw(peer, options)).join();
 }

@@ -322,7 +322,7 @@ export class ConnectionManager {
     return {
       versions: VERSIONS,
       features,
-      group: this.#group?.id ?? null,
+      groupId: this.#group?.id ?? null,
       id: self.id,
       name: self.name,
       address: this.#listening?.address ?? '',
@@ -380,15 +380,15 @@ export class ConnectionManager {
     if (connection.side === 'dialler' && isUp) {
       return { code: 'DUPLICATE', message: 'these peers are already connected' };
     }
-    return this.#group === null && hello.group === null ? JOINING_REFUSAL : null;
+    return this.#group === null && hello.groupId === null ? JOINING_REFUSAL : null;
   }
 
   /** The authenticated remote peer with its credentials; null until both have arrived. */
   #authenticatedPeerOf({ credentials, hello, knock, peer }: Connection): AuthenticatedPeer | null {
-    const remoteGroupId = hello?.group ?? null;
-    const group = this.#group?.id ?? remoteGroupId;
-    if (credentials === null || group === null || knock === null || peer === null) return null;
-    return { peer, credentials, features: hello?.features ?? 0, knock, group, remoteGroupId };
+    const remoteGroupId = hello?.groupId ?? null;
+    const groupId = this.#group?.id ?? remoteGroupId;
+    if (credentials === null || groupId === null || knock === null || peer === null) return null;
+    return { peer, credentials, features: hello?.features ?? 0, knock, groupId, remoteGroupId };
   }
 
   /**
@@ -419,7 +419,7 @@ export class ConnectionManager {
   #versionOrForkRefusal({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
     const versionMismatch = versionRefusal(VERSIONS, hello.versions);
-    const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, hello.group];
+    const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, hello.groupId];
     if (
       versionMismatch !== null ||
       ownGroupId === null ||
@@ -514,7 +514,10 @@ export class ConnectionManager {
    */
   #identityRefusal(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
     const { self } = this.#deps;
-    const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, connection.hello?.group ?? null];
+    const [ownGroupId, remoteGroupId] = [
+      this.#group?.id ?? null,
+      connection.hello?.groupId ?? null,
+    ];
     // The other side is about to report that its group has forked.
     if (ownGroupId !== null && remoteGroupId !== null && !bytesEqual(ownGroupId, remoteGroupId))
       return 'yield';

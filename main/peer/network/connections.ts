@@ -74,7 +74,7 @@ export interface AuthenticatedPeer {
   /** The key that both KNOCKs proved: a group id, or the key of a join code. */
   readonly knock: Uint8Array;
   /** The id of the group that the connection is for. */
-  readonly group: Uint8Array;
+  readonly groupId: Uint8Array;
   /** The group id in the other side's HELLO; null for a joining peer. */
   readonly remoteGroupId: Uint8Array | null;
 }
@@ -160,7 +160,7 @@ export interface ConnectionManagerDeps {
   /** The hash of the group's first entry, which proves knowledge of its history; null while this peer has none. */
   readonly firstEntryHash: () => Uint8Array | null;
   /** The refusal for a peer in another fork of this group; null if the other side has to refuse. */
-  readonly forkRefusalFor: (group: Uint8Array) => Refusal | null;
+  readonly forkRefusalFor: (groupId: Uint8Array) => Refusal | null;
   /** This peer's credentials for a connection whose KNOCK proved this key. */
   readonly credentials: (knock: Uint8Array) => Credentials;
   /** Checks that an authenticated peer belongs to the group or may join it; null accepts it. Must not reject. */

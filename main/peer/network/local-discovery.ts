@@ -7,7 +7,7 @@ import type { Address } from '../addresses.ts';
 /** A peer of this process that looks for other members of its group. */
 export interface DiscoveringPeer {
   /** The group's id, which only its members know. */
-  readonly group: Uint8Array;
+  readonly groupId: Uint8Array;
   /** The port that it announces; null if it only queries and announces nothing. */
   readonly port: number | null;
   /** Called with the `host:port` of another member. */

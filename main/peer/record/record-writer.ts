@@ -35,15 +35,15 @@ const SALTS_PER_DRAW = 256;
 
 /** Each peer has one writer per group. */
 export class RecordWriter {
-  readonly #group: Uint8Array;
+  readonly #origin: Uint8Array;
   readonly #identity: Identity;
   #last: MessageId | null;
   #salts: Uint8Array = new Uint8Array(0);
   #saltAt = 0;
 
   /** `last`: this peer's last record. */
-  constructor(group: Uint8Array, identity: Identity, last: MessageId | null) {
-    this.#group = group;
+  constructor(origin: Uint8Array, identity: Identity, last: MessageId | null) {
+    this.#origin = origin;
     this.#identity = identity;
     this.#last = last;
   }
@@ -68,7 +68,7 @@ export class RecordWriter {
     const ids: MessageId[] = [];
     const digests = unsigned.map((record, i) => {
       const { sentAt } = records[i] as RecordRequest;
-      const context = { group: this.#group, author, after: this.#last, sentAt };
+      const context = { group: this.#origin, author, after: this.#last, sentAt };
       const digest = digestOfUnsigned(sha256, context, record);
       this.#last = recordId(sentAt, digest);
       ids.push(this.#last);

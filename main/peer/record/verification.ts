@@ -69,13 +69,13 @@ export class DerivedEntry implements Entry {
   readonly #previousHash: Uint8Array;
 
   /** The entry after `before`, in the same epoch. The record must be well-formed. `hash` is overwritten. */
-  constructor(group: Uint8Array, before: Entry, message: Omit<Message, 'id'>, hash: Uint8Array) {
+  constructor(origin: Uint8Array, before: Entry, message: Omit<Message, 'id'>, hash: Uint8Array) {
     const { after, author, body, sentAt } = message;
     const { epoch } = before;
     const seq = before.seq + 1;
     // The erased form has the same id and hash, so the content is hashed only once. A control record has no such form.
     const erased = isControlRecord(body) ? body : chainedPart(sha256, body);
-    const digest = digestOf(sha256, { group, author, after, sentAt }, erased);
+    const digest = digestOf(sha256, { group: origin, author, after, sentAt }, erased);
     const id = recordId(sentAt, must(digest, 'the record is well-formed'));
     const unhashed = {
       id,
@@ -105,13 +105,13 @@ export class DerivedEntry implements Entry {
 
 /** Checks ids and signatures in one group. */
 export class RecordVerifier {
-  readonly #group: Uint8Array;
+  readonly #origin: Uint8Array;
   /** Cached verdicts, by author, root and signature. */
   readonly #known = new Map<string, boolean>();
   readonly #checkLimit = new FixedWindowLimiter(CHECKED_A_SECOND, 1_000);
 
-  constructor(group: Uint8Array) {
-    this.#group = group;
+  constructor(origin: Uint8Array) {
+    this.#origin = origin;
   }
 
   /**
@@ -171,7 +171,7 @@ export class RecordVerifier {
   }
 
   #hasOwnId({ id, author, after, sentAt, body }: Message): boolean {
-    const digest = digestOf(sha256, { group: this.#group, author, after, sentAt }, body);
+    const digest = digestOf(sha256, { group: this.#origin, author, after, sentAt }, body);
     return digest !== null && recordId(sentAt, digest) === id;
   }
 
@@ -193,7 +193,7 @@ export class RecordVerifier {
   /** Whether the message has a valid signature by its author. */
   isSignedByAuthor({ author, after, sentAt, body }: Omit<Message, 'id'>): boolean {
     const record = decodeRecord(body);
-    const digest = digestOf(sha256, { group: this.#group, author, after, sentAt }, body);
+    const digest = digestOf(sha256, { group: this.#origin, author, after, sentAt }, body);
     if (record === null || digest === null) return false;
     const { proof } = record;
     const root = merkleRootOf(sha256, digest, proof);

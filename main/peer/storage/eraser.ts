@@ -21,8 +21,8 @@ export class Eraser {
   readonly #find: SqlStatement;
   readonly #replaceBody: SqlStatement;
 
-  constructor(db: SqlDatabase, group: Uint8Array, pending: PendingTable) {
-    this.#signatures = new RecordVerifier(group);
+  constructor(db: SqlDatabase, origin: Uint8Array, pending: PendingTable) {
+    this.#signatures = new RecordVerifier(origin);
     this.#pending = pending;
     this.#find = db
       .prepare('SELECT id, author, after, sent_at, body FROM log WHERE id = ? AND kind = 0')

@@ -23,8 +23,8 @@ export const NO_SEQ = 0;
 export interface ExportSource {
   /** The group's name. */
   readonly title: string;
-  /** Group id, hex. */
-  readonly group: string;
+  /** The group's origin, hex. */
+  readonly origin: string;
   /** The members' current names. */
   readonly names: ReadonlyMap<PersonKey, string>;
   /** Absent if the group has no topics. */

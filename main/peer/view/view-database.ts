@@ -107,20 +107,20 @@ export class ViewDatabase {
   }
 
   /** Opens or creates the view of a data folder. Throws the errors of SQLite and the file system. */
-  static open(folder: string, group: Uint8Array): ViewDatabase {
-    return openViewFile(folder, hexOf(group), (db, state) => new ViewDatabase(db, state));
+  static open(folder: string, origin: Uint8Array): ViewDatabase {
+    return openViewFile(folder, hexOf(origin), (db, state) => new ViewDatabase(db, state));
   }
 
   /** A view in memory that continues the fold from `state`. */
-  static inMemory(group: Uint8Array, state: ViewState): ViewDatabase {
+  static inMemory(origin: Uint8Array, state: ViewState): ViewDatabase {
     const db = sql.openTemporary('memory');
-    return new ViewDatabase(db, createViewSchema(db, hexOf(group), state));
+    return new ViewDatabase(db, createViewSchema(db, hexOf(origin), state));
   }
 
   /** A temporary view that may be larger than memory. */
-  static temporary(group: Uint8Array): ViewDatabase {
+  static temporary(origin: Uint8Array): ViewDatabase {
     const db = sql.openTemporary('disk');
-    return new ViewDatabase(db, createViewSchema(db, hexOf(group), EMPTY_VIEW));
+    return new ViewDatabase(db, createViewSchema(db, hexOf(origin), EMPTY_VIEW));
   }
 
   /** Seq of the last applied entry. */

@@ -59,7 +59,7 @@ PRAGMA user_version = ${VERSION};
 
 /** The JSON value in the `state` table. */
 export interface StoredViewState {
-  /** Group id, hex. */
+  /** The group's origin, hex. */
   readonly group: string;
   readonly view: ViewState;
   /** Chain hash of the last applied entry, hex; empty if unknown. */
@@ -68,17 +68,17 @@ export interface StoredViewState {
   readonly indexed: RowIndex;
 }
 
-/** Opens or creates the view of `group` (hex) and passes it to `begin`. If that throws, the file is closed. */
+/** Opens or creates the view of `origin` (hex) and passes it to `begin`. If that throws, the file is closed. */
 export function openViewFile<T>(
   folder: string,
-  group: string,
+  origin: string,
   begin: (db: SqlDatabase, state: StoredViewState) => T,
 ): T {
   const existing = use(sql.open(folder, VIEW_FILE), (db) => {
     const isNew = isEmpty(db);
     configure(db);
-    const state = isNew ? createViewSchema(db, group, EMPTY_VIEW) : storedState(db);
-    if (state?.group === group) return begin(db, state);
+    const state = isNew ? createViewSchema(db, origin, EMPTY_VIEW) : storedState(db);
+    if (state?.group === origin) return begin(db, state);
     db.close();
     return null;
   });
@@ -86,14 +86,18 @@ export function openViewFile<T>(
   removeView(folder);
   return use(sql.open(folder, VIEW_FILE), (db) => {
     configure(db);
-    return begin(db, createViewSchema(db, group, EMPTY_VIEW));
+    return begin(db, createViewSchema(db, origin, EMPTY_VIEW));
   });
 }
 
 /** Creates the tables in an empty database, and returns its initial state. */
-export function createViewSchema(db: SqlDatabase, group: string, view: ViewState): StoredViewState {
+export function createViewSchema(
+  db: SqlDatabase,
+  origin: string,
+  view: ViewState,
+): StoredViewState {
   db.transaction(() => db.exec(LAYOUT)).immediate();
-  return { group, view, hash: '', indexed: 0 };
+  return { group: origin, view, hash: '', indexed: 0 };
 }
 
 /** Deletes the view of a data folder. It must not be open. */

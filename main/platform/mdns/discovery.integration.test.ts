@@ -36,7 +36,7 @@ afterEach(() => {
 /** Looks for members of the group, and collects their addresses. */
 function seek(nearby: MdnsDiscovery, group: Uint8Array, port: number): string[] {
   const places: string[] = [];
-  nearby.seek({ group, port, found: (place) => places.push(place) });
+  nearby.seek({ groupId: group, port, found: (place) => places.push(place) });
   return places;
 }
 
@@ -128,7 +128,7 @@ describe('a visible group', () => {
   test('is still seen when another group of the same member has closed, and in another network', async () => {
     const [home, cafe] = [new FakeMulticastNetwork(), new FakeMulticastNetwork()];
     const member = open(home, '10.0.0.1');
-    const end = member.seek({ group: secureRandomBytes(16), port: 6001, found: () => undefined });
+    const end = member.seek({ groupId: secureRandomBytes(16), port: 6001, found: () => undefined });
     await member.show('Lake weekend', decide);
     end();
     const newcomer = open(home, '10.0.0.2');

@@ -12,8 +12,8 @@ let found: string[];
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['performance'] });
   [ann, ben, found] = [new MemberBeacons(), new MemberBeacons(), []];
-  ann.add({ group, port: 6001, found: () => undefined });
-  ben.add({ group, port: 6002, found: (place) => found.push(place) });
+  ann.add({ groupId: group, port: 6001, found: () => undefined });
+  ben.add({ groupId: group, port: 6002, found: (place) => found.push(place) });
 });
 
 afterEach(() => {
@@ -44,7 +44,7 @@ test('an answer to a query is answered in turn, and that answer is not', () => {
 });
 
 test('two peers of one group in one process produce no linkable entries', () => {
-  ann.add({ group, port: 6003, found: () => undefined });
+  ann.add({ groupId: group, port: 6003, found: () => undefined });
   const marks = ann
     .answer(secureRandomBytes(16), host)
     .entries.map((entry) => Buffer.from(entry.subarray(0, 8)).toString('hex'));
@@ -53,7 +53,7 @@ test('two peers of one group in one process produce no linkable entries', () => 
 
 test('a joining peer finds members without being announced to them', () => {
   const [newcomer, places] = [new MemberBeacons(), [] as string[]];
-  newcomer.add({ group, port: null, found: (place) => places.push(place) });
+  newcomer.add({ groupId: group, port: null, found: (place) => places.push(place) });
   newcomer.receive(ann.answer(newcomer.ask(), host), host);
   expect(places).toEqual(['10.0.0.1:6001']);
   ben.receive(newcomer.answer(ben.ask(), '10.0.0.3'), '10.0.0.3');

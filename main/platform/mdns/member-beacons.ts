@@ -63,14 +63,14 @@ export class MemberBeacons {
   answer(to: Uint8Array, host: string): BeaconAnswer {
     const number = this.#newNonce(false);
     const ports = new Map(
-      [...this.#seekers.keys()].flatMap(({ group, port }) =>
-        port === null ? [] : [[hexOf(group), port]],
+      [...this.#seekers.keys()].flatMap(({ groupId, port }) =>
+        port === null ? [] : [[hexOf(groupId), port]],
       ),
     );
     const entries = [...ports]
       .slice(0, ENTRIES_MAX)
-      .map(([group, port]) =>
-        entryOf(port, secretOf(Buffer.from(group, 'hex'), { to, number }, host)),
+      .map(([groupId, port]) =>
+        entryOf(port, secretOf(Buffer.from(groupId, 'hex'), { to, number }, host)),
       );
     while (entries.length === 0 || entries.length % PACK > 0)
       entries.push(secureRandomBytes(BEACON_ENTRY_BYTES));
@@ -87,8 +87,8 @@ export class MemberBeacons {
     this.#forget();
     const asked = this.#asked.get(hexOf(answer.to));
     if (asked === undefined) return false;
-    for (const [{ found, group }, places] of this.#seekers) {
-      const port = portIn(answer.entries, secretOf(group, answer, host));
+    for (const [{ found, groupId }, places] of this.#seekers) {
+      const port = portIn(answer.entries, secretOf(groupId, answer, host));
       if (port === null) continue;
       const place = formatAddress({ host, port });
       if (places.has(place) || places.size >= PLACES_MAX) continue;
@@ -115,12 +115,12 @@ export class MemberBeacons {
 
 /** The secret of one answer from one host, which only members can derive. */
 function secretOf(
-  group: Uint8Array,
+  groupId: Uint8Array,
   { number, to }: Pick<BeaconAnswer, 'number' | 'to'>,
   host: string,
 ): Uint8Array {
   const words = [Buffer.from('lockstep nearby\0'), to, number, Buffer.from(host)];
-  return hmac(group, Buffer.concat(words));
+  return hmac(groupId, Buffer.concat(words));
 }
 
 /** An answer's entry for one group: it gives the port to those who know the secret. */

@@ -203,7 +203,7 @@ async function chatOf(sender: TestApp, isDirect = true) {
   valueOf(
     await peer.direct.begin({ group: new Uint8Array(16), person: 'a'.repeat(64), name: 'Ada' }),
   );
-  const via = { id: sender.card('Choir').group, status: sender.status('Choir') };
+  const via = { origin: sender.card('Choir').group, status: sender.status('Choir') };
   const note = {
     kind: 'invitation',
     link: peer.direct.link(),

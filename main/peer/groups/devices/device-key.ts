@@ -20,16 +20,16 @@ export function createDeviceKey(): DeviceKey {
   return { id: publicKey, secret: hexOf(privateKey) };
 }
 
-/** `group` is `GroupSettings.group`. */
-function signedBytes(group: string, key: PeerKey): Uint8Array {
-  return concatBytes(encodeUtf8('lockstep device key\0'), bytesOfHex(key + group));
+/** `origin` is `GroupSettings.group`. */
+function signedBytes(origin: string, key: PeerKey): Uint8Array {
+  return concatBytes(encodeUtf8('lockstep device key\0'), bytesOfHex(key + origin));
 }
 
-export function signClaim(secret: string, group: string, key: PeerKey): DeviceClaim {
+export function signClaim(secret: string, origin: string, key: PeerKey): DeviceClaim {
   const { publicKey, sign } = identityFromPrivateKey(bytesOfHex(secret));
-  return { id: publicKey, proof: base64UrlOf(sign(signedBytes(group, key))) };
+  return { id: publicKey, proof: base64UrlOf(sign(signedBytes(origin, key))) };
 }
 
-export function isValidClaim({ id, proof }: DeviceClaim, group: string, key: PeerKey): boolean {
-  return verifySignature(id, signedBytes(group, key), bytesOfBase64Url(proof));
+export function isValidClaim({ id, proof }: DeviceClaim, origin: string, key: PeerKey): boolean {
+  return verifySignature(id, signedBytes(origin, key), bytesOfBase64Url(proof));
 }

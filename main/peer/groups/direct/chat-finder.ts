@@ -36,7 +36,7 @@ export type DirectChatPhase = 'joined' | 'offered' | 'joining';
 
 export interface FoundChat {
   readonly group: GroupSession;
-  readonly id: string;
+  readonly origin: string;
   readonly state: DirectChatPhase;
 }
 
@@ -64,7 +64,7 @@ export class ChatFinder {
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((via) =>
-      (deps.store.data.inboxes[via.id]?.invitations ?? []).flatMap((invitation) => {
+      (deps.store.data.inboxes[via.origin]?.invitations ?? []).flatMap((invitation) => {
         const person = personOf(invitation.author, via.status.members);
         const isMember = currentDevicesOf(person, via.status).some(
           ({ key }) => key === invitation.author,
@@ -81,14 +81,14 @@ export class ChatFinder {
       const { chat: id, isAccepted } = invitation;
       const group = isAccepted === true ? this.listed(id) : null;
       if (group === null || group.hasMembershipEnded) continue;
-      const chat = this.chats.find((one) => one.id === id);
+      const chat = this.chats.find((one) => one.origin === id);
       const state = chat === undefined ? 'joining' : stateOf(chat);
-      if (state !== null) found.set(id, { group, id, state });
+      if (state !== null) found.set(id, { group, origin: id, state });
     }
     for (const chat of this.chats) {
       const state = stateOf(chat);
       if (state !== null && !isOrphan(chat) && this.#isWith(chat, contact))
-        found.set(chat.id, { ...chat, state });
+        found.set(chat.origin, { ...chat, state });
     }
     const joinedAt = ({ group }: FoundChat): number =>
       this.#deps.settings.group(group.ref)?.joinedAt ?? 0;
@@ -100,14 +100,14 @@ export class ChatFinder {
    * Whether the chat is with `contact`. The addressee named in the chat's first record is trusted only on the founder's own devices,
    * and not even there if the thief of a device may have written that record or used the invite.
    */
-  #isWith({ group, id, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
+  #isWith({ group, origin, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
     const partner = partnerOf(status);
-    if (partner !== null && isAliasOf(contact, aliases, { chat: id, person: partner.key }))
+    if (partner !== null && isAliasOf(contact, aliases, { chat: origin, person: partner.key }))
       return true;
     return (
       terms?.person === contact.person &&
-      hexOf(terms.group) === contact.via.id &&
+      hexOf(terms.group) === contact.via.origin &&
       status.direct?.founder === selfOf(status) &&
       !status.members.some(({ key, retired }) => key === selfOf(status) && retired === true) &&
       !this.#deps.devices.isUntrusted(group.ref)
@@ -138,7 +138,7 @@ export class ChatFinder {
   addresseeOf({ peer, status }: OpenGroupSnapshot): Contact | null {
     const { terms } = peer.direct;
     if (terms === null || status.direct?.founder !== selfOf(status)) return null;
-    const via = this.groups.find(({ id }) => id === hexOf(terms.group));
+    const via = this.groups.find(({ origin }) => origin === hexOf(terms.group));
     return via === undefined ? null : { via, person: terms.person };
   }
 
@@ -172,7 +172,7 @@ export class ChatFinder {
   originOf(chat: OpenGroupSnapshot): Contact | null {
     return (
       this.addresseeOf(chat) ??
-      this.received.find(({ invitation }) => invitation.chat === chat.id) ??
+      this.received.find(({ invitation }) => invitation.chat === chat.origin) ??
       null
     );
   }
@@ -192,14 +192,14 @@ export class ChatFinder {
   blocksOn(contact: Contact): readonly Contact[] {
     return this.#blocks.filter(
       (block) =>
-        (block.via.id === contact.via.id && block.person === contact.person) ||
+        (block.via.origin === contact.via.origin && block.person === contact.person) ||
         this.invitationsOf(block).some((one) => isFrom(one, contact)),
     );
   }
 
   get #blocks(): readonly Contact[] {
     return this.groups.flatMap((via) => {
-      const blocks = this.#deps.store.data.inboxes[via.id]?.blocks ?? [];
+      const blocks = this.#deps.store.data.inboxes[via.origin]?.blocks ?? [];
       return blocks.filter(({ isOn }) => isOn).map(({ person }) => ({ via, person }));
     });
   }
@@ -230,7 +230,7 @@ function everybodyIn(groups: readonly OpenGroupSnapshot[]): readonly Contact[] {
 }
 
 function isFrom({ invitation, person, via }: Received, contact: Contact): boolean {
-  if (via.id === contact.via.id) return person === contact.person;
+  if (via.origin === contact.via.origin) return person === contact.person;
   // The aliases name the note's author, so another member cannot pass them off as its own.
   const sender = { chat: invitation.chat, person: invitation.author };
   return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
@@ -243,6 +243,6 @@ function isAliasOf(
   inChat: Pick<AliasClaim, 'chat' | 'person'>,
 ): boolean {
   return currentDevicesOf(person, via.status).some(({ key }) =>
-    provesAlias(aliases, { ...inChat, group: via.id, device: key }),
+    provesAlias(aliases, { ...inChat, origin: via.origin, device: key }),
   );
 }

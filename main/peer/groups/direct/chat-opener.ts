@@ -65,7 +65,11 @@ async function begin(
       servers === undefined ? ok(null) : await peer.mailbox.servers.chooseFileServers({ servers });
     if (!copied.ok) return copied;
   }
-  return peer.direct.begin({ group: bytesOfHex(via.id), person, name: nameOf(person, via.status) });
+  return peer.direct.begin({
+    group: bytesOfHex(via.origin),
+    person,
+    name: nameOf(person, via.status),
+  });
 }
 
 /** Resolves once the join is stored; it continues in the background, also after a restart. */

@@ -30,9 +30,9 @@ export class DirectInbox {
     this.notes = new NoteBus({
       channel: 'direct',
       schema: directNote,
-      cursorOf: ({ id }) => store.inboxOf(id),
-      onRead: ({ id }, cursor) => {
-        const inbox = store.inboxOf(id);
+      cursorOf: ({ origin }) => store.inboxOf(origin),
+      onRead: ({ origin }, cursor) => {
+        const inbox = store.inboxOf(origin);
         Object.assign(inbox, cursor);
         delete inbox.hasLostAnswers;
       },
@@ -44,18 +44,18 @@ export class DirectInbox {
 
   answer(via: OpenGroupSnapshot, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
-    this.#store.inboxOf(via.id).told = [];
+    this.#store.inboxOf(via.origin).told = [];
   }
 
   setBlocked(via: OpenGroupSnapshot, person: PersonKey, isOn: boolean): void {
-    const inbox = this.#store.inboxOf(via.id);
+    const inbox = this.#store.inboxOf(via.origin);
     applyBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
   /** Sends the answers to those of the user's devices that lack them. */
-  async notifyOwnDevices({ id, peer, status }: OpenGroupSnapshot): Promise<void> {
-    const inbox = this.#store.inboxOf(id);
+  async notifyOwnDevices({ origin, peer, status }: OpenGroupSnapshot): Promise<void> {
+    const inbox = this.#store.inboxOf(origin);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
         .flatMap((one) => (one.state === state ? [one.chat] : []))
@@ -74,15 +74,15 @@ export class DirectInbox {
     via: OpenGroupSnapshot,
     { author, content: note, sentAt }: ParsedNote<DirectNote>,
   ): 'done' | 'later' {
-    const { id, status } = via;
-    const inbox = this.#store.inboxOf(id);
+    const { origin, status } = via;
+    const inbox = this.#store.inboxOf(origin);
     const person = personOf(author, status.members);
     const isOwn = person === selfOf(status);
     const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
     if (note.kind === 'answers') {
       if (isOwn && isCurrent) applyAnswers(inbox, note);
     } else if (note.kind === 'invitation') {
-      const [chat, { aliases, link }] = [provenChatOf(note, id, author), note];
+      const [chat, { aliases, link }] = [provenChatOf(note, origin, author), note];
       if (!isOwn && chat !== null) applyInvitation(inbox, { chat, author, sentAt, link, aliases });
     } else {
       applyUpdate(inbox, author, note);
@@ -95,11 +95,11 @@ export class DirectInbox {
   /** Only the other person of a chat can end it. */
   #applyDeparture(id: string, sender: Contact): 'done' | 'later' {
     const finder = this.#finder();
-    const chat = finder.chats.find((one) => one.id === id);
+    const chat = finder.chats.find((one) => one.origin === id);
     if (chat === undefined) return finder.listed(id) === null ? 'done' : 'later';
     const isTheirs = finder
       .chatsWith(sender)
-      .some((one) => one.id === id && one.state === 'joined');
+      .some((one) => one.origin === id && one.state === 'joined');
     if (isTheirs) chat.group.directChat.trackPartnerLeft();
     // The chat's log may not show yet who the other person is.
     return isTheirs || stateOf(chat) === null ? 'done' : 'later';

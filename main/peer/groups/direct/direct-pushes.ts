@@ -33,7 +33,11 @@ export class DirectPushes {
     for (const device of devices) {
       if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_MS) continue;
       this.#invitedAt.set(device, monotonicNow());
-      via.peer.push.notifyDirect(device, { news: { kind: 'invited', chat: chat.id }, note, isDue });
+      via.peer.push.notifyDirect(device, {
+        news: { kind: 'invited', chat: chat.origin },
+        note,
+        isDue,
+      });
     }
   }
 

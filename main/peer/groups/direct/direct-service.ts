@@ -174,7 +174,7 @@ export class DirectService {
     if (chat === null || stateOf(chat) !== 'joined') return;
     for (const { person, via } of this.#finder().partnersIn(chat)) {
       const to = currentDevicesOf(person, via.status).map(({ key }) => key);
-      await send(via, { kind: 'withdrawal', chat: chat.id }, to);
+      await send(via, { kind: 'withdrawal', chat: chat.origin }, to);
     }
   }
 
@@ -224,7 +224,7 @@ export class DirectService {
     for (const chat of finder.chats) {
       const state = stateOf(chat);
       if (state === 'offered') await this.#advanceOffer(chat, finder);
-      else await this.#endOffer(chat.id, finder);
+      else await this.#endOffer(chat.origin, finder);
       if (state === 'joined') await this.#addAliases(chat, finder);
     }
     await this.#withdrawAbandoned(finder);
@@ -240,15 +240,15 @@ export class DirectService {
   async #advanceOffer(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
-    const others = finder.chatsWith(contact).filter(({ id }) => id !== chat.id);
+    const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
     const better = others.find(
-      ({ id, state }) =>
-        state === 'joined' || (state === 'offered' && (id < chat.id || isOrphan(chat))),
+      ({ origin, state }) =>
+        state === 'joined' || (state === 'offered' && (origin < chat.origin || isOrphan(chat))),
     );
     if (better !== undefined) return this.#merge(chat, openSnapshotOf(better.group));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
     const rivals = finder.invitationsOf(contact).filter((one) => finder.isUsable(one));
-    const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.id);
+    const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
     if (winner === undefined) await this.#invite(chat, contact, { finder, rivals });
     else await this.#accept(winner);
   }
@@ -261,8 +261,8 @@ export class DirectService {
   ): Promise<void> {
     const link = chat.peer.direct.link();
     if (link === null) return;
-    const offer = (this.#store.data.offers[chat.id] ??= {
-      group: via.id,
+    const offer = (this.#store.data.offers[chat.origin] ??= {
+      group: via.origin,
       person,
       told: [],
       rivals: [],
@@ -281,8 +281,8 @@ export class DirectService {
     offer.rivals = rivalIds;
     const to = devices.map(({ key }) => key).filter((key) => !offer.told.includes(key));
     if (to.length > 0) {
-      const elsewhere = finder.groups.filter(({ id }) => id !== via.id);
-      const aliases = aliasesFor(chat.id, via.status.key, elsewhere)
+      const elsewhere = finder.groups.filter(({ origin }) => origin !== via.origin);
+      const aliases = aliasesFor(chat.origin, via.status.key, elsewhere)
         .slice(0, INVITATION_ALIASES_MAX)
         .map(base64UrlOf);
       const proof = proveInvitation(chat, via);
@@ -304,7 +304,7 @@ export class DirectService {
     const { offers } = this.#store.data;
     const offer = offers[chat];
     if (offer?.firstTexts !== undefined) {
-      const via = finder.groups.find(({ id }) => id === offer.group);
+      const via = finder.groups.find(({ origin }) => origin === offer.group);
       if (via === undefined) return;
       await deleteFirstTexts(via, offer);
     }
@@ -316,7 +316,7 @@ export class DirectService {
     // A peer that catches up may not have its own aliases yet.
     if (chat.status.progress !== null) return;
     const known = direct.aliases;
-    for (const alias of aliasesFor(chat.id, selfOf(chat.status), finder.groups)) {
+    for (const alias of aliasesFor(chat.origin, selfOf(chat.status), finder.groups)) {
       if (!known.some((one) => bytesEqual(one, alias))) await direct.addAlias(alias);
     }
   }
@@ -338,7 +338,7 @@ export class DirectService {
   async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
     const { offers } = this.#store.data;
     for (const [chat, { group, told }] of Object.entries(offers)) {
-      const via = finder.groups.find(({ id }) => id === group);
+      const via = finder.groups.find(({ origin }) => origin === group);
       if (finder.listed(chat) !== null || via === undefined) continue;
       if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told)) !== null) {
         await this.#endOffer(chat, finder);
@@ -356,7 +356,7 @@ export class DirectService {
       const { chat, isWithdrawn } = received.invitation;
       const joining = isWithdrawn === true ? finder.listed(chat) : null;
       if (joining?.phase.kind !== 'joining') continue;
-      const other = finder.chatsWith(received).find(({ id }) => id !== chat);
+      const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
       const early = settings.early(chat);
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
@@ -378,7 +378,7 @@ export class DirectService {
   #notifyOf({ invitation, person, via }: Received): void {
     if (this.#notifiedChats.has(invitation.chat)) return;
     this.#notifiedChats.add(invitation.chat);
-    const [sender, now] = [`${via.id} ${person}`, monotonicNow()];
+    const [sender, now] = [`${via.origin} ${person}`, monotonicNow()];
     if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_MS) return;
     this.#notifiedAt.set(sender, now);
     this.#deps.notifier.onChatInvitation(via.group.ref, nameOf(person, via.status));

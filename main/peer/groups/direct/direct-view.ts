@@ -8,7 +8,7 @@ export function directViewOf(finder: ChatFinder): DirectView {
   const chats = new Map<string, DirectChatView>();
   for (const chat of finder.chats) {
     const origin = finder.originOf(chat);
-    if (origin !== null) chats.set(chat.id, viewOf(chat.id, origin));
+    if (origin !== null) chats.set(chat.origin, viewOf(chat.origin, origin));
   }
   for (const received of finder.received) {
     const { chat, isAccepted } = received.invitation;

@@ -10,7 +10,7 @@ test('first texts are not sealed for a device that was retired after its invitat
   const [ada, ben, stolen] = [keyOf(1), keyOf(2), keyOf(3)];
   const rows = [{ kind: 'text', id: 'hello', text: 'Hello' }];
   const chat = {
-    id: 'ab'.repeat(16),
+    origin: 'ab'.repeat(16),
     status: { key: ada },
     group: { open: { queries: { loadRows: async () => rows } }, snapshot: () => ({ pending: [] }) },
     peer: { history: { find: async () => ({ author: ada }) } },

@@ -30,7 +30,7 @@ export async function sendFirstTexts(
   const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];
   const current = currentDevicesOf(offer.person, via.status).map(({ key }) => key);
   const to = offer.told.filter((key) => current.includes(key));
-  const note: DirectNote = { kind: 'first-texts', chat: chat.id, texts, times };
+  const note: DirectNote = { kind: 'first-texts', chat: chat.origin, texts, times };
   const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
   const isDue =
     offer.firstTexts === undefined ? texts.length > 0 : offer.firstTexts.digest !== digest;

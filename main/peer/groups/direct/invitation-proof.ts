@@ -16,9 +16,9 @@ type InvitationNote = Extract<DirectNote, { kind: 'invitation' }>;
 /** `via` is the group that carries the invitation. */
 export function proveInvitation(
   { peer }: Pick<OpenGroupSnapshot, 'peer'>,
-  via: Pick<OpenGroupSnapshot, 'id' | 'status'>,
+  via: Pick<OpenGroupSnapshot, 'origin' | 'status'>,
 ): Pick<InvitationNote, 'salt' | 'sender'> {
-  const sender = base64UrlOf(peer.direct.signAlias(via.id, via.status.key));
+  const sender = base64UrlOf(peer.direct.signAlias(via.origin, via.status.key));
   return { salt: hexOf(peer.direct.salt), sender };
 }
 
@@ -30,6 +30,6 @@ export function provenChatOf(note: InvitationNote, via: string, author: PeerKey)
   const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
   if (!isChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.group)) return null;
   const chat = hexOf(link.value.group);
-  const claim = { group: chat, device: founder, chat: via, person: author };
+  const claim = { origin: chat, device: founder, chat: via, person: author };
   return provesAlias([bytesOfBase64Url(note.sender)], claim) ? chat : null;
 }

@@ -21,7 +21,7 @@ export async function moveMessages(
 ): Promise<boolean> {
   const [source, target] = [from.group.open, to.group.open];
   if (source === null || target === null) return false;
-  const moved = (store.data.moved[from.id] ??= []);
+  const moved = (store.data.moved[from.origin] ??= []);
   await from.peer.files.loaded;
   for (;;) {
     const texts = await ownTextsIn(from, source);

@@ -83,7 +83,7 @@ export class ConversationQueries implements QueryHandlers {
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
       title,
-      group: origin,
+      origin,
       commit,
       onRead,
       topics,

@@ -48,8 +48,8 @@ export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: 
 }
 
 /** Whether another file has replaced this one in a group, or an admin has revoked it. */
-export function isRevokedIn(file: KnownRecoveryFile, { id, peer }: OpenGroupSnapshot): boolean {
-  const newest = file.groups[id]?.invites.at(-1);
+export function isRevokedIn(file: KnownRecoveryFile, { origin, peer }: OpenGroupSnapshot): boolean {
+  const newest = file.groups[origin]?.invites.at(-1);
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
 }
 

@@ -43,7 +43,7 @@ export class FileMaker {
       const made =
         groups.length < RECOVERY_GROUPS_MAX ? await inviteTo(running, this.#devices) : null;
       if (made === null) continue;
-      draft.groups[running.id] = { invites: [made.invite], carriers: [] };
+      draft.groups[running.origin] = { invites: [made.invite], carriers: [] };
       groups.push(made.entry);
     }
     if (groups.length === 0) return notReady(t.recovery.nothingToOpen);
@@ -60,7 +60,7 @@ export class FileMaker {
     [this.#store.data.file, this.#draft] = [draft, null];
     this.#store.save();
     for (const running of all)
-      await revokeRecoveryInvites(running, (key) => !holdsInvite(draft, running.id, key));
+      await revokeRecoveryInvites(running, (key) => !holdsInvite(draft, running.origin, key));
   }
 
   async discard(all: readonly OpenGroupSnapshot[]): Promise<void> {
@@ -68,7 +68,7 @@ export class FileMaker {
     if (draft === null) return;
     this.#draft = null;
     for (const running of all)
-      await revokeRecoveryInvites(running, (key) => holdsInvite(draft, running.id, key));
+      await revokeRecoveryInvites(running, (key) => holdsInvite(draft, running.origin, key));
   }
 
   /** Leaves a note with an invite to `newer` in groups that the file opens. */
@@ -77,8 +77,8 @@ export class FileMaker {
     newer: OpenGroupSnapshot,
     opened: readonly OpenGroupSnapshot[],
   ): Promise<void> {
-    const isInFile = ({ id }: OpenGroupSnapshot): number =>
-      Number(file.groups[id]?.carriers.length === 0);
+    const isInFile = ({ origin }: OpenGroupSnapshot): number =>
+      Number(file.groups[origin]?.carriers.length === 0);
     const carriers = rankedForDelivery(opened)
       .toSorted((a, b) => isInFile(b) - isInFile(a))
       .slice(0, CARRIERS);
@@ -86,19 +86,19 @@ export class FileMaker {
     if (made === null) return;
     const note = sealRecoveryNote(made.entry, file.box);
     const stored: string[] = [];
-    for (const { id, peer } of carriers) {
+    for (const { origin, peer } of carriers) {
       if ((await peer.notes.write('recovery', note, { to: [], boxes: [file.box] })).ok)
-        stored.push(id);
+        stored.push(origin);
     }
     if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
-    const invites = [...(file.groups[newer.id]?.invites ?? []), made.invite];
-    file.groups[newer.id] = { invites, carriers: stored };
+    const invites = [...(file.groups[newer.origin]?.invites ?? []), made.invite];
+    file.groups[newer.origin] = { invites, carriers: stored };
     this.#store.save();
   }
 }
 
 async function inviteTo(
-  { group, id, peer, status }: OpenGroupSnapshot,
+  { group, origin, peer, status }: OpenGroupSnapshot,
   devices: Devices,
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });
@@ -111,5 +111,5 @@ async function inviteTo(
     made.value,
     [...(devices.linked?.offeredBy(group.ref) ?? [])],
   ];
-  return { invite: key, entry: { group: id, title, name, link, offeredBy } };
+  return { invite: key, entry: { group: origin, title, name, link, offeredBy } };
 }

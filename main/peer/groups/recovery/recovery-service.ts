@@ -107,7 +107,7 @@ export class RecoveryService {
       const { data } = this.#store;
       if (!keepsOwn) data.file = null;
       for (const running of this.#all()) {
-        await revokeRecoveryInvites(running, (key) => !holdsInvite(data.file, running.id, key));
+        await revokeRecoveryInvites(running, (key) => !holdsInvite(data.file, running.origin, key));
       }
     });
     return null;
@@ -138,7 +138,7 @@ export class RecoveryService {
     const content = await unlockRecoveryFile(file, words);
     if (!content.ok) return content;
     return this.#reconciler.command(async () => {
-      const isIn = new Set(this.#all().map(({ id }) => id));
+      const isIn = new Set(this.#all().map(({ origin }) => origin));
       if (content.value.groups.every(({ group }) => isIn.has(group)))
         return notReady(t.recovery.restore.isIn);
       const { devices, manager } = this.#deps;
@@ -189,7 +189,7 @@ export class RecoveryService {
       file,
       (id) =>
         kept.some(({ group }) => group === id) &&
-        !all.some((one) => one.id === id && isRevokedIn(file, one)),
+        !all.some((one) => one.origin === id && isRevokedIn(file, one)),
     );
   }
 
@@ -201,11 +201,11 @@ export class RecoveryService {
     const all = this.#all();
     const reach = this.#reach(all);
     const opened = all.filter(
-      (one) => reach.has(one.id) && obstacleToRecovery(one)?.why !== 'alone',
+      (one) => reach.has(one.origin) && obstacleToRecovery(one)?.why !== 'alone',
     );
     for (const running of all) {
       // During a restore, a missing carrier group may still arrive.
-      const isCovered = reach.has(running.id) || running.id in (restoring?.groups ?? {});
+      const isCovered = reach.has(running.origin) || running.origin in (restoring?.groups ?? {});
       if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
       if (file.withheld?.includes(running.group.ref) === true) continue;
       if (opened.length > 0) await (await this.#maker()).announce(file, running, opened);
@@ -220,7 +220,7 @@ export class RecoveryService {
     const reach = this.#reach(all);
     const namesOf = (groups: readonly OpenGroupSnapshot[]): string[] =>
       groups.map(({ group }) => group.card().name).sort();
-    const opens = namesOf(all.filter(({ id }) => reach.has(id)));
+    const opens = namesOf(all.filter(({ origin }) => reach.has(origin)));
     const view: RecoveryView = {
       file: file === null || reach.size === 0 ? null : { madeAt: file.madeAt, opens },
       coverable: namesOf(all.filter((one) => obstacleToRecovery(one) === null)),
@@ -228,7 +228,7 @@ export class RecoveryService {
         .flatMap((one) => obstacleToRecovery(one) ?? [])
         .sort((a, b) => (a.name < b.name ? -1 : 1)),
       hasOtherFiles: all.some((one) =>
-        recoveryInvitesIn(one).some(({ key }) => !holdsInvite(file, one.id, key)),
+        recoveryInvitesIn(one).some(({ key }) => !holdsInvite(file, one.origin, key)),
       ),
       isOfferDismissed,
       refused: [...refused],

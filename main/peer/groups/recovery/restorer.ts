@@ -61,7 +61,7 @@ export class Restorer {
     const { restoring } = data;
     if (restoring === null) return;
     for (const running of all) {
-      const step = restoring.groups[running.id];
+      const step = restoring.groups[running.origin];
       if (step?.isDone === false)
         step.isDone = await this.#tryFinishIn(running, step.invite, restoring);
     }
@@ -105,7 +105,7 @@ export class Restorer {
     cameWith: string,
     restoring: Restoring,
   ): Promise<boolean> {
-    const { group, id, peer, status } = running;
+    const { group, origin, peer, status } = running;
     const self = ownMemberOf(status);
     if (self === null || status.commit === 0 || status.progress !== null) return false;
     const near = status.peers.filter(isLive);
@@ -114,7 +114,7 @@ export class Restorer {
       near.length > 0 && near.every(({ commit }) => commit > 0 && commit <= status.commit);
     // Without a quorum, a note may still wait at an absent member.
     const isCaughtUp = hasPeersCommit && status.established;
-    await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [id]);
+    await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [origin]);
     // This device was in the group before, unless its admission is still to come.
     if (self.invitedWith !== cameWith) return isCaughtUp && status.lists.flat().includes(status.id);
     const earlier = devicesOf(selfOf(status), status.members).filter(({ key }) => key !== self.key);
@@ -132,7 +132,7 @@ export class Restorer {
       await peer.devices.retire({ device: key, isLost: true });
     }
     // A thief may have made a file too.
-    const own = [cameWith, ...(this.#deps.store.data.file?.groups[id]?.invites ?? [])];
+    const own = [cameWith, ...(this.#deps.store.data.file?.groups[origin]?.invites ?? [])];
     await revokeRecoveryInvites(running, (key) => !own.includes(key));
     return isCaughtUp;
   }

@@ -32,7 +32,12 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
     },
     logger: SILENT,
   });
-  return { cursor, heard, notes, listen: () => bus.listen([{ group, id: 'id', peer, status }]) };
+  return {
+    cursor,
+    heard,
+    notes,
+    listen: () => bus.listen([{ group, origin: 'id', peer, status }]),
+  };
 }
 
 test.each([

@@ -94,7 +94,7 @@ export class NoteBus<Content> {
 
   #firstUnread(via: OpenGroupSnapshot): Seq {
     const { fork, from } = this.#deps.cursorOf(via);
-    return (fork ?? via.id) === via.status.groupId ? from : 1;
+    return (fork ?? via.origin) === via.status.groupId ? from : 1;
   }
 
   #deliver({ group }: OpenGroupSnapshot, note: Note): void {

@@ -9,7 +9,7 @@ import type { GroupSession } from '../group-session.ts';
 export interface OpenGroupSnapshot {
   readonly group: GroupSession;
   /** The group's id before any fork, hex. */
-  readonly id: string;
+  readonly origin: string;
   /** Replaced after each suspension and each reopening. */
   readonly peer: Peer;
   readonly status: PeerStatus;
@@ -23,7 +23,7 @@ export function openSnapshotOf(
   const handle = group?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
   const status = reported ?? group.directChat.withKnownDeparture(handle.status());
-  return { group, id: group.phase.group, peer: handle.latestInstance, status };
+  return { group, origin: group.phase.group, peer: handle.latestInstance, status };
 }
 
 export function allOpenSnapshots(

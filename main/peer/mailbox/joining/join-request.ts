@@ -63,32 +63,35 @@ export interface Rendezvous {
   readonly key: Uint8Array;
 }
 
-function derive(group: Uint8Array, purpose: string, key: string): Uint8Array {
-  return hmac(group, concatBytes(encodeUtf8(`lockstep ${purpose}\0`), bytesOfHex(key)));
+function derive(groupId: Uint8Array, purpose: string, key: string): Uint8Array {
+  return hmac(groupId, concatBytes(encodeUtf8(`lockstep ${purpose}\0`), bytesOfHex(key)));
 }
 
-export function rendezvousOf(group: Uint8Array, invite: InviteKey): Rendezvous {
-  return { tag: hexOf(derive(group, 'join tag', invite)), key: derive(group, 'join key', invite) };
+export function rendezvousOf(groupId: Uint8Array, invite: InviteKey): Rendezvous {
+  return {
+    tag: hexOf(derive(groupId, 'join tag', invite)),
+    key: derive(groupId, 'join key', invite),
+  };
 }
 
 /** The tag under which the device with this X25519 key finds its welcome. */
-export function welcomeTagOf(group: Uint8Array, box: string): string {
-  return hexOf(derive(group, 'welcome tag', box));
+export function welcomeTagOf(groupId: Uint8Array, box: string): string {
+  return hexOf(derive(groupId, 'welcome tag', box));
 }
 
 /** The tag of the notices that list refused requests. */
-export function refusalTagOf(group: Uint8Array): string {
-  return hexOf(derive(group, 'refusal tag', ''));
+export function refusalTagOf(groupId: Uint8Array): string {
+  return hexOf(derive(groupId, 'refusal tag', ''));
 }
 
 /** The 32-byte identifier by which a refusal notice lists one peer's request with one invite. */
-export function refusalIdOf(group: Uint8Array, invite: InviteKey, who: PeerKey): Uint8Array {
-  return derive(group, 'refusal', invite + who);
+export function refusalIdOf(groupId: Uint8Array, invite: InviteKey, who: PeerKey): Uint8Array {
+  return derive(groupId, 'refusal', invite + who);
 }
 
 /** The tag of the notices that browsers are forbidden. */
-export function banTagOf(group: Uint8Array): string {
-  return hexOf(derive(group, 'ban tag', ''));
+export function banTagOf(groupId: Uint8Array): string {
+  return hexOf(derive(groupId, 'ban tag', ''));
 }
 
 export function sealJoinRequest(

@@ -25,8 +25,8 @@ export interface SdpOffer {
   readonly sdp: string;
 }
 
-export function memberTagOf(group: Uint8Array): string {
-  return hexOf(hmac(group, encodeUtf8('lockstep signalling tag\0')));
+export function memberTagOf(groupId: Uint8Array): string {
+  return hexOf(hmac(groupId, encodeUtf8('lockstep signalling tag\0')));
 }
 
 /** Differs from the key of join requests, so that neither can pass for the other. */

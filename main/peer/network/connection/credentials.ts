@@ -105,13 +105,13 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
 /** Whether the roots are this group's, and the invite chain leads from its founder to `who`. */
 export function verifyMemberCredentials(
   { roots, inviteChain }: Extract<Credentials, { kind: 'member' }>,
-  group: Uint8Array,
+  groupId: Uint8Array,
   who: PeerKey,
   verify: Verify,
 ): boolean {
   const isFounder = (key: PeerKey): boolean => key === roots.founder;
   return (
-    bytesEqual(groupOf(roots).id, group) && verifyInviteChain(isFounder, inviteChain, who, verify)
+    bytesEqual(groupOf(roots).id, groupId) && verifyInviteChain(isFounder, inviteChain, who, verify)
   );
 }
 

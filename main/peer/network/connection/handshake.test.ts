@@ -32,7 +32,7 @@ function hello(change: Partial<Hello> = {}): Hello {
   return {
     versions: VERSIONS,
     features: 5,
-    group: secureRandomBytes(16),
+    groupId: secureRandomBytes(16),
     id: 2,
     name: 'Zoë',
     address: '127.0.0.1:6002',
@@ -49,7 +49,7 @@ const payloadOf = (frame: Uint8Array): Uint8Array => frame.slice(HEADER_BYTES);
 describe('HELLO', () => {
   test.each([
     ['of a member', hello()],
-    ['of a fresh joiner', hello({ group: null, promised: { number: 0, leader: 0 } })],
+    ['of a fresh joiner', hello({ groupId: null, promised: { number: 0, leader: 0 } })],
     ['of the greatest size', hello({ name: '€'.repeat(21), address: 'a'.repeat(400) })],
   ])('%s round-trips', (_what, sent) => {
     const payload = payloadOf(helloFrame(sent));

@@ -82,7 +82,7 @@ export interface Hello {
   readonly versions: Versions;
   readonly features: Features;
   /** Null for a joining peer, which learns its group from the other side. */
-  readonly group: Uint8Array | null;
+  readonly groupId: Uint8Array | null;
   readonly id: PeerId;
   readonly name: string;
   readonly address: string;
@@ -169,8 +169,8 @@ function helloWith(hello: Hello, zeros: number): Uint8Array {
     w.u16(hello.versions.lowest);
     w.u16(hello.versions.highest);
     w.u32(hello.features);
-    w.u8(hello.group === null ? 0 : 1);
-    if (hello.group !== null) w.bytes(hello.group);
+    w.u8(hello.groupId === null ? 0 : 1);
+    if (hello.groupId !== null) w.bytes(hello.groupId);
     w.peer(hello.id);
     const name = encodeUtf8(hello.name);
     w.u8(name.length);
@@ -193,7 +193,7 @@ export function decodeHello(payload: Uint8Array): Result<Hello, string> {
   const hello: Hello = {
     versions: { lowest: r.u16(), highest: r.u16() },
     features: r.u32(),
-    group: r.flag() ? r.bytes(GROUP_ID_BYTES) : null,
+    groupId: r.flag() ? r.bytes(GROUP_ID_BYTES) : null,
     id: r.peer(),
     name: readText(r, r.u8(), NAME_BYTES_MAX),
     address: readText(r, r.u16(), ADDRESS_BYTES_MAX),

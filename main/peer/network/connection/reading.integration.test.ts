@@ -30,7 +30,7 @@ async function listening(): Promise<TestPeer> {
 }
 
 async function dial(peer: TestPeer, id: number): Promise<RawPeer> {
-  const one = await RawPeer.dial({ id, group: group.id, port: peer.port });
+  const one = await RawPeer.dial({ id, groupId: group.id, port: peer.port });
   opened.push({ close: () => one.destroy() });
   return one;
 }

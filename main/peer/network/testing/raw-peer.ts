@@ -34,7 +34,7 @@ import { TlsTransport } from '../../../platform/network/tls-transport.ts';
 export interface RawPeerOptions {
   readonly id: number;
   /** The id of the group. */
-  readonly group: Uint8Array;
+  readonly groupId: Uint8Array;
   readonly port: number;
   /** Its credentials; worthless ones by default. */
   readonly credentials?: (who: PeerKey) => Credentials;
@@ -75,7 +75,7 @@ export class RawPeer {
     this.hello = {
       versions: VERSIONS,
       features: 0,
-      group: options.group,
+      groupId: options.groupId,
       id: options.id,
       name: 'raw',
       address: '',
@@ -147,7 +147,7 @@ export class RawPeer {
   }
 
   /** Sends a KNOCK, by default for the group id; resolves with whether it was accepted. */
-  async knock(key = this.#options.group): Promise<boolean> {
+  async knock(key = this.#options.groupId): Promise<boolean> {
     this.write(knockFrame([key], 'dialler', this.#binding));
     const answer = await this.next();
     if (answer?.[0] === FRAME.knock) return true;

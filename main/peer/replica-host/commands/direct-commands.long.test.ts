@@ -48,8 +48,8 @@ test('a group with a second person cannot become a direct chat', async () => {
 
 test('an alias proves its own claim and no other', async () => {
   const { peer } = await startPeer(1);
-  const { groupId: group = '', key: device } = peer.status();
-  const claim = { group, device, chat: 'c'.repeat(32), person: BEN.person };
+  const { groupId: origin = '', key: device } = peer.status();
+  const claim = { origin, device, chat: 'c'.repeat(32), person: BEN.person };
   const alias = peer.direct.signAlias(claim.chat, claim.person);
   expect(provesAlias([alias], claim)).toBe(true);
   for (const [field, value] of Object.entries(claim)) {

@@ -68,7 +68,7 @@ export class DirectCommands {
   signAlias(chat: string, person: PersonKey): Uint8Array {
     const { group, identity } = this.#deps;
     const { origin } = must(group.current, 'the group is open when signing');
-    return createAlias(identity, { group: hexOf(origin), chat, person });
+    return createAlias(identity, { origin: hexOf(origin), chat, person });
   }
 
   /** Resolves with false if it was not stored. */

@@ -51,9 +51,9 @@ export class Greetings {
   }
 
   /** The records of all greetings. */
-  sign(group: Uint8Array): readonly Message[] {
+  sign(origin: Uint8Array): readonly Message[] {
     const { identity } = this.#deps;
-    return new RecordWriter(group, identity, null)
+    return new RecordWriter(origin, identity, null)
       .write(this.#greetings().map(requestOf))
       .map(({ after, body, id, sentAt }) => ({
         id,

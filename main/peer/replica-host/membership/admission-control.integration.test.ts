@@ -55,7 +55,7 @@ async function comes(
     peer,
     credentials,
     knock: group,
-    group,
+    groupId: group,
     remoteGroupId,
   });
   return { admission, refusal };
@@ -168,7 +168,13 @@ test('a long invite chain is not verified', async () => {
       seq: 0,
       inviteChain: way.slice(0, length),
     } as const;
-    return control.authorise({ peer, credentials, knock: group, group, remoteGroupId: group });
+    return control.authorise({
+      peer,
+      credentials,
+      knock: group,
+      groupId: group,
+      remoteGroupId: group,
+    });
   };
   expect(await outcomeOf(16)).toBeNull();
   expect((await outcomeOf(17))?.code).toBe('WAIT');

@@ -83,10 +83,10 @@ export class InviteCredentials {
   }
 
   /** Whether the peer has a valid invite chain from the founder of the group to be joined. */
-  hasMembershipProof({ credentials, group, knock, peer }: AuthenticatedPeer): boolean {
+  hasMembershipProof({ credentials, groupId, knock, peer }: AuthenticatedPeer): boolean {
     if (credentials.kind !== 'member' || !this.#isInvitedGroup(credentials.roots, knock))
       return false;
-    return verifyMemberCredentials(credentials, group, peer.key, verifySignature);
+    return verifyMemberCredentials(credentials, groupId, peer.key, verifySignature);
   }
 
   /** A join code names no group. An invite names the group id at its creation, and the group may have forked since. */
@@ -120,10 +120,10 @@ export class InviteCredentials {
     const { invite } = this.#given;
     if (this.#codeKeys !== null) {
       const { publicKey: key } = identityFromPrivateKey(this.#codeKeys.privateKey);
-      return [{ group: null, invite: { key, maker: '', uses: 1 } }];
+      return [{ groupId: null, invite: { key, maker: '', uses: 1 } }];
     }
     const invites = invite === null ? this.#localInvites : [invite];
-    return invites.map(({ group, ticket }) => ({ group, invite: ticket.invite }));
+    return invites.map(({ group, ticket }) => ({ groupId: group, invite: ticket.invite }));
   }
 }
 

@@ -166,12 +166,12 @@ export class PeerNetwork {
   }
 
   /** Looks for members in the local network by mDNS, and announces this peer unless `port` is null. */
-  discover(group: Uint8Array, port: number | null): void {
+  discover(groupId: Uint8Array, port: number | null): void {
     this.#stopDiscovery();
     if (this.#isLoopbackOnly) return;
     const { nearby } = this.#deps.options;
     const found = (address: string): void => this.#connections?.addSeed(address);
-    this.#stopDiscovery = nearby?.seek({ group, port, found }) ?? ((): void => undefined);
+    this.#stopDiscovery = nearby?.seek({ groupId, port, found }) ?? ((): void => undefined);
   }
 
   async close(): Promise<void> {

@@ -20,12 +20,12 @@ export class Author {
 
   /** `name`: the author to claim, if not its own; `last`: the previous message. */
   constructor(
-    group: Uint8Array,
+    origin: Uint8Array,
     identity: Identity,
     { name = identity.publicKey, last = null }: { name?: PeerKey; last?: MessageId | null } = {},
   ) {
     this.key = name;
-    this.#writer = new RecordWriter(group, { ...identity, publicKey: name }, last);
+    this.#writer = new RecordWriter(origin, { ...identity, publicKey: name }, last);
     this.#last = last;
   }
 
@@ -41,10 +41,10 @@ export class Author {
 
 /** A log with these entries, from 1 on; those without a kind are messages. */
 export function logOf(
-  group: Uint8Array,
+  origin: Uint8Array,
   contents: readonly (Message & Partial<Pick<Entry, 'kind' | 'epoch'>>)[],
 ): Entry[] {
-  let hash = groupHash(sha256, group);
+  let hash = groupHash(sha256, origin);
   return contents.map((content, i) => {
     const place = { seq: i + 1, epoch: { number: 1, leader: 1 }, kind: 'message' } as const;
     const unhashed: UnhashedEntry = { ...place, ...content };
