@@ -110,7 +110,7 @@ report('processor time for it, all threads', `${((system + user) / 1e6).toFixed(
 report('main thread busy meanwhile', `${(utilization * 100).toFixed(0)} %`);
 let isComplete = false;
 while (!isComplete)
-  ({ isComplete } = await building.view.ask({
+  ({ isComplete } = await building.view.query({
     kind: 'search',
     query: 'ka',
     before: null,
@@ -134,11 +134,11 @@ report('opened again: newest messages on screen', ms(await again.until(endsWithN
 const anywhere = (i: number): number => 1 + ((i * 7_919_317) % messages);
 report(
   '100 rows anywhere, first look, p50 / p99',
-  await timed(100, (i) => again.view.ask({ kind: 'rows', from: anywhere(i), limit: 100 })),
+  await timed(100, (i) => again.view.query({ kind: 'rows', from: anywhere(i), limit: 100 })),
 );
 report(
   '100 rows anywhere, again',
-  await timed(100, (i) => again.view.ask({ kind: 'rows', from: anywhere(i), limit: 100 })),
+  await timed(100, (i) => again.view.query({ kind: 'rows', from: anywhere(i), limit: 100 })),
 );
 for (const query of [
   'k',
@@ -156,10 +156,10 @@ for (const query of [
   '2021-11-11',
 ]) {
   const question = { query, before: null, limit: 50 };
-  const { hits } = await again.view.ask({ kind: 'search', ...question });
+  const { hits } = await again.view.query({ kind: 'search', ...question });
   report(
     `search: ${query} (${hits.length} hits)`,
-    await timed(10, () => again.view.ask({ kind: 'search', ...question })),
+    await timed(10, () => again.view.query({ kind: 'search', ...question })),
   );
 }
 
@@ -174,8 +174,8 @@ for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
     commit: last,
     rowCount: again.rowCount(),
     readEntries: (from) => store.readPacked({ from, to: last, bytesMax: READ_BYTES }),
-    readRows: (from, limit) => again.view.ask({ kind: 'rows', from, limit }),
-    findRows: (ids) => again.view.ask({ kind: 'find', ids }),
+    readRows: (from, limit) => again.view.query({ kind: 'rows', from, limit }),
+    findRows: (ids) => again.view.query({ kind: 'find', ids }),
     onRead: () => void (most = Math.max(most, process.memoryUsage.rss())),
   };
   const begun = performance.now();

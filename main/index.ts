@@ -72,7 +72,7 @@ import { applyTextSize, focusWindow, openWindow } from './app/window/window.ts';
 import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source.ts';
 import { answerWebRtc } from './platform/webrtc/webrtc-host.ts';
 import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
-import { RelaySupply } from './peer/groups/mailbox/relay-supply.ts';
+import { RelayProvider } from './peer/groups/mailbox/relay-provider.ts';
 import type { PeerOptions } from './peer/replica-host/peer-options.ts';
 import { serveControlSocket } from './cli/control-socket.ts';
 import { LINK_PREVIEW_NETWORK } from './link-preview/network.ts';
@@ -191,10 +191,16 @@ function openerFor(
     ...(bootstrap.length > 0 && { bootstrap }),
     ...(leadAfterMs !== null && { leadAfterMs }),
   };
-  const opensLate = hasFirewallPrompt();
+  const loopbackUntilInvite = hasFirewallPrompt();
   return (options, onEvent) =>
     openPeer(
-      { opensLate, ...options, ...asked, ...around, pages: pages.attachFor(options.data) },
+      {
+        loopbackUntilInvite,
+        ...options,
+        ...asked,
+        ...around,
+        pages: pages.attachFor(options.data),
+      },
       onEvent,
     );
 }
@@ -317,13 +323,13 @@ function openGroups(
   });
   const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
-  const relaySupply = relaySupplyFor(line, store.folder);
-  const around = { nearby: discovery, quota, mailbox: relaySupply, webRtc: openWebRtc() };
+  const relayProvider = relayProviderFor(line, store.folder);
+  const around = { nearby: discovery, quota, mailbox: relayProvider, webRtc: openWebRtc() };
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
   const common = { openPeerHandle, store, logger, notifier, site };
-  const manager = new GroupManager({ ...common, views, forgetInvite, relaySupply });
+  const manager = new GroupManager({ ...common, views, forgetInvite, relayProvider });
   manager.subscribe(pages);
   const user = new UserState({
     ...common,
@@ -339,7 +345,7 @@ function openGroups(
   const suspend = suspendOnSleep(powerMonitor, sleeper, () => delaySleep(logger), logger);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
   powerMonitor.on('resume', () => manager.changed());
-  powerMonitor.on('resume', () => relaySupply?.recheck());
+  powerMonitor.on('resume', () => relayProvider?.recheck());
   const updates = openUpdates(() => manager.changed());
   const windowSession: WindowSession = new WindowSession({
     user,
@@ -349,7 +355,7 @@ function openGroups(
     version: app.getVersion(),
     capabilities: {
       ...DESKTOP_CAPABILITIES,
-      hasFileServers: relaySupply?.fileServers.hasCandidates === true,
+      hasFileServers: relayProvider?.fileServers.hasCandidates === true,
     },
     prefill: prefillFrom(line),
     update: () => updates.found,
@@ -386,12 +392,12 @@ function openPages(store: SettingsStore, manager: () => GroupManager): PhonePage
   return new PhonePages({ host, store, membersOf, logger });
 }
 
-/** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `RelaySupply`. */
-function relaySupplyFor(line: AppCommandLine, folder: string): RelaySupply | null {
+/** Null if the app uses no mailbox at all. No server is contacted until a group uses the returned `RelayProvider`. */
+function relayProviderFor(line: AppCommandLine, folder: string): RelayProvider | null {
   const source = relaySourceOf(line, process.env);
   if (source.kind === 'none') return null;
   const fileServers = serversOf(fileServerSourceOf(line, process.env), DEFAULT_FILE_SERVERS);
-  return new RelaySupply({ ...serversOf(source, DEFAULT_RELAYS), fileServers, folder, logger });
+  return new RelayProvider({ ...serversOf(source, DEFAULT_RELAYS), fileServers, folder, logger });
 }
 
 /** Nothing is started or contacted until a browser asks for a connection. */

@@ -94,7 +94,7 @@ test.runIf(process.platform === 'linux')(
   async () => {
     const folder = temporaryFolder();
     // On Linux every address that begins like this belongs to the computer itself.
-    const options = { ...optionsOn({ folder }), host: '127.0.0.2', opensLate: true };
+    const options = { ...optionsOn({ folder }), host: '127.0.0.2', loopbackUntilInvite: true };
     const open = async (): Promise<{ peer: Peer; port: number; place: string }> => {
       const events: PeerEvent[] = [];
       const opened = await openPeer(options, (event) => void events.push(event));

@@ -253,7 +253,7 @@ export class Conversation {
 
   /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
   async show(topic: TopicId | null): Promise<void> {
-    if (topic !== null || this.#topic !== null) await this.#view.ask({ kind: 'show', topic });
+    if (topic !== null || this.#topic !== null) await this.#view.query({ kind: 'show', topic });
   }
 
   /** The pending and detached messages, in the order in which they are shown. */
@@ -280,8 +280,8 @@ export class Conversation {
   }
 
   /** Queries the projection of the final rows. */
-  get ask(): View['ask'] {
-    return this.#view.ask;
+  get query(): View['query'] {
+    return this.#view.query;
   }
 
   /** Idempotent. No callback is called afterwards. */
@@ -293,7 +293,7 @@ export class Conversation {
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
-    const known = this.#pending.get(id) ?? (await this.#view.ask({ kind: 'find', ids: [id] }))[0];
+    const known = this.#pending.get(id) ?? (await this.#view.query({ kind: 'find', ids: [id] }))[0];
     return known?.author ?? null;
   }
 

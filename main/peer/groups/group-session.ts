@@ -48,7 +48,7 @@ export interface GroupSessionDeps extends PeerEventHandlerDeps {
   readonly site: () => string | null;
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
-  readonly relaySupply?: MailboxSetupDeps['supply'];
+  readonly relayProvider?: MailboxSetupDeps['provider'];
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
 }
@@ -153,7 +153,7 @@ export class GroupSession implements GroupHandlers {
     });
     this.mailbox = new MailboxSetup(ref, {
       ...deps,
-      supply: deps.relaySupply ?? null,
+      provider: deps.relayProvider ?? null,
       peer: () => this.peer,
     });
   }
@@ -221,7 +221,7 @@ export class GroupSession implements GroupHandlers {
       route: this.opener.attempt?.params.route ?? null,
       error: this.opener.failure?.error ?? null,
       now: wallNow(),
-      canUseMailbox: (this.#deps.relaySupply ?? null) !== null,
+      canUseMailbox: (this.#deps.relayProvider ?? null) !== null,
     });
   }
 

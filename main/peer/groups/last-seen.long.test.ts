@@ -4,14 +4,14 @@ import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { SILENT, until, valueOf } from '../replica-host/testing/peers.ts';
 import { TestApp } from './devices/testing/apps.ts';
 import { meet, peerIn } from './direct/testing/chats.ts';
-import { RelaySupply } from './mailbox/relay-supply.ts';
+import { RelayProvider } from './mailbox/relay-provider.ts';
 
 test('a member who only reads, and one who writes without read receipts, were seen at that time', async () => {
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);
   onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
   const urls = relays.map(({ url }) => url);
   const withMail = () => ({
-    mailbox: new RelaySupply({ allowed: urls, candidates: [], logger: SILENT }),
+    mailbox: new RelayProvider({ allowed: urls, candidates: [], logger: SILENT }),
   });
   const start = async (app: TestApp): Promise<void> => {
     app.given = withMail();

@@ -58,7 +58,7 @@ export interface PeerOptions {
    * Listen on loopback only until the first invite is made, so that the system's firewall prompt comes when the user
    * knows why.
    */
-  readonly opensLate?: boolean;
+  readonly loopbackUntilInvite?: boolean;
   /** `host:port` of DHT bootstrap nodes, in place of the public ones. */
   readonly bootstrap?: readonly string[];
   /** `[ID:]HOST:PORT` each. */

@@ -53,7 +53,7 @@ export class ViewClient {
     return {
       commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),
-      ask: (question) => this.#ask((token) => ({ kind: 'ask', view, token, question })),
+      query: (question) => this.#ask((token) => ({ kind: 'ask', view, token, question })),
       close: () => {
         this.#open.delete(view);
         return this.#ask((token) => ({ kind: 'close', view, token }));
@@ -119,7 +119,7 @@ export interface View {
   readonly commitTo: (upTo: Seq) => void;
   /** Applies signed deletions before they are final, as the log store does. */
   readonly erase: (deletions: readonly Deletion[]) => void;
-  readonly ask: <Kind extends ViewQuery['kind']>(
+  readonly query: <Kind extends ViewQuery['kind']>(
     question: Extract<ViewQuery, { readonly kind: Kind }>,
   ) => Promise<ViewAnswers[Kind]>;
   /** Resolves when the file is closed. Later queries return empty results. */

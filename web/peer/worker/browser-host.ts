@@ -1,7 +1,7 @@
 /** Hosts the user's groups in the worker, as main/index.ts does in the app: wiring only. */
 import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
 import { GroupManager } from '../../../main/peer/groups/group-manager.ts';
-import { RelaySupply } from '../../../main/peer/groups/mailbox/relay-supply.ts';
+import { RelayProvider } from '../../../main/peer/groups/mailbox/relay-provider.ts';
 import { Notifier } from '../../../main/peer/groups/notifier.ts';
 import { openSettingsStore, type SettingsStore } from '../../../main/peer/groups/settings-store.ts';
 import { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
@@ -83,7 +83,7 @@ export class BrowserHost {
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
-  readonly #mailbox: RelaySupply;
+  readonly #mailbox: RelayProvider;
   readonly #push: PushSubscriptions;
   readonly #suspender: PageSuspender;
   readonly #lastScreen: LastScreenWriter;
@@ -117,7 +117,7 @@ export class BrowserHost {
     });
     // A page that is served from this device, as by `npm run web`, may also use relays and file servers on it.
     const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
-    this.#mailbox = new RelaySupply({
+    this.#mailbox = new RelayProvider({
       allowed,
       candidates: facts.relays,
       fileServers: { allowed, candidates: facts.fileServers, isMetered },
@@ -273,7 +273,7 @@ export class BrowserHost {
   } {
     const [store, logger, mailbox] = [this.#store, this.#logger, this.#mailbox];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
-    const relaySupply = relays.length > 0 ? mailbox : null;
+    const relayProvider = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
       : null;
@@ -325,7 +325,7 @@ export class BrowserHost {
       notifier,
       site: () => site,
       forgetInvite,
-      relaySupply,
+      relayProvider,
     });
     const user = new UserState({
       manager,

@@ -8,7 +8,7 @@ import { NOTE } from '../../../../shared/record/record-types.ts';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
 import { SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
-import { RelaySupply } from '../mailbox/relay-supply.ts';
+import { RelayProvider } from '../mailbox/relay-provider.ts';
 import { writeNote } from '../user/note-bus.ts';
 import {
   answer,
@@ -136,7 +136,7 @@ test('a first text counts as sent once its note is in the mailbox, and an ignore
   const urls = relays.map(({ url }) => url);
   const open = (name: string) =>
     TestApp.open(name, {
-      mailbox: new RelaySupply({ allowed: urls, candidates: [], logger: SILENT }),
+      mailbox: new RelayProvider({ allowed: urls, candidates: [], logger: SILENT }),
     });
   const [ada, ben] = await Promise.all([open('Ada'), open('Ben')]);
   await meet('Choir', ada, ben);
@@ -276,7 +276,7 @@ test('with the shared group’s mailbox, two who are never online together get i
   onTestFinished(async () => void (await Promise.all(relays.map((relay) => relay.close()))));
   const urls = relays.map(({ url }) => url);
   const withMail = () => ({
-    mailbox: new RelaySupply({ allowed: urls, candidates: [], logger: SILENT }),
+    mailbox: new RelayProvider({ allowed: urls, candidates: [], logger: SILENT }),
   });
   const [ada, ben] = await Promise.all(
     ['Ada', 'Ben'].map((name) => TestApp.open(name, withMail())),

@@ -6,7 +6,7 @@ import { MockPushService } from '../../../platform/web-push/testing/mock-push-se
 import { SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
 import { subscriptionAt } from '../../push/testing/phones.ts';
 import { TestApp } from '../devices/testing/apps.ts';
-import { RelaySupply } from '../mailbox/relay-supply.ts';
+import { RelayProvider } from '../mailbox/relay-provider.ts';
 import { invitersAt, meet, peerIn, writeTo } from './testing/chats.ts';
 
 test('closed pages hear of an invitation, an acceptance and a first answer, unless ignored or muted', async () => {
@@ -14,7 +14,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   onTestFinished(() => relay.close());
   const open = (name: string) =>
     TestApp.open(name, {
-      mailbox: new RelaySupply({ allowed: [relay.url], candidates: [], logger: SILENT }),
+      mailbox: new RelayProvider({ allowed: [relay.url], candidates: [], logger: SILENT }),
     });
   const [ada, ...pages] = await Promise.all(
     ['Ada', 'Invited', 'Ignored', 'Muted', 'Accepted', 'Answered'].map(open),

@@ -4,7 +4,7 @@ import { ok } from '../../../../shared/result.ts';
 import { SILENT } from '../../replica-host/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { MailboxSetup } from './mailbox-setup.ts';
-import { RelaySupply } from './relay-supply.ts';
+import { RelayProvider } from './relay-provider.ts';
 
 const DAY_MS = 86_400_000;
 const url = (name: string): string => `wss://${name}.example`;
@@ -16,21 +16,21 @@ afterEach(() => void vi.useRealTimers());
 /** An app whose candidates are the relays a to g. Those in `failing` fail a probe; no socket is opened. */
 function setUp({ failing = '', isAdmin = true } = {}) {
   const [probed, chosen]: [string[], string[][]] = [[], []];
-  const supply = new RelaySupply({
+  const provider = new RelayProvider({
     candidates: 'abcdefg'.split('').map(url),
     allowed: [],
     logger: SILENT,
     fileServers: { allowed: [], candidates: 'pqrst'.split('').map(server) },
   });
   // File servers are slow: they answer only when the timers run.
-  supply.fileServers.probe = async (one) => {
+  provider.fileServers.probe = async (one) => {
     probed.push(one);
     await new Promise((resolve) => setTimeout(resolve, 5_000));
     return { url: one, result: failing.split('').map(server).includes(one) ? 'refusing' : 'keeps' };
   };
   const chosenServers: string[][] = [];
   const chooseFileServers = async ({ servers }) => ok(String(chosenServers.push(servers)));
-  supply.probe = async (relay) => {
+  provider.probe = async (relay) => {
     probed.push(relay);
     return {
       url: relay,
@@ -42,7 +42,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const chooseRelays = async ({ relays }) => ok(String(chosen.push(relays)));
   const record = {};
   const mailbox = new MailboxSetup('group', {
-    supply,
+    provider,
     logger: SILENT,
     onCardChanged: () => {},
     store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },

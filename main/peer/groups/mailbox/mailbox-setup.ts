@@ -15,16 +15,16 @@ import type { PeerHandle } from '../peer-handle.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { localised, notReady } from '../error-text.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
-import type { RelaySupply } from './relay-supply.ts';
+import type { RelayProvider } from './relay-provider.ts';
 
 /** The least time between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
-type Supply = Pick<RelaySupply, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
+type Provider = Pick<RelayProvider, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
 
 export interface MailboxSetupDeps {
   /** Null if this app uses no mailbox in any group. */
-  readonly supply: Supply | null;
+  readonly provider: Provider | null;
   readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
   readonly logger: Logger;
   /** The group's peer, also while it is joining. */
@@ -45,17 +45,17 @@ export class MailboxSetup implements MailboxHandlers {
   }
 
   async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
-    const permitted = this.#supplyForAdmin();
+    const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
-    const supply = permitted.value;
+    const provider = permitted.value;
     // Choosing the app's default relays implies consent to its default file servers only when that choice switches the mailbox on.
     const search =
-      own === null && this.#status === undefined ? supply.fileServers.findWorking() : null;
+      own === null && this.#status === undefined ? provider.fileServers.findWorking() : null;
     if (search !== null || own !== null) this.#search = search;
     const relays =
       own === null
-        ? ok(await supply.findWorking([]))
-        : await probeOwnServers(own, RELAY_RULES, supply);
+        ? ok(await provider.findWorking([]))
+        : await probeOwnServers(own, RELAY_RULES, provider);
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     const chosen = await this.#run(({ mailbox }) =>
@@ -73,15 +73,15 @@ export class MailboxSetup implements MailboxHandlers {
   async chooseFileServers({
     own,
   }: GroupArgs<'chooseFileServers'>): Promise<Answer<'chooseFileServers'>> {
-    const permitted = this.#supplyForAdmin();
+    const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
-    const supply = permitted.value.fileServers;
+    const provider = permitted.value.fileServers;
     if (this.#status === undefined) return notReady(t.fileServerErrors.needsMailbox);
-    if (own === null && !supply.hasCandidates) return notReady(t.fileServerErrors.noCandidates);
+    if (own === null && !provider.hasCandidates) return notReady(t.fileServerErrors.noCandidates);
     const servers =
       own === null
-        ? ok(await supply.findWorking())
-        : await probeOwnServers(own, FILE_SERVER_RULES, supply);
+        ? ok(await provider.findWorking())
+        : await probeOwnServers(own, FILE_SERVER_RULES, provider);
     if (!servers.ok) return notReady(servers.error);
     if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
     return this.#setFileServers(servers.value);
@@ -124,10 +124,10 @@ export class MailboxSetup implements MailboxHandlers {
    * replaced: the group may want no public one.
    */
   async #replaceFailing(relays: readonly RelayStatus[]): Promise<void> {
-    const { logger, peer, store, supply } = this.#deps;
-    if (supply === null) return;
+    const { logger, peer, store, provider } = this.#deps;
+    if (provider === null) return;
     const suspects = relays.filter(
-      ({ detail, state, url }) => isRelayAtFault(state, detail) && supply.isCandidate(url),
+      ({ detail, state, url }) => isRelayAtFault(state, detail) && provider.isCandidate(url),
     );
     // While no relay answers, this computer is probably offline, and the day's attempt is saved for later.
     const isOffline = relays.every(
@@ -139,13 +139,13 @@ export class MailboxSetup implements MailboxHandlers {
     if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
     store.updateGroupLater(this.#ref, { relaysCheckedAt: now });
 
-    const probes = await Promise.all(suspects.map(({ url }) => supply.probe(url)));
+    const probes = await Promise.all(suspects.map(({ url }) => provider.probe(url)));
     const failing = probes
       .filter(({ detail, result }) => isRelayAtFault(result, detail))
       .map(({ url }) => url);
     if (failing.length === 0) return;
     const before = relays.map(({ url }) => url);
-    const fresh = (await supply.findWorking(before)).slice(0, failing.length);
+    const fresh = (await provider.findWorking(before)).slice(0, failing.length);
     // An admin may have made another choice meanwhile, or switched the mailbox off.
     const current = chosenRelaysOf(peer()?.status()).map(({ url }) => url);
     if (fresh.length === 0 || current.join() !== before.join()) return;
@@ -164,14 +164,14 @@ export class MailboxSetup implements MailboxHandlers {
   }
 
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
-  #supplyForAdmin(): Result<Supply, PeerError> {
-    const { peer, supply } = this.#deps;
+  #providerForAdmin(): Result<Provider, PeerError> {
+    const { peer, provider } = this.#deps;
     const status = peer()?.status();
     if (status === undefined) return notReady(t.errors.notOpen);
     if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
-    if (supply === null) return notReady(t.mailbox.unavailable);
+    if (provider === null) return notReady(t.mailbox.unavailable);
     if (status.mailbox?.state === 'opted-out') return notReady(t.mailbox.standing.out);
-    return ok(supply);
+    return ok(provider);
   }
 
   /**

@@ -38,7 +38,7 @@ export const FILE_SERVER_RULES: AddressRules = {
 export async function probeOwnServers(
   typed: string,
   rules: AddressRules,
-  supply: Pick<Relays, 'probe'>,
+  provider: Pick<Relays, 'probe'>,
 ): Promise<Result<readonly string[], string>> {
   const urlOf = (word: string): string =>
     (word.includes('://') ? word : `${rules.defaultScheme}://${word}`)
@@ -49,7 +49,7 @@ export async function probeOwnServers(
   if (malformed !== undefined) return err(rules.describeMalformed(malformed));
   const urls = [...new Set(words.map(urlOf))];
   if (urls.length > rules.max) return err(t.mailbox.own.tooMany(rules.max));
-  const probes = await Promise.all(urls.map((url) => supply.probe(url)));
+  const probes = await Promise.all(urls.map((url) => provider.probe(url)));
   const failed = probes.filter((probe): probe is FailedProbe => probe.result !== 'keeps');
   return failed.length === 0 ? ok(urls) : err(failed.map(rules.describeFailure).join(' '));
 }

@@ -30,15 +30,15 @@ export class ConversationQueries implements QueryHandlers {
   }
 
   loadRows(args: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
-    return this.#deps.conversation.ask({ kind: 'rows', ...args });
+    return this.#deps.conversation.query({ kind: 'rows', ...args });
   }
 
   getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
-    return this.#deps.conversation.ask({ kind: 'lists', limit });
+    return this.#deps.conversation.query({ kind: 'lists', limit });
   }
 
   findMessages({ messages }: GroupArgs<'findMessages'>): Promise<Answer<'findMessages'>> {
-    return this.#deps.conversation.ask({ kind: 'find', ids: messages });
+    return this.#deps.conversation.query({ kind: 'find', ids: messages });
   }
 
   /** A message's attachment; null if it has none. */
@@ -50,7 +50,7 @@ export class ConversationQueries implements QueryHandlers {
 
   getDetails({ message }: GroupArgs<'getDetails'>): Promise<Answer<'getDetails'>> {
     void this.#deps.files.findHolders(message);
-    return this.#deps.conversation.ask({ kind: 'details', id: message });
+    return this.#deps.conversation.query({ kind: 'details', id: message });
   }
 
   async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<Answer<'getSeqGap'>> {
@@ -63,11 +63,11 @@ export class ConversationQueries implements QueryHandlers {
     const { conversation, peer } = this.#deps;
     const { members, topics = [] } = peer.status();
     const [names, hiders] = [windowNamesOf(members), pendingHidingsOf(conversation.pending)];
-    return conversation.ask({ kind: 'search', ...args, names, topics, hiders });
+    return conversation.query({ kind: 'search', ...args, names, topics, hiders });
   }
 
   findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<Answer<'findRowIndex'>> {
-    return this.#deps.conversation.ask({ kind: 'rowIndex', ...args });
+    return this.#deps.conversation.query({ kind: 'rowIndex', ...args });
   }
 
   /** An export source over the final messages and the pending ones. */
@@ -78,7 +78,7 @@ export class ConversationQueries implements QueryHandlers {
     const { conversation, origin, peer } = this.#deps;
     // A dummy search: only `isComplete` matters.
     const all = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
-    if (!(await conversation.ask(all)).isComplete) return notReady(t.errors.notRead);
+    if (!(await conversation.query(all)).isComplete) return notReady(t.errors.notRead);
     const status = peer.status();
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {
@@ -92,8 +92,8 @@ export class ConversationQueries implements QueryHandlers {
       readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
       info: status,
       pictures: pictureReadersOf(status, (message) => this.#deps.files.completeFile(message)),
-      readRows: (from, limit) => conversation.ask({ kind: 'rows', from, limit }),
-      findRows: (ids) => conversation.ask({ kind: 'find', ids }),
+      readRows: (from, limit) => conversation.query({ kind: 'rows', from, limit }),
+      findRows: (ids) => conversation.query({ kind: 'find', ids }),
     };
     return ok(withPending(source, conversation.pending));
   }

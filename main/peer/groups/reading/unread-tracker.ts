@@ -59,7 +59,7 @@ interface MessageSource {
   };
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
-  readonly view: () => Pick<View, 'ask'>;
+  readonly view: () => Pick<View, 'query'>;
 }
 
 export class UnreadTracker {
@@ -247,9 +247,9 @@ export class UnreadTracker {
 
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
-    const { ask } = this.#source.view();
+    const { query } = this.#source.view();
     const { topics, ...readState } = this.#deps.topicReadState();
-    const query = {
+    const criteria = {
       after: this.unreadAfterSeq,
       sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.sentElsewhere?.(),
       self: this.#deps.self,
@@ -262,9 +262,9 @@ export class UnreadTracker {
     const topic = this.#source.topic();
     const { arrived } = this.#updates;
     [this.#unread, this.#unreadInTopic, this.#unreadIn] = await Promise.all([
-      ask({ kind: 'unread', ...query }),
-      topic === undefined ? null : ask({ kind: 'unread', ...query, topic }),
-      topics.length === 0 ? {} : ask({ kind: 'unread-in', ...query, topics }),
+      query({ kind: 'unread', ...criteria }),
+      topic === undefined ? null : query({ kind: 'unread', ...criteria, topic }),
+      topics.length === 0 ? {} : query({ kind: 'unread-in', ...criteria, topics }),
     ]);
     this.#updates.counted = arrived;
     if (!this.#isClosed) this.#deps.onCounted();

@@ -22,7 +22,7 @@ export const localViews: Pick<ViewClient, 'open'> = {
     return {
       commitTo: (upTo) => later(() => follower.commitTo(upTo)),
       erase: (deletions) => follower.erase(deletions),
-      ask: (question) => Promise.resolve(follower.answer(question) as never),
+      query: (question) => Promise.resolve(follower.answer(question) as never),
       close: () => {
         if (isOpen) follower.close();
         isOpen = false;

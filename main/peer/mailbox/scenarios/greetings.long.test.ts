@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import { TestApp } from '../../groups/devices/testing/apps.ts';
-import { RelaySupply } from '../../groups/mailbox/relay-supply.ts';
+import { RelayProvider } from '../../groups/mailbox/relay-provider.ts';
 import { finalAt, linkOf, SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
 import {
   finalTexts,
@@ -143,7 +143,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
   const ada = world.person(9, 'Ada');
   const [first, second] = [await inviteOf(ada), await inviteOf(ada)];
   const allowed = world.relays.map(({ url }) => url);
-  const mailbox = new RelaySupply({ allowed, candidates: [], logger: SILENT });
+  const mailbox = new RelayProvider({ allowed, candidates: [], logger: SILENT });
   const { manager, session } = await TestApp.open('Mia', { mailbox });
   const form = { id: null, name: 'Mia', host: '127.0.0.1', port: 0, seed: '', code: '' };
   const untilPosted = () =>

@@ -48,7 +48,7 @@ export class PeerNetwork {
   #connections: ConnectionManager | null = null;
   #listening: Listening | null = null;
   #reachability: Reachability;
-  /** The peer listens on loopback until its first invite: `PeerOptions.opensLate`. */
+  /** The peer listens on loopback until its first invite: `PeerOptions.loopbackUntilInvite`. */
   #isLoopbackOnly = false;
   #opening: Promise<void> = Promise.resolve();
   #stopDiscovery = (): void => undefined;
@@ -117,7 +117,8 @@ export class PeerNetwork {
     const { group, metadata, options } = this.#deps;
     const { admittedDevices, invites } = group.roster ?? {};
     const isAlone = admittedDevices?.size === 1 && invites?.size === 0;
-    this.#isLoopbackOnly = options.opensLate === true && isAlone && !metadata.current.anywhere;
+    this.#isLoopbackOnly =
+      options.loopbackUntilInvite === true && isAlone && !metadata.current.anywhere;
     return this.#listenWithFallback(options.port === 0);
   }
 

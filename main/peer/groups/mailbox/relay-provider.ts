@@ -5,9 +5,9 @@ import type { Logger } from '../../logger.ts';
 import { chooseWorkingRelays } from '../../mailbox/choose-relays.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
 import type { MailboxOptions } from '../../replica-host/peer-options.ts';
-import { FileServerSupply, type FileServerSupplyOptions } from './file-server-supply.ts';
+import { FileServerProvider, type FileServerProviderOptions } from './file-server-provider.ts';
 
-export interface RelaySupplyOptions {
+export interface RelayProviderOptions {
   /** Best first. */
   readonly candidates: readonly string[];
   /** URLs from this computer's own options, which need not be public. */
@@ -15,18 +15,18 @@ export interface RelaySupplyOptions {
   readonly logger: Logger;
   /** For what the pool remembers across restarts. */
   readonly folder?: string;
-  readonly fileServers?: FileServerSupplyOptions;
+  readonly fileServers?: FileServerProviderOptions;
 }
 
-export class RelaySupply implements MailboxOptions {
+export class RelayProvider implements MailboxOptions {
   readonly relays: () => Promise<Relays>;
-  readonly fileServers: FileServerSupply;
+  readonly fileServers: FileServerProvider;
   readonly #candidates: readonly string[];
   #pool: Relays | null = null;
 
-  constructor({ candidates, fileServers, ...poolOptions }: RelaySupplyOptions) {
+  constructor({ candidates, fileServers, ...poolOptions }: RelayProviderOptions) {
     this.#candidates = candidates;
-    this.fileServers = new FileServerSupply(fileServers ?? { allowed: [], candidates: [] });
+    this.fileServers = new FileServerProvider(fileServers ?? { allowed: [], candidates: [] });
     this.relays = lazy(async () => {
       const { createRelayPool } = await import('../../mailbox/nostr/pool.ts');
       this.#pool = createRelayPool(poolOptions);

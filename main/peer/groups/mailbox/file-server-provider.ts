@@ -5,17 +5,17 @@ import type { FileServerOptions } from '../../replica-host/peer-options.ts';
 
 const SERVERS_KEPT = 3;
 
-export interface FileServerSupplyOptions extends Omit<FileServerOptions, 'choose'> {
+export interface FileServerProviderOptions extends Omit<FileServerOptions, 'choose'> {
   /** Best first. */
   readonly candidates: readonly string[];
 }
 
-export class FileServerSupply implements FileServerOptions {
+export class FileServerProvider implements FileServerOptions {
   readonly allowed: FileServerOptions['allowed'];
   readonly isMetered: () => boolean;
   readonly #candidates: readonly string[];
 
-  constructor({ allowed, candidates, isMetered = () => false }: FileServerSupplyOptions) {
+  constructor({ allowed, candidates, isMetered = () => false }: FileServerProviderOptions) {
     this.allowed = allowed;
     this.isMetered = isMetered;
     this.#candidates = candidates;
