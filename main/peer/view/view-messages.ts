@@ -55,7 +55,7 @@ export type ViewRequest = { readonly view: ViewNumber } & (
   | { readonly kind: 'erase'; readonly deletions: readonly Deletion[] }
   /** The chunk of the log that the view server has requested. */
   | ({ readonly kind: 'part' } & LogChunk)
-  | { readonly kind: 'ask'; readonly token: number; readonly question: ViewQuery }
+  | { readonly kind: 'query'; readonly token: number; readonly question: ViewQuery }
   | { readonly kind: 'close'; readonly token: number }
 );
 

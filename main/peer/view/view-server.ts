@@ -36,7 +36,7 @@ export function serveViews(
       case 'part':
         projector?.applyChunk(request);
         return;
-      case 'ask': {
+      case 'query': {
         const { question, token } = request;
         const answer = projector?.answer(question) ?? emptyAnswerFor(question);
         post({ kind: 'answered', token, answer });

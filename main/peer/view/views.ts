@@ -53,7 +53,7 @@ export class ViewClient {
     return {
       commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),
-      query: (question) => this.#ask((token) => ({ kind: 'ask', view, token, question })),
+      query: (question) => this.#ask((token) => ({ kind: 'query', view, token, question })),
       close: () => {
         this.#open.delete(view);
         return this.#ask((token) => ({ kind: 'close', view, token }));

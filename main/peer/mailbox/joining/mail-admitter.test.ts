@@ -28,7 +28,11 @@ test('the last of 25 devices waits for its turn, except with a request that it f
     core: { replica: { inspect: () => ({ commitIndex: 1 }), status: () => ({ progress: null }) } },
     group: {
       current: { id },
-      roster: { invites: new Map([[invite.key, invite]]), isMakerEntitled: () => true },
+      roster: {
+        admittedDevices: new Map(),
+        invites: new Map([[invite.key, invite]]),
+        isMakerEntitled: () => true,
+      },
       admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) },
     },
     outbox: { trySendAutomatic: vi.fn() },
