@@ -304,7 +304,7 @@ describe('stored groups', () => {
       unread: { count: 1, first: 1, isFirstVisit: true },
     });
     expect(node.closed).toBe(0);
-    manager.get('other')?.readState.markRead({ seq: 1 });
+    manager.get('other')?.reading.state.markRead({ seq: 1 });
     expect(await windowSession.getSnapshot({ group: 'other' })).toMatchObject({
       unread: { count: 0, first: null },
     });
@@ -797,7 +797,7 @@ describe('an open group', () => {
     };
     tell(2);
     expect(unread()).toBe(1);
-    group?.readState.markRead({ seq: 1 });
+    group?.reading.state.markRead({ seq: 1 });
     tell(3);
     node.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
     await vi.waitFor(() => expect(group?.snapshot().conversation.rowCount).toBe(4));
@@ -811,7 +811,7 @@ describe('an open group', () => {
     const topics = [trip, food].map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
     node.status = (commit) => ({ ...statusAt(commit), topics });
     const group = manager.get(await openGroup());
-    await group?.readState.muteTopic({ topic: food, isMuted: true });
+    await group?.reading.state.muteTopic({ topic: food, isMuted: true });
     const assigned = [trip, food].flatMap((topic, i) => {
       const assignment = entryAt(2 * i + 1, {
         author: keyOf(2),
@@ -827,13 +827,13 @@ describe('an open group', () => {
       }),
     );
     expect(news.map(({ message }) => message)).toEqual([assigned[1]?.id]);
-    await group?.readState.showTopic({ topic: trip });
+    await group?.reading.state.showTopic({ topic: trip });
     expect(group?.snapshot().conversation).toMatchObject({
       topic: trip,
       rowCount: 1,
       rows: [{ rowIndex: 1, seq: 2 }],
     });
-    group?.readState.markRead({ seq: 4, topic: trip });
+    group?.reading.state.markRead({ seq: 4, topic: trip });
     await vi.waitFor(() => expect(group?.card().topics?.unread).toEqual({ [food]: 1 }));
     expect(group?.card().unread).toBe(0);
   });
@@ -953,7 +953,7 @@ describe('an open group', () => {
     node.started = starting.passed;
     const opening = group?.opener.reopen();
     await vi.waitFor(() => expect(node.opened).toHaveLength(2));
-    group?.readState.markRead({ seq: 3 });
+    group?.reading.state.markRead({ seq: 3 });
     starting.open();
     await opening;
     await vi.waitFor(() => expect(group?.snapshot().conversation.rowCount).toBe(3));

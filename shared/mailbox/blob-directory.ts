@@ -32,26 +32,28 @@ export class BlobDirectory {
   applyFinal(
     entry: Message & { readonly seq: Seq },
     roster: Pick<Roster, 'mayFinallyChooseRelays'>,
-  ): void {
-    this.applyPending(entry);
+  ): boolean {
+    const isChanged = this.applyPending(entry);
     const choice =
       recordTypeOf(entry.body) === FILE_SERVERS ? this.#pending.get(entry.id) : undefined;
-    if (choice === undefined) return;
+    if (choice === undefined) return isChanged;
     this.#pending.delete(entry.id);
     if (roster.mayFinallyChooseRelays(entry.author, entry.seq)) this.#committed = choice;
+    return true;
   }
 
-  applyPending(message: Message): void {
+  applyPending(message: Message): boolean {
     const { author, body, id } = message;
-    if (recordTypeOf(body) !== FILE_SERVERS && recordTypeOf(body) !== BLOB_POINTER) return;
+    if (recordTypeOf(body) !== FILE_SERVERS && recordTypeOf(body) !== BLOB_POINTER) return false;
     const [payload, record] = [payloadOf(body), retainableCopy(message)];
     if (payload.kind === 'file-servers' && this.#isSigned(message)) {
       this.#pending.set(id, { ...payload, record });
     } else if (payload.kind === 'blob-pointer') {
       const byAuthor = this.#pointers.get(payload.target) ?? new Map<PeerKey, LazilyChecked>();
-      if (byAuthor.has(author) && !this.#isSigned(message)) return;
+      if (byAuthor.has(author) && !this.#isSigned(message)) return false;
       this.#pointers.set(payload.target, byAuthor.set(author, { ...payload, record }));
     }
+    return true;
   }
 
   /** The newest pending choice of an admin, or else the last committed one. Null until an admin has decided. */

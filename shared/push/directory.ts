@@ -22,16 +22,18 @@ export class PushDirectory {
   }
 
   /** In log order. */
-  applyFinal(entry: Message): void {
-    if (!this.#isPushRecord(entry)) return;
+  applyFinal(entry: Message): boolean {
+    if (!this.#isPushRecord(entry)) return false;
     if (this.#pending.get(entry.author) === entry.id) this.#pending.delete(entry.author);
     else if (!this.#pending.has(entry.author)) this.#apply(entry);
+    return true;
   }
 
-  applyPending(message: Message): void {
-    if (!this.#isPushRecord(message)) return;
+  applyPending(message: Message): boolean {
+    if (!this.#isPushRecord(message)) return false;
     this.#pending.set(message.author, message.id);
     this.#apply(message);
+    return true;
   }
 
   #isPushRecord(message: Message): boolean {

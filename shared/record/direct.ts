@@ -56,7 +56,11 @@ export class AliasDirectory {
   }
 
   /** Returns whether the message is a new alias. */
-  apply({ author, body, id }: Message): boolean {
+  applyFinal(entry: Message): boolean {
+    return this.applyPending(entry);
+  }
+
+  applyPending({ author, body, id }: Message): boolean {
     const content = recordTypeOf(body) === ALIAS ? decodeRecord(body)?.content : undefined;
     if (content?.length !== ALIAS_BYTES) return false;
     const aliases = this.#byAuthor.get(author) ?? new Map<string, Uint8Array>();

@@ -36,8 +36,8 @@ test('the newest name applies, even while it is pending', () => {
 test('a name dates from the voter set or rename that introduced it; a member from the first of these', () => {
   const state = new GroupProfile(() => true);
   state.trackVoters(1, [{ key: ada }]);
-  expect(state.trackVoters(4, [{ key: ada }, { key: ben }])).toBe(true);
-  expect(state.trackVoters(5, [{ key: ben }])).toBe(false);
+  state.trackVoters(4, [{ key: ada }, { key: ben }]);
+  state.trackVoters(5, [{ key: ben }]);
   state.applyFinal(saying(7, 1, MEMBER_NAME, 'Ben'));
   state.applyFinal(saying(8, 1, MEMBER_NAME, 'Ben'));
   expect([state.sinceOf(ada), state.sinceOf(ben)]).toEqual([7, 4]);

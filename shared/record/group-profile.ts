@@ -63,12 +63,12 @@ export class GroupProfile {
     return true;
   }
 
-  /** Applies a final voter set. Returns true if it includes a first-time voter. */
-  trackVoters(seq: Seq, voters: readonly { readonly key: PeerKey }[]): boolean {
-    const newcomers = voters.filter(({ key }) => !this.#since.has(key));
-    for (const { key } of newcomers) this.#since.set(key, seq);
-    for (const { key } of voters) this.#trackJoined(key, seq);
-    return newcomers.length > 0;
+  /** Applies a final voter set. */
+  trackVoters(seq: Seq, voters: readonly { readonly key: PeerKey }[]): void {
+    for (const { key } of voters) {
+      if (!this.#since.has(key)) this.#since.set(key, seq);
+      this.#trackJoined(key, seq);
+    }
   }
 
   /** Applies a pending message. Returns true if the state may have changed. */

@@ -82,7 +82,7 @@ export const DELETION = define(64, 'member');
 export const GROUP_NAME = define(65, 'member', ['catch-up', 'welcome']);
 /** Holds the author's new name. */
 export const MEMBER_NAME = define(66, 'member', ['bookkeeping', 'catch-up', 'welcome']);
-/** The author has left the group permanently. No content. */
+/** The author's device has left the group; only a later name record of it cancels that. No content. */
 export const DEPARTURE = define(67, 'member', ['welcome']);
 /** The first of the membership records (membership.ts). The author creates an invite. */
 export const INVITE = define(68, 'custom');

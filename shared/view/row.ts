@@ -93,8 +93,8 @@ export interface ProtocolSummary {
   readonly elections: number;
   /** The last of the leaders elected; null if there was no election. */
   readonly leader: EpochPair | null;
-  /** Voters that returned in this run. */
+  /** Voters that returned within this summary. */
   readonly back: readonly PeerKey[];
-  /** Voters that dropped out in this run. */
+  /** Voters that dropped out within this summary. */
   readonly away: readonly PeerKey[];
 }

@@ -22,7 +22,7 @@ import { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
 import { DirectCommands } from '../replica-host/commands/direct-commands.ts';
 import { Greetings } from '../replica-host/commands/greetings.ts';
 import { ListCommands } from '../replica-host/commands/list-commands.ts';
-import { ListDirectory } from '../replica-host/commands/list-directory.ts';
+import { ListDirectory } from '../replica-host/list-directory.ts';
 import { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
 import { MessageCommands } from '../replica-host/commands/message-commands.ts';
 import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
@@ -91,11 +91,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const core: CoreRunner = new CoreRunner(store, metadata, {
     beforeTurn: () => outbox.flush(),
     send: (ready) => network.send(ready),
-    apply: (ready) => {
-      dispatcher.apply(ready);
-      mailbox.afterTurn(ready);
-      push.afterTurn(ready);
-    },
+    apply: (ready) => dispatcher.apply(ready),
     accepted: (message) => outbox.onStored(message),
     dropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });

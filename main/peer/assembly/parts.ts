@@ -9,7 +9,7 @@ import type { DeviceDeletions } from '../replica-host/commands/device-deletions.
 import type { DirectCommands } from '../replica-host/commands/direct-commands.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
 import type { ListCommands } from '../replica-host/commands/list-commands.ts';
-import type { ListDirectory } from '../replica-host/commands/list-directory.ts';
+import type { ListDirectory } from '../replica-host/list-directory.ts';
 import type { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
 import type { MessageCommands } from '../replica-host/commands/message-commands.ts';
 import type { OwnAdditions } from '../replica-host/commands/own-additions.ts';

@@ -15,40 +15,36 @@ type Source = 'live' | 'replay';
 
 export class ReadyDispatcher {
   readonly #deps: ReadyDispatcherDeps;
+  /** The parts that react to a turn's records and status, in order, before the host hears of them. */
+  readonly #settling: readonly { readonly afterTurn: (ready: Ready) => void }[];
 
   constructor(deps: ReadyDispatcherDeps) {
+    const { access, detached, forkOffers, members, online } = deps;
     this.#deps = deps;
+    this.#settling = [detached, access, online, members, forkOffers];
   }
 
-  /** Applies the committed entries, events and status of one `Ready`, the replica's output for one batch of inputs. */
-  apply({ committed, events, status: changed }: Ready): void {
-    const { access, clockMonitor, forkOffers, lifecycle, members, online, status } = this.#deps;
+  /** Applies one `Ready`, the replica's output for one batch of inputs, and reports the result to the peer's host. */
+  apply(ready: Ready): void {
+    const { clockMonitor, infoDirectory, lifecycle, mailbox, push, status } = this.#deps;
+    const { committed, events } = ready;
     clockMonitor.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
     for (const entry of committed) this.#applyFinal(entry, 'live');
-    this.#deps.detached.attach();
-    if (status.isDirty) access.enforce();
-    if (status.isDirty) this.#deps.infoDirectory.refresh();
-    access.disconnectUnconfirmed();
-    if (changed !== null) {
-      online.trackQuorum(changed);
-      forkOffers.trackQuorum(changed.established);
-    }
-    online.resetVoterBackoff();
-    if (changed?.established === true && changed.progress === null) members.announceFeatures();
-    forkOffers.emitIfDue();
+    for (const part of this.#settling) part.afterTurn(ready);
+    if (status.isDirty) infoDirectory.refresh();
     if (committed.length > 0 && !lifecycle.isClosingOrFailed)
       lifecycle.emit({ kind: 'final', entries: committed });
-    status.flush(changed);
+    status.flush(ready.status);
+    mailbox.afterTurn(ready);
+    push.afterTurn(ready);
   }
 
   #applyFinal(entry: Entry, source: Source): void {
-    const { access, additions, detached, directories, group, recentSource, status } = this.#deps;
+    const { access, additions, detached, directories, group, recentSource } = this.#deps;
     group.trackFirstEntry(entry);
-    const change = directories.applyFinal(entry);
-    if (change === 'roster') access.enforceAdmission(entry);
-    if (change !== null && source === 'live') status.invalidate();
+    if (directories.applyFinal(entry)) access.onFinalChange(entry);
     if (entry.kind !== 'message') return;
     this.#applyMessage(entry, entry, source);
     detached.trackArrival(entry.id);

@@ -1,11 +1,9 @@
-/**
- * One of the user's groups. It constructs and connects the group's parts,
- * and answers the requests about the group as a whole. Entries are emitted in order, and never for a cancelled attempt.
- */
+/** One of the user's groups. It constructs and connects the group's parts, and answers the requests about the group as a whole. */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type {
   FormError,
   GroupCard,
+  GroupEvent,
   GroupPhase,
   GroupRef,
   GroupSnapshot,
@@ -22,8 +20,8 @@ import { ClockOffsets } from './clock-offsets.ts';
 import { Conversation, type ConversationDeps, EMPTY_CONVERSATION_VIEW } from './conversation.ts';
 import { DirectChatState } from './direct-chat-state.ts';
 import { EarlyMessages } from './drafts/early-messages.ts';
-import { PeerEventHandler, type PeerEventHandlerDeps } from './peer-event-handler.ts';
-import { ReadMarkSync } from './reading/read-mark-sync.ts';
+import { createConversationListener } from './conversation-listener.ts';
+import { PeerEventHandler } from './peer-event-handler.ts';
 import { groupCardOf, ownMemberOf } from './group-card.ts';
 import { GroupOpener, type OpeningAttempt, type PeerReadyEvent } from './opening/group-opener.ts';
 import { MailboxSetup, type MailboxSetupDeps } from './mailbox/mailbox-setup.ts';
@@ -32,7 +30,9 @@ import { OverviewState } from './overview/overview-state.ts';
 import type { PeerHandle, PeerOpener } from './peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
 import { ReachabilityRequests } from './reachability.ts';
-import { ReadState } from './reading/read-state.ts';
+import { Reading } from './reading/reading.ts';
+import { ReportedStatus } from './reported-status.ts';
+import type { SettingsStore } from './settings-store.ts';
 import type { GroupSettings } from './settings-schema.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { TurnedAwayList } from './turned-away.ts';
@@ -40,7 +40,8 @@ import { hasRecipients } from './unreplicated.ts';
 import { logSourceOf, readMarksOf } from './open/conversation-sources.ts';
 import { OpenGroup } from './open/open-group.ts';
 
-export interface GroupSessionDeps extends PeerEventHandlerDeps {
+export interface GroupSessionDeps {
+  readonly store: SettingsStore;
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly views: Pick<ViewClient, 'open'>;
   readonly logger: Logger;
@@ -49,6 +50,10 @@ export interface GroupSessionDeps extends PeerEventHandlerDeps {
   readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
   /** Absent or null if this app uses no mailbox in any group. */
   readonly relayProvider?: MailboxSetupDeps['provider'];
+  /** Emits an event to the windows. */
+  readonly emit: (event: GroupEvent) => void;
+  /** The group's entry in the group list may have changed. */
+  readonly onCardChanged: () => void;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
 }
@@ -57,9 +62,8 @@ export interface GroupSessionDeps extends PeerEventHandlerDeps {
 export class GroupSession implements GroupHandlers {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
-  readonly readState: ReadState;
+  readonly reading: Reading;
   readonly overview: OverviewState;
-  readonly readMarkSync: ReadMarkSync;
   readonly presences: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailbox: MailboxSetup;
@@ -70,16 +74,16 @@ export class GroupSession implements GroupHandlers {
   readonly clockOffsets: ClockOffsets;
   readonly #deps: GroupSessionDeps;
   readonly #events: PeerEventHandler;
+  readonly #reported = new ReportedStatus();
   /** The key that identifies the user across their devices; null until the peer is ready. */
   #self: PersonKey | null = null;
 
   constructor(ref: GroupRef, deps: GroupSessionDeps) {
-    const { emit, notifier, onCardChanged, store } = deps;
+    const [{ onCardChanged, store }, reported] = [deps, this.#reported];
     this.ref = ref;
     this.#deps = deps;
     this.clockOffsets = new ClockOffsets(ref, store);
     this.turnedAway = new TurnedAwayList(ref, deps);
-    this.#events = new PeerEventHandler(this, deps);
     this.directChat = new DirectChatState(ref, {
       ...deps,
       onPartnerLeft: () => {
@@ -91,47 +95,6 @@ export class GroupSession implements GroupHandlers {
       onChanged: onCardChanged,
       postGreetings: () => {
         if (this.phase.kind !== 'open') this.peer?.latestInstance.mailbox.postGreetings();
-      },
-    });
-    const openerOptions = {
-      ...deps,
-      earlyMessages: this.earlyMessages,
-      presence: this.#events.presenceHooks(),
-      createOpenGroup: this.#createOpenGroup.bind(this),
-    };
-    this.opener = new GroupOpener(ref, openerOptions, this.#events);
-    this.reachability = new ReachabilityRequests(ref, {
-      ...deps,
-      opener: this.opener,
-      lastStatus: () => this.lastStatus,
-    });
-    this.readState = new ReadState(ref, {
-      store,
-      conversation: () => this.conversation,
-      isRendererStale: () => this.opener.attempt?.isShown === false,
-      onRead: () => {
-        this.presences.onRead();
-        this.readMarkSync.onReadHere();
-        notifier.onRead(ref);
-        onCardChanged();
-      },
-    });
-    this.overview = new OverviewState(ref, {
-      ...deps,
-      markAllRead: () => {
-        const seq = this.conversation?.allTopics.seq;
-        if (seq !== undefined) this.readState.markRead({ seq });
-      },
-    });
-    this.readMarkSync = new ReadMarkSync({
-      lastStatus: () => this.lastStatus,
-      pollStatus: () => this.peer?.status(),
-      readTo: () => this.settings?.readTo ?? 0,
-      send: (seq, to) => this.open?.peer.sendPresence({ kind: 'has-read', seq }, to),
-      raise: (marks) => this.readState.raise(marks),
-      onReadElsewhere: (unread) => {
-        if (unread === 0) notifier.onRead(ref, 'elsewhere');
-        emit({ kind: 'read-elsewhere', payload: unread });
       },
     });
     this.presences = new PresenceTracker({
@@ -147,6 +110,18 @@ export class GroupSession implements GroupHandlers {
       known: this.settings?.people ?? {},
       remember: (people) => store.updateGroupLater(ref, { people }),
     });
+    this.reading = new Reading(ref, {
+      ...deps,
+      presences: this.presences,
+      reported,
+      conversation: () => this.conversation,
+      peer: () => this.peer,
+      isRendererStale: () => this.opener.attempt?.isShown === false,
+    });
+    this.overview = new OverviewState(ref, {
+      ...deps,
+      markAllRead: () => this.reading.markAllRead(),
+    });
     this.traceSharing = new TraceSharing({
       isAllowed: () => store.settings().shareProtocol,
       onSubscribersChanged: () => this.#emitPresence(),
@@ -155,6 +130,32 @@ export class GroupSession implements GroupHandlers {
       ...deps,
       provider: deps.relayProvider ?? null,
       peer: () => this.peer,
+    });
+    const { clockOffsets, directChat, mailbox, overview, presences, reading } = this;
+    this.#events = new PeerEventHandler(ref, {
+      ...deps,
+      clockOffsets,
+      directChat,
+      mailbox,
+      overview,
+      presences,
+      reading,
+      reported,
+      traceSharing: this.traceSharing,
+      turnedAway: this.turnedAway,
+      opener: () => this.opener,
+    });
+    const openerOptions = {
+      ...deps,
+      earlyMessages: this.earlyMessages,
+      presence: this.#events.presenceHooks(),
+      createOpenGroup: this.#createOpenGroup.bind(this),
+    };
+    this.opener = new GroupOpener(ref, openerOptions, this.#events);
+    this.reachability = new ReachabilityRequests(ref, {
+      ...deps,
+      opener: this.opener,
+      lastStatus: () => this.lastStatus,
     });
   }
 
@@ -278,7 +279,7 @@ export class GroupSession implements GroupHandlers {
 
   /** The last status that the peer has reported, also after the group has ended. */
   get lastStatus(): PeerStatus | null {
-    return this.#events.lastStatus;
+    return this.#reported.last;
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
@@ -302,16 +303,21 @@ export class GroupSession implements GroupHandlers {
     const conversation = new Conversation({
       ...logSourceOf(peer, this),
       ...readMarksOf(this),
-      ...this.#events.conversationListener(
-        () => attempt === this.opener.attempt && attempt.isShown,
-      ),
+      ...createConversationListener(this.ref, {
+        ...this.#deps,
+        overview: this.overview,
+        reading: this.reading,
+        reported: this.#reported,
+        shown: () =>
+          attempt === this.opener.attempt && attempt.isShown ? this.conversation : null,
+      }),
       group: bytesOfHex(origin),
       self: this.#self,
       views,
       folder: store.folderOf(this.ref),
       wasTruncated: attempt.params.fork !== undefined,
-      isBehind: () => this.#events.isBehind,
-      isSentElsewhere: (message) => this.readMarkSync.isSentElsewhere(message),
+      isBehind: () => this.#reported.isBehind,
+      isSentElsewhere: (message) => this.reading.sync.isSentElsewhere(message),
       onFailed,
     });
     return new OpenGroup({

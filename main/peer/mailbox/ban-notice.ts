@@ -18,8 +18,8 @@ import type { MailStore } from './mail-store.ts';
 import type { NoticePoster } from './notice-poster.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';
 
-/** The least time between two notices of one peer. A joining browser accepts a notice that is this much older than its request. */
-const PAUSE_MS = 60_000;
+/** The least time between two notices of one peer. A joining browser accepts a notice from up to this long before its request. */
+const NOTICE_INTERVAL_MS = 60_000;
 const NOTICE_BYTES = 32;
 
 /**
@@ -82,7 +82,7 @@ export class BanNotices {
     this.#noticedAt = null;
     const outdatedAt =
       group.current === null
-        ? (joining?.requestedAt || wallNow()) - PAUSE_MS
+        ? (joining?.requestedAt || wallNow()) - NOTICE_INTERVAL_MS
         : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
     if (noticedAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
   }
@@ -100,7 +100,7 @@ export class BanNotices {
   post(): void {
     const { groupId, notices, state } = this.#deps;
     const id = groupId();
-    if (id === undefined || monotonicNow() - this.#postedAt < PAUSE_MS) return;
+    if (id === undefined || monotonicNow() - this.#postedAt < NOTICE_INTERVAL_MS) return;
     this.#postedAt = monotonicNow();
     // In a burst of posts the Nostr event's timestamp runs ahead of the clock, so it can't be compared with a letter's `sentAt`.
     const w = new ByteWriter();

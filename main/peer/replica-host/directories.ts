@@ -6,10 +6,18 @@ import { PushDirectory } from '../../../shared/push/directory.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../shared/record/group-profile.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
+import type { Roster } from '../../../shared/record/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { GroupState } from './membership/group-state.ts';
 import { votersIn } from './runtime/status.ts';
+
+/** A directory ignores the record types of the others. Each method returns whether the directory may have changed. */
+interface Directory {
+  applyPending(message: Message, roster: Roster): boolean;
+  /** Called in log order. */
+  applyFinal(entry: Entry, roster: Roster): boolean;
+}
 
 export class Directories {
   /** The names of the group and its members, their features, and who has left. */
@@ -22,6 +30,7 @@ export class Directories {
   /** Empty unless the group is a direct chat. */
   readonly aliases = new AliasDirectory();
   readonly #group: GroupState;
+  readonly #all: readonly Directory[];
 
   constructor(group: GroupState) {
     const { isSigned } = (this.#group = group);
@@ -30,6 +39,8 @@ export class Directories {
     this.mail = new MailDirectory({ isSigned, verify: verifySignature });
     this.blobs = new BlobDirectory(isSigned);
     this.push = new PushDirectory(isSigned);
+    const { aliases, blobs, mail, profile, push, topics } = this;
+    this.#all = [aliases, blobs, group.learners, mail, profile, push, topics];
   }
 
   /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */
@@ -38,38 +49,28 @@ export class Directories {
     this.#group.mutableRoster?.applyVoters(entry.seq, voters);
   }
 
-  /** Call in log order. Returns what the entry may have changed. */
-  applyFinal(entry: Entry): 'roster' | 'profile' | null {
-    const { admissionControl, learners, mutableRoster: roster } = this.#group;
+  /** Call in log order. Returns whether anything may have changed. */
+  applyFinal(entry: Entry): boolean {
     if (entry.kind === 'voters') {
       this.applyVoters(entry);
-      return this.profile.trackVoters(entry.seq, votersIn(entry)) ? 'profile' : null;
+      this.profile.trackVoters(entry.seq, votersIn(entry));
+      return true;
     }
-    if (entry.kind !== 'message' || !isControlRecord(entry.body)) return null;
-    if (roster !== undefined && this.topics.applyFinal(entry, roster)) return 'profile';
-    this.push.applyFinal(entry);
-    this.aliases.apply(entry);
-    if (roster !== undefined) this.blobs.applyFinal(entry, roster);
-    const isMail = roster !== undefined && this.mail.applyFinal(entry, roster);
-    if (learners.applyFinal(entry)) return 'profile';
-    const isRenamed = this.profile.applyFinal(entry);
-    if (roster?.applyFinal(entry) === true) {
-      admissionControl?.onFinal(entry);
-      return 'roster';
-    }
-    return isRenamed || isMail ? 'profile' : null;
+    return (
+      entry.kind === 'message' &&
+      this.#apply(entry, (directory, roster) => directory.applyFinal(entry, roster))
+    );
   }
 
-  /** Returns whether the message may have changed something. */
+  /** Returns whether anything may have changed. */
   applyPending(message: Message): boolean {
-    if (!isControlRecord(message.body)) return false;
-    const { learners, mutableRoster: roster } = this.#group;
-    if (roster !== undefined && this.topics.applyPending(message, roster)) return true;
-    this.push.applyPending(message);
-    this.aliases.apply(message);
-    this.blobs.applyPending(message);
-    if (this.mail.applyPending(message) || learners.applyPending(message)) return true;
-    const isRenamed = this.profile.applyPending(message);
-    return roster?.applyPending(message) === true || isRenamed;
+    return this.#apply(message, (directory, roster) => directory.applyPending(message, roster));
+  }
+
+  /** The roster comes last, so that the directories judge a record by the rights that its author had before it. */
+  #apply({ body }: Message, applyTo: (directory: Directory, roster: Roster) => boolean): boolean {
+    const roster = this.#group.mutableRoster;
+    if (roster === undefined || !isControlRecord(body)) return false;
+    return [...this.#all, roster].map((one) => applyTo(one, roster)).includes(true);
   }
 }

@@ -1,4 +1,4 @@
-/** The dependencies of the components that watch the log and the connections. base-parts.ts explains the layers. */
+/** The second layer of a peer's components. base-parts.ts explains the layers. */
 import type { BaseParts } from './base-parts.ts';
 import type { Directories } from './directories.ts';
 import type { History } from './history.ts';

@@ -9,7 +9,7 @@ import type { ClockMonitor } from './runtime/clock-monitor.ts';
 import type { Diagnostics } from './runtime/diagnostics.ts';
 import type { Refusals } from './runtime/refusals.ts';
 
-/** Adds what reacts to the log and the connections. Commands and features build on this layer. */
+/** Adds access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface HostParts extends GroupParts {
   readonly access: AccessEnforcer;
   readonly clockMonitor: ClockMonitor;

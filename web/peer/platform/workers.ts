@@ -1,4 +1,4 @@
-/** `Workers` without further threads: the pool of database files has one owner, so both servers run beside the peers. */
+/** `Workers` without further threads: only one worker can open the OPFS pool, so both servers run beside the peers. */
 import type { WorkerPort, Workers } from '../../../main/peer/platform/workers.ts';
 import type { StorageReply, StorageRequest } from '../../../main/peer/storage/storage-messages.ts';
 import { serveStorage } from '../../../main/peer/storage/storage-server.ts';

@@ -167,7 +167,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   scheduleReconcile(): void {
-    const hasSibling = ({ readMarkSync }: GroupSession): boolean => readMarkSync.hasOtherDevice;
+    const hasSibling = ({ reading }: GroupSession): boolean => reading.sync.hasOtherDevice;
     if (this.linked !== null) this.linked.sync.scheduleReconcile();
     else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
   }

@@ -83,7 +83,7 @@ async function quit(): Promise<void> {
 }
 
 async function draftIn(topic: string | null) {
-  await manager.get(group)?.readState.showTopic({ topic });
+  await manager.get(group)?.reading.state.showTopic({ topic });
   const snapshot = await windowSession.getSnapshot({ group });
   return [snapshot?.draft, snapshot?.draftTarget];
 }

@@ -360,6 +360,7 @@ export class GroupOpener {
     };
     const formError = formErrorFor(error, params.profile, context, freePort);
     if (isCurrent && !isStored) {
+      // No phase event: the window returns to the form, and never shows this group as ended.
       this.#phase = { kind: 'ended', error };
       this.#failure = {
         error: formError,

@@ -12,7 +12,10 @@ import type { GroupSettings } from '../settings-schema.ts';
 import type { GroupChange, SettingsStore } from '../settings-store.ts';
 
 export interface OverviewStateDeps {
-  readonly store: Pick<SettingsStore, 'bookmarks' | 'group' | 'saveBookmarks' | 'updateGroupNow'>;
+  readonly store: Pick<
+    SettingsStore,
+    'bookmarks' | 'group' | 'saveBookmarks' | 'updateGroupLater' | 'updateGroupNow'
+  >;
   readonly markAllRead: () => void;
   readonly emit: (event: GroupEvent) => void;
   /** The group's card may have changed. */
@@ -48,6 +51,14 @@ export class OverviewState implements OverviewStateHandlers {
   /** The user has opened the group on purpose. */
   onOpened(): void {
     if (this.#stored?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
+  }
+
+  /** Moves the group up in the list to the time of its newest text, if there is a new one. */
+  onActivity(newest: { readonly sentAt: number } | null): void {
+    // If an author's clock is ahead, the group must not stay at the top of the list.
+    const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
+    if (newest !== null) this.#deps.store.updateGroupLater(this.#ref, { activeAt });
+    this.#deps.onCardChanged();
   }
 
   /** The user has written in the group. */

@@ -21,7 +21,7 @@ import {
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import type { HostParts } from '../host-parts.ts';
 import { badCommand } from './command-errors.ts';
-import type { ListDirectory, ListResult } from './list-directory.ts';
+import type { ListDirectory, ListResult } from '../list-directory.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 export type { ListResult };

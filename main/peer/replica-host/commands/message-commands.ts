@@ -51,7 +51,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
 import type { HostParts } from '../host-parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
-import type { ListDirectory } from './list-directory.ts';
+import type { ListDirectory } from '../list-directory.ts';
 import { badCommandAsync, badCommand, onlyAdminsCan } from './command-errors.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';

@@ -34,20 +34,37 @@ export class AccessEnforcer {
   readonly #deps: AccessEnforcerDeps;
   /** The departed and removed members that the replica knows of. */
   #formerMembers: ReadonlySet<PeerKey> = new Set();
+  /** The roster or a directory has changed since the last {@link enforce}. */
+  #isDue = false;
 
   constructor(deps: AccessEnforcerDeps) {
     this.#deps = deps;
   }
 
-  /**
-   * Applies a pending record to the member state. Returns whether that state may have changed; if so, {@link enforce} must run
-   * once before the current `Ready` is finished.
-   */
+  /** Applies a pending record to the roster and the directories. Returns whether they may have changed. */
   applyPending(message: Message): boolean {
     if (!this.#deps.directories.applyPending(message)) return false;
     this.#persistOwnRemoval({ message, isFinal: false }, 'back');
-    this.#deps.status.invalidate();
+    this.#onChange();
     return true;
+  }
+
+  /** A committed entry may have changed the roster or a directory. */
+  onFinalChange(entry: Entry): void {
+    this.#onChange();
+    if (entry.kind !== 'message') return;
+    this.#deps.group.admissionControl?.onFinal(entry);
+    this.#enforceAdmission(entry);
+  }
+
+  #onChange(): void {
+    this.#isDue = true;
+    this.#deps.status.invalidate();
+  }
+
+  afterTurn(): void {
+    if (this.#isDue) this.enforce();
+    this.#disconnectUnconfirmed();
   }
 
   /**
@@ -66,7 +83,7 @@ export class AccessEnforcer {
   }
 
   /** If a committed entry is an invalid admission, disconnects its peer, or stops this peer if it is its own. */
-  enforceAdmission(entry: Entry): void {
+  #enforceAdmission(entry: Entry): void {
     const { group, lifecycle, online } = this.#deps;
     if (
       group.roster?.isFinalMember(group.self) === true &&
@@ -130,6 +147,7 @@ export class AccessEnforcer {
   /** Disconnects removed members, and reports removed and departed members to the replica. */
   enforce(): void {
     const { core, directories, group, lifecycle, online } = this.#deps;
+    this.#isDue = false;
     const removed = group.roster?.removed ?? new Map<PeerKey, Message>();
     if (removed.has(group.self)) {
       lifecycle.stopAsRemoved();
@@ -148,7 +166,7 @@ export class AccessEnforcer {
   }
 
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
-  disconnectUnconfirmed(): void {
+  #disconnectUnconfirmed(): void {
     const { group, online } = this.#deps;
     const unconfirmed = group.admissionControl?.takeUnconfirmed(monotonicNow()) ?? [];
     if (unconfirmed.length === 0) return;

@@ -1,4 +1,5 @@
 /** Tracks members' claims that the group has forked without this peer, and reports a claim once shared/fork-policy.ts accepts it. */
+import type { Ready } from '../../../../shared/protocol/ready.ts';
 import { type ForkOffer, reactionToFork } from '../../../../shared/fork-policy.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { monotonicNow } from '../../clock.ts';
@@ -24,9 +25,12 @@ export class ForkOffers {
     this.#disconnectedAt.set(key, monotonicNow());
   }
 
-  trackQuorum(established: boolean): void {
-    if (established) this.#withoutQuorumSince = null;
-    else this.#withoutQuorumSince ??= monotonicNow();
+  afterTurn({ status }: Ready): void {
+    if (status !== null)
+      this.#withoutQuorumSince = status.established
+        ? null
+        : (this.#withoutQuorumSince ?? monotonicNow());
+    this.#emitIfDue();
   }
 
   /** Handles the evidence in a GONE_ON refusal, by which a member says that the group has forked. */
@@ -40,11 +44,11 @@ export class ForkOffers {
     const heardAt = monotonicNow();
     const since = this.#offer?.by === by ? this.#offer.since : heardAt;
     this.#offer = { by, from, roots: evidence, since, heardAt };
-    this.emitIfDue();
+    this.#emitIfDue();
   }
 
   /** Emits `fork-offered` at most once for each member's fork. */
-  emitIfDue(): void {
+  #emitIfDue(): void {
     if (this.#offer === null) return;
     const { by, roots } = this.#offer;
     const reaction = reactionToFork(this.#offer, {

@@ -10,6 +10,7 @@ import {
   type PeerKey,
   type ReplicaStatus,
 } from '../../../../shared/model.ts';
+import type { Ready } from '../../../../shared/protocol/ready.ts';
 import { encodeFeatures } from '../../../../shared/record/contents.ts';
 import { FEATURES, RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
@@ -80,10 +81,11 @@ export class Members {
   }
 
   /**
-   * Records this build's features in the log, unless they are there. Call it only with a quorum: the first release shows a
+   * Records this build's features in the log, unless they are there. It waits for a quorum: the first release shows a
    * placeholder row for an unknown record while that is pending.
    */
-  announceFeatures(): void {
+  afterTurn({ status }: Ready): void {
+    if (status?.established !== true || status.progress !== null) return;
     const { directories, group, outbox } = this.#deps;
     const own = this.#featuresOf(group.self);
     if (this.#hasAnnouncedFeatures || directories.profile.featuresOf(group.self) === own) return;

@@ -80,13 +80,13 @@ test('feeds a chain to the replica once its predecessor is there and no catch-up
   detached.add([d, b, a]);
   status.progress = { at: 1, target: 9 };
   detached.trackArrival(GAP);
-  detached.attach();
+  detached.afterTurn();
   expect(fed).toEqual([]);
   status.progress = null;
-  detached.attach();
+  detached.afterTurn();
   expect(fed).toEqual([[a.id, b.id]]);
   for (const { id } of [a, b, d]) detached.trackArrival(id);
-  detached.attach();
+  detached.afterTurn();
   await detached.flush();
   expect([fed.length, detached.all(), existsSync(file)]).toEqual([1, [], false]);
 });
@@ -99,7 +99,7 @@ test('a start drops what the log has got since, and attaches what follows it', a
   await first.detached.close();
   const { detached, fed } = open({ folder: first.folder, logged: [a.id] });
   expect(idsOf(await detached.load([]))).toEqual([b.id]);
-  detached.attach();
+  detached.afterTurn();
   expect(fed).toEqual([[b.id]]);
 });
 

@@ -134,7 +134,7 @@ export class DetachedMessages {
    * Offers the replica the messages whose predecessors have arrived. Called after each `Ready`. During a catch-up it offers none,
    * since the catch-up is about to deliver them as entries.
    */
-  attach(): void {
+  afterTurn(): void {
     const { core } = this.#deps;
     this.#rewriteIfNeeded();
     if (this.#attachable.size === 0 || core.replica?.status().progress !== null) return;

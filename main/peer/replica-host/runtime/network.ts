@@ -261,10 +261,9 @@ export class PeerNetwork {
   }
 
   #onReachability(isFound: boolean, missing?: string): void {
-    const { core, events, lifecycle } = this.#deps;
+    const { events, lifecycle } = this.#deps;
     this.#reachability = isFound ? 'on' : 'blocked';
     events().changed();
-    core.schedule();
     if (isFound) return;
     if (missing !== undefined) {
       lifecycle.emit({ kind: 'error', error: missingAddonError(missing) });

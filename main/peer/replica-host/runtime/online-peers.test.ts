@@ -12,8 +12,7 @@ test('a peer expects the voters for as long as it has no quorum', () => {
   const resetBackoff = vi.fn();
   const online = new OnlinePeers({ connections: { resetBackoff } });
   for (const established of [false, true]) {
-    online.trackQuorum({ established, lists: [[1, 2, 3]] });
-    online.resetVoterBackoff();
+    online.afterTurn({ status: { established, lists: [[1, 2, 3]] } });
   }
   expect(resetBackoff.mock.calls).toEqual([[[1, 2, 3]], [[]]]);
 });

@@ -1,7 +1,7 @@
 /** What the connections tell about the other peers: who is connected, whom those hear, and what each one's HELLO has announced. */
 import { type Features, hasLearnerFlag } from '../../../../shared/features.ts';
-import type { PeerId, PeerKey, ReplicaStatus } from '../../../../shared/model.ts';
-import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
+import type { PeerId, PeerKey } from '../../../../shared/model.ts';
+import type { ConnectedPeer, Ready } from '../../../../shared/protocol/ready.ts';
 import type { PeerNetwork } from './network.ts';
 
 export class OnlinePeers {
@@ -58,12 +58,9 @@ export class OnlinePeers {
     this.#network.connections?.resetBackoff(ids);
   }
 
-  trackQuorum({ established, lists }: Pick<ReplicaStatus, 'established' | 'lists'>): void {
-    this.#neededVoters = established ? [] : lists.flat();
-  }
-
   /** Without a quorum the voters are dialled without backoff, since nothing signals the end of a partition. */
-  resetVoterBackoff(): void {
+  afterTurn({ status }: Ready): void {
+    if (status !== null) this.#neededVoters = status.established ? [] : status.lists.flat();
     this.#network.connections?.resetBackoff(this.#neededVoters);
   }
 }

@@ -1,8 +1,8 @@
 /** Computes the state of a list (poll, task, queue) from the log, for commands and for a headless peer, which has no view. */
-import type { MessageId, PersonKey, Seq } from '../../../../shared/model.ts';
-import { type Entry, type Message, messageOf } from '../../../../shared/protocol/types.ts';
-import type { List } from '../../../../shared/record/list.ts';
-import { payloadOf, verifiedPayloadOf } from '../../../../shared/record/payload.ts';
+import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
+import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
+import type { List } from '../../../shared/record/list.ts';
+import { payloadOf, verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_CLOSING,
   CLOSING,
@@ -13,17 +13,17 @@ import {
   OPTION,
   DEVICE_DELETION,
   REMOVAL,
-} from '../../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../../shared/record/record.ts';
+} from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
   foldPending,
   type MessageChange,
   contentAfterChanges,
-} from '../../../../shared/view/changes.ts';
-import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../../shared/view/fold.ts';
-import { leaverIn } from '../../../../shared/view/row.ts';
-import type { MemberGoneStep } from '../../../../shared/view/seats.ts';
-import type { HostParts } from '../host-parts.ts';
+} from '../../../shared/view/changes.ts';
+import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../shared/view/fold.ts';
+import { leaverIn } from '../../../shared/view/row.ts';
+import type { MemberGoneStep } from '../../../shared/view/seats.ts';
+import type { HostParts } from './host-parts.ts';
 
 export type ListDirectoryDeps = Pick<HostParts, 'group' | 'history' | 'status'>;
 
