@@ -169,7 +169,7 @@ export const OVERVIEW_STATE_REQUESTS = {
   pinGroup: inGroup({ isOn: v.boolean() }, done),
   /** Archiving a group unpins it. */
   archiveGroup: inGroup({ isOn: v.boolean() }, done),
-  /** Marks the group as unread, or all of it as read. */
+  /** With `isOn`, marks the group as unread; without, marks all of it as read. */
   markUnread: inGroup({ isOn: v.boolean() }, done),
   /** Adds or removes a bookmark. False if there are `BOOKMARKS_MAX` already. */
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),

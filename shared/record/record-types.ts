@@ -128,7 +128,7 @@ export const BROWSER_POLICY = define(84, 'custom');
 export const PUSH = define(85, 'member', ['bookkeeping']);
 /** Like {@link INVITE}, for another device of the author's person. A recovery needs this record once its author is retired. */
 export const DEVICE_INVITE = define(86, 'custom', ['catch-up', 'welcome']);
-/** Like {@link ADMISSION}, with such an invite. The new device has countersigned it. */
+/** Like {@link ADMISSION}, with a {@link DEVICE_INVITE}. The new device has countersigned it. */
 export const DEVICE_ADMISSION = define(87, 'custom', ['catch-up', 'welcome']);
 /** Ends the membership of one device. Its person stays. */
 export const RETIREMENT = define(88, 'custom', ['wall-time', 'catch-up', 'welcome']);

@@ -18,7 +18,7 @@ import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const FIRST_SCREEN_MS = 1_000;
-/** The longest that notes delay leaving a group. */
+/** Timeout for sending notes before leaving a group. */
 const LEAVING_MS = 5_000;
 
 export interface UserStateOptions

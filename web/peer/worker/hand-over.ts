@@ -10,7 +10,7 @@ import type { FileTree } from '../platform/storage/file-tree.ts';
 
 const DATA = '/data';
 const RETIRED = '/retired';
-/** A parcel that unpacks to more than this is none of ours. */
+/** Limit on the decompressed size. */
 const UNPACKED_BYTES_MAX = 4 * 1024 * 1024;
 
 const PATH = v.pipe(v.string(), v.regex(/^\/data(\/[\w-][\w.-]*)+$/));

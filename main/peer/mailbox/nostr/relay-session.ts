@@ -150,7 +150,7 @@ export class RelaySession {
     return this.holds(id, 'read-back');
   }
 
-  /** Ends an open session unless the relay says something soon. A browser can't ping, so this asks for an event that no relay has. */
+  /** Liveness probe: ends the session if no reply arrives. A browser can't ping, so this asks for an event that no relay has. */
   test(): void {
     if (this.#end !== null || this.#testDeadline.isSet) return;
     this.#testDeadline.within(TEST_MS);
