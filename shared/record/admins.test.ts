@@ -13,7 +13,7 @@ function goneOnTwice(): { admins: Admins; branches: ForkHistory } {
   ]);
   branches.trackVoters(10, [ben]);
   branches.trackVoters(20, [cleo]);
-  return { admins: Admins.of(founder, branches), branches };
+  return { admins: Admins.of([founder], branches), branches };
 }
 
 test('the member who forks a group is its interim admin until an admin joins the fork', () => {
@@ -45,14 +45,14 @@ test('an interim admin appoints only interim admins, and cannot act against an a
 
 test('an admin who forks the group stays an admin, regardless of who joins the fork', () => {
   const branches = new ForkHistory([{ from: 10, by: ben }]);
-  const admins = Admins.of(founder, branches);
+  const admins = Admins.of([founder], branches);
   admins.appoint(founder, ben, 5);
   branches.trackVoters(10, [ben]);
   branches.trackVoters(12, [ben, founder]);
   expect([...admins.all(12)].toSorted()).toEqual([founder, ben].toSorted());
   expect(admins.mayRemoveOrDemote(ben, founder, 12)).toBe(true);
   // A member who was dismissed before forking the group is only an interim admin.
-  const again = Admins.of(founder, branches);
+  const again = Admins.of([founder], branches);
   again.dismiss(ben, 5);
   expect([again.isAdmin(ben, 9), again.isAdmin(ben, 11)]).toEqual([false, true]);
 });

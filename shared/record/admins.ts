@@ -87,8 +87,9 @@ export class Admins {
     this.#ranked = new Map(ranked);
   }
 
-  static of(founder: PersonKey, forks: ForkHistory): Admins {
-    return new Admins(forks, [[founder, { rank: 0, since: 1 }]], (device) => device);
+  static of(founders: readonly PersonKey[], forks: ForkHistory): Admins {
+    const ranked = founders.map((founder) => [founder, { rank: 0, since: 1 }] as const);
+    return new Admins(forks, ranked, (device) => device);
   }
 
   copy(personOf = this.#personOf): Admins {

@@ -22,7 +22,7 @@ type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
  */
 export class LearnerDirectory {
   readonly #isSigned: IsSigned;
-  readonly #rights: () => Rights | undefined;
+  readonly #rights: () => Rights;
   readonly #final = new Map<PeerKey, LearnerStatement>();
   /** The first learner to be recorded with an id keeps it. */
   readonly #ids = new Map<PeerId, PeerKey>();
@@ -31,8 +31,8 @@ export class LearnerDirectory {
   #isForbidden = false;
   readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
 
-  /** `rights` is the group's roster; undefined until this peer has a group. */
-  constructor(isSigned: IsSigned, rights: () => Rights | undefined) {
+  /** `rights` is the group's roster. */
+  constructor(isSigned: IsSigned, rights: () => Rights) {
     this.#isSigned = isSigned;
     this.#rights = rights;
   }
@@ -40,7 +40,7 @@ export class LearnerDirectory {
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyFinal(entry: Message & { readonly seq: Seq }): boolean {
     const [payload, rights] = [this.#payloadOf(entry), this.#rights()];
-    if (payload === null || rights === undefined) return false;
+    if (payload === null) return false;
     const { after, author, id, seq } = entry;
     this.#pending.delete(id);
     this.#pendingPolicies.delete(id);
@@ -90,7 +90,7 @@ export class LearnerDirectory {
     const rights = this.#rights();
     let newest = this.#final.get(key);
     for (const each of this.#pending.values()) {
-      if (each.member.key !== key || rights?.isMember(key) !== true) continue;
+      if (each.member.key !== key || !rights.isMember(key)) continue;
       if (counts(each, rights, newest !== undefined)) newest = each;
     }
     return newest?.isLearner === true ? newest.member : null;
@@ -112,9 +112,9 @@ export class LearnerDirectory {
 
   /** The newest decision of an admin, pending or final. */
   get areForbidden(): boolean {
-    const admins = this.#rights()?.admins;
+    const admins = this.#rights().admins;
     const pending = [...this.#pendingPolicies.values()].findLast(({ author }) =>
-      admins?.has(author),
+      admins.has(author),
     );
     return pending === undefined ? this.#isForbidden : !pending.isAllowed;
   }

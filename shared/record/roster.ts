@@ -69,22 +69,23 @@ export class Roster {
   /** Hidden messages, each with the admin who hid it. */
   readonly #hidden = new Map<MessageId, PersonKey>();
 
-  /** `forks`: the group's forks, in log order. `isDirect`: see {@link RosterState.isDirect}. */
+  /** Without a `founder` the roster stays empty. `forks`: the group's forks, in log order. `isDirect`: see {@link RosterState.isDirect}. */
   constructor(
-    founder: PeerKey,
+    founder: PeerKey | null,
     checks: RosterChecks,
     forks: readonly ForkPoint[] = [],
     isDirect = false,
   ) {
     this.#checks = checks;
     this.#forks = new ForkHistory(forks);
-    this.#members.set(founder, [1, Infinity]);
+    const founders = founder === null ? [] : [founder];
+    for (const key of founders) this.#members.set(key, [1, Infinity]);
     this.#final = new RosterState({
-      admittedDevices: new Map([
-        [founder, { person: founder, admission: null, seq: 1, voucher: null }],
-      ]),
+      admittedDevices: new Map(
+        founders.map((key) => [key, { person: key, admission: null, seq: 1, voucher: null }]),
+      ),
       linked: new Map(),
-      adminRights: Admins.of(founder, this.#forks),
+      adminRights: Admins.of(founders, this.#forks),
       removed: new Map(),
       invites: new Map(),
       proofs: new Map(),

@@ -65,13 +65,13 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   const { access, core, group, network, online } = deps;
   if (exceedsReplyQueue(network, from, message)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
-  if (message.kind === 'join' && group.roster?.isFinalMember(key) !== true) return;
+  if (message.kind === 'join' && !group.roster.isFinalMember(key)) return;
   const wasNeverVoter = group.wasNeverVoter(key);
   if (wasNeverVoter && core.replica?.acceptsFrom(from, message) === false) return;
-  const verified = wasNeverVoter ? group.signatures?.withoutForgeries(message, key) : message;
+  const verified = wasNeverVoter ? group.known?.verifier.withoutForgeries(message, key) : message;
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => core.replica?.pendingMessage(id);
-  if (group.signatures?.areIntact(verified, pending) === false) {
+  if (group.known?.verifier.areIntact(verified, pending) === false) {
     const what = 'a forged or altered message';
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
     return;
@@ -93,7 +93,7 @@ function onCompactEntries(
   const { core, group } = deps;
   const compact = decodeCompactEntries(content);
   if (compact === null) return false;
-  const origin = group.current?.origin;
+  const origin = group.known?.origin;
   if (origin === undefined || core.replica?.acceptsFrom(from, compact.head) === false) return true;
   const message = compact.expand(origin);
   if (message !== null) onMessage(deps, from, key, message);

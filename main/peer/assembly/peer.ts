@@ -8,7 +8,6 @@ import type { PeerEvent } from '../peer-event.ts';
 import type { Presence } from '../../../shared/protocol/presence.ts';
 import type { Decisions } from '../../../shared/record/roster.ts';
 import { ok, type Result } from '../../../shared/result.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
@@ -123,7 +122,7 @@ function publicApiOf(parts: AssembledPeer) {
 
     /** The roster's verdicts on the committed records from `seq` on. */
     decisionsFrom(seq: Seq): Decisions {
-      return parts.group.roster?.decisionsFrom(seq) ?? NOTHING_DECIDED;
+      return parts.group.roster.decisionsFrom(seq);
     },
 
     /** The measured clock offsets of the members. */

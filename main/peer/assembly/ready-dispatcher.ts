@@ -120,8 +120,7 @@ export class ReadyDispatcher {
   #replayPending(detached: readonly Message[], pending: readonly Message[]): void {
     const deferred: Message[] = [];
     for (const message of detached) {
-      if (this.#deps.group.roster?.isMember(message.author) === true)
-        this.#applyPending(message, 'replay');
+      if (this.#deps.group.roster.isMember(message.author)) this.#applyPending(message, 'replay');
       else deferred.push(message);
     }
     for (const message of [...pending, ...deferred]) this.#applyPending(message, 'replay');

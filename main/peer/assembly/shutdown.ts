@@ -63,7 +63,7 @@ export class Shutdown {
       this.#becomeReadOnly();
       return;
     }
-    const removal = group.roster?.removed.get(group.self);
+    const removal = group.roster.removed.get(group.self);
     const by = status.current().members.find(({ key }) => key === removal?.author)?.name ?? null;
     const what =
       recordTypeOf(removal?.body) === RETIREMENT ? 'retired this device in' : 'removed you from';

@@ -77,17 +77,17 @@ export class Startup {
     this.#awaitsMail = await this.#deps.mailbox.open();
     // Files load in the background: there may be thousands, and no message depends on them.
     void files.load(durable === null ? [] : this.#fileRecords(durable));
-    const { current } = group;
-    if (current === null) {
+    const { known } = group;
+    if (known === null) {
       // The inviter's address may have changed. This peer need not be announced yet.
       if (checkedOptions.invite !== null) network.discover(checkedOptions.invite.group, null);
     } else if (isFounder) {
-      await this.#foundGroup(current);
+      await this.#foundGroup(known);
     } else if (durable !== null) {
       // Renewed at each start: the stored invite's maker may have left, and a fork changes the group's id.
-      void group.saveLocalInvite(current);
+      void group.saveLocalInvite(known);
       this.#startReplica(
-        current,
+        known,
         first === undefined ? durable : { ...durable, founderId: first.epoch.leader },
       );
     }
@@ -121,7 +121,7 @@ export class Startup {
   #isFounder(): boolean {
     const { checkedOptions, group, metadata } = this.#deps;
     const { code, invite, seeds } = checkedOptions;
-    if (group.current !== null || invite !== null || code !== null) return false;
+    if (group.known !== null || invite !== null || code !== null) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
       return (

@@ -28,7 +28,6 @@ export class InfoDirectory {
    */
   apply(message: Message, entry: Entry | null): boolean {
     const { roster } = this.#deps.group;
-    if (roster === undefined) return false;
     return entry === null
       ? this.info.applyPending(message, roster)
       : this.info.applyFinal(entry, roster);
@@ -46,9 +45,9 @@ export class InfoDirectory {
 
   #currentPeople(): ReadonlySet<PersonKey> {
     const { directories, group } = this.#deps;
-    const devices = [...(group.roster?.admittedDevices.keys() ?? [])];
+    const devices = [...group.roster.admittedDevices.keys()];
     const current = devices.filter(
-      (key) => group.roster?.isMember(key) && !directories.profile.departed.has(key),
+      (key) => group.roster.isMember(key) && !directories.profile.departed.has(key),
     );
     return new Set(current.map((key) => group.personOf(key)));
   }
@@ -68,7 +67,6 @@ export class InfoDirectory {
 
   #describe(member: MemberDevice): MemberDevice {
     const { roster } = this.#deps.group;
-    if (roster === undefined) return member;
     const who = roster.personOf(member.key);
     if (this.#colours?.has(who) !== true && roster.admittedDevices.has(member.key))
       this.#colours = memberColoursOf(roster);

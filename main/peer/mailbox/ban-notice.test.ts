@@ -9,7 +9,7 @@ test.each([
   (offset, count) => {
     const errors = [];
     const notices = new BanNotices({
-      group: { current: {}, learners: {} },
+      group: { known: {}, learners: {} },
       groupId: () => new Uint8Array(16),
       isLearner: true,
       lifecycle: { emit: (event) => errors.push(event) },

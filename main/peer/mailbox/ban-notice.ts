@@ -34,7 +34,7 @@ function timeOf({ content, createdAt }: RelayItem): number {
 export interface BanNoticesDeps {
   readonly group: GroupState;
   /** The id of the group that this peer is in, or wants to join. */
-  readonly groupId: () => Uint8Array | undefined;
+  readonly groupId: () => Uint8Array | null;
   readonly isLearner: boolean;
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
   readonly notices: Pick<NoticePoster, 'post'>;
@@ -57,7 +57,7 @@ export class BanNotices {
   /** The tags to subscribe to. */
   tags(): readonly string[] {
     const id = this.#deps.groupId();
-    return this.#deps.isLearner && id !== undefined ? [banTagOf(id)] : [];
+    return this.#deps.isLearner && id !== null ? [banTagOf(id)] : [];
   }
 
   /** Returns false if the item is no notice. */
@@ -66,7 +66,7 @@ export class BanNotices {
     if (tag === null || !this.tags().includes(tag)) return false;
     const { group, roster } = this.#deps;
     // A joining peer knows no member's keys.
-    if (group.current === null || roster.others.some(({ nostr }) => nostr === author))
+    if (group.known === null || roster.others.some(({ nostr }) => nostr === author))
       this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(item));
     return true;
   }
@@ -81,7 +81,7 @@ export class BanNotices {
     if (noticedAt === null) return;
     this.#noticedAt = null;
     const outdatedAt =
-      group.current === null
+      group.known === null
         ? (joining?.requestedAt || wallNow()) - NOTICE_INTERVAL_MS
         : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
     if (noticedAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
@@ -100,7 +100,7 @@ export class BanNotices {
   post(): void {
     const { groupId, notices, state } = this.#deps;
     const id = groupId();
-    if (id === undefined || monotonicNow() - this.#postedAt < NOTICE_INTERVAL_MS) return;
+    if (id === null || monotonicNow() - this.#postedAt < NOTICE_INTERVAL_MS) return;
     this.#postedAt = monotonicNow();
     // In a burst of posts the Nostr event's timestamp runs ahead of the clock, so it can't be compared with a letter's `sentAt`.
     const w = new ByteWriter();

@@ -24,7 +24,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
     detached: { all: () => detached, flush },
     group: {
       devicesErasedBy: () => [],
-      current: { id: GROUP },
+      known: { id: GROUP },
       forks: [],
       isSigned: (one) => verifier.isSignedByAuthor(one),
     },

@@ -66,7 +66,7 @@ export class LetterComposer {
   /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
   async snapshot(): Promise<ReplicaSnapshot | null> {
     const { core, detached, group, network, readTo, roster, state } = this.#deps;
-    const [log, current] = [core.replica?.inspect(), group.current];
+    const [log, current] = [core.replica?.inspect(), group.known];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
     const pending = withoutDeletedContent(uncommittedInReplica(log), detached.all(), group);
@@ -129,7 +129,9 @@ export class LetterComposer {
     const isUnheard = ({ member }: MailDevice): boolean =>
       (state.data.members[member.key]?.letterAt ?? 0) === 0;
     const isNeeded = group.forks.length > 0 && roster.others.some(isUnheard);
-    return (isNeeded ? group.admissionControl?.forkEvidence() : undefined) ?? new Uint8Array(0);
+    return (
+      (isNeeded ? group.known?.admissionControl.forkEvidence() : undefined) ?? new Uint8Array(0)
+    );
   }
 
   /** Asks the state machine what to post, and reads the entries that it wants to see. */
@@ -177,9 +179,9 @@ export class LetterComposer {
   async entryRunOf(entries: readonly Entry[]): Promise<EntryRun | null> {
     const { group, store } = this.#deps;
     const [first] = entries;
-    if (first === undefined || group.current === null) return null;
+    if (first === undefined || group.known === null) return null;
     if (first.seq === 1)
-      return { prev: POSITION_ZERO, prevHash: groupHash(sha256, group.current.origin), entries };
+      return { prev: POSITION_ZERO, prevHash: groupHash(sha256, group.known.origin), entries };
     const [before] = await store.readEntries({
       from: first.seq - 1,
       to: first.seq - 1,

@@ -73,7 +73,7 @@ test.each([
       durable: nothing,
       isBound: () => false,
     },
-    group: { current, self: '', signatures: {} },
+    group: { known: current, self: '', isIntact: () => true, roster: { removed: new Map() } },
     access: { applyRemovals: nothing },
     detached: { flush: nothing },
     onLetter: () => undefined,

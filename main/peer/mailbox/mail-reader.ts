@@ -72,7 +72,7 @@ export class MailReader {
     const { directories, group } = this.#deps;
     const { key } = letter.sender;
     const device = directories.mail.deviceOf(key);
-    return device?.nostr === nostr && device.box === box && group.roster?.isMember(key) === true;
+    return device?.nostr === nostr && device.box === box && group.roster.isMember(key);
   }
 
   /** The caller has authenticated the senders. */
@@ -84,7 +84,7 @@ export class MailReader {
     );
     access.applyRemovals(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
     const kept = valid
-      .filter(({ letter }) => group.roster?.removed.has(letter.sender.key) !== true)
+      .filter(({ letter }) => !group.roster.removed.has(letter.sender.key))
       .map((one) => ({ ...one, letter: withSignedCheckpoints(one.letter) }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
     const letters = kept.map(({ letter }) => letter);
@@ -104,11 +104,11 @@ export class MailReader {
   /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
   #isOfGroup(letter: Letter): boolean {
     const { forkOffers, group, state } = this.#deps;
-    if (group.current !== null && bytesEqual(letter.group, group.current.id)) return true;
+    if (group.known !== null && bytesEqual(letter.group, group.known.id)) return true;
     if (
-      group.current !== null &&
+      group.known !== null &&
       letter.fork.length > 0 &&
-      group.admissionControl?.forkRefusalFor(letter.group) === null
+      group.known.admissionControl.forkRefusalFor(letter.group) === null
     ) {
       state.keepForkEvidence(letter.fork);
       forkOffers.receive(letter.fork);
@@ -132,9 +132,8 @@ export class MailReader {
    * letter's entries, which must form a hash chain.
    */
   #isIntact(letter: Letter): boolean {
-    const verifier = this.#deps.group.signatures;
-    if (verifier === null || !recordsIn(letter).every((one) => verifier.isIntact(one)))
-      return false;
+    const { group } = this.#deps;
+    if (group.known === null || !recordsIn(letter).every(group.isIntact)) return false;
     return letter.run === null || this.#entries.addRun(letter.run);
   }
 
@@ -205,7 +204,7 @@ export class MailReader {
       // A record's signature is bound to the history and not to one fork, so a CHECKPOINT record counts only for seqs before its own.
       const isFinal =
         'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
-      return isFinal && payload.seq >= (group.current?.roots.fork?.from ?? 0)
+      return isFinal && payload.seq >= (group.known?.roots.fork?.from ?? 0)
         ? [{ by: record.author, seq: payload.seq, hash: payload.hash }]
         : [];
     });
@@ -236,7 +235,7 @@ export class MailReader {
   /** A replica with an empty log trusts any signer. Its first entries must come from the founder or with its welcome. */
   #mayExtendLog(by: PeerKey): boolean {
     const { core, group } = this.#deps;
-    const mayBegin = by === group.current?.roots.founder || this.#welcomeSigners.has(by);
+    const mayBegin = by === group.known?.roots.founder || this.#welcomeSigners.has(by);
     return (this.#commit > 0 || mayBegin) && core.replica?.trustsCheckpointBy(by) === true;
   }
 

@@ -32,12 +32,12 @@ export class MailRoster {
   /** The group's current relays, without the replaced ones. */
   get relays(): readonly string[] {
     const { directories, group } = this.#deps;
-    return group.roster === undefined ? [] : directories.mail.relays(group.roster);
+    return directories.mail.relays(group.roster);
   }
 
   get fileServerChoice(): ReturnType<BlobDirectory['choice']> {
     const { directories, group } = this.#deps;
-    return group.roster === undefined ? null : directories.blobs.choice(group.roster);
+    return directories.blobs.choice(group.roster);
   }
 
   get fileServers(): readonly string[] {
@@ -64,7 +64,6 @@ export class MailRoster {
    */
   get #published(): readonly MailDevice[] {
     const { directories, group } = this.#deps;
-    if (group.roster === undefined) return [];
     return directories.mail
       .devices(group.roster, directories.profile.departed)
       .filter(({ box }) => !isLowOrderKey(box));
@@ -99,13 +98,13 @@ export class MailRoster {
     const pending = () =>
       core.replica === null ? [] : uncommittedInReplica(core.replica.inspect());
     const wall = wallNow();
-    const open = [...(roster?.invites.values() ?? [])].filter(
-      (one) => isUsableWithinGrace(one, wall) && roster?.isMakerEntitled(one) === true,
+    const open = [...roster.invites.values()].filter(
+      (one) => isUsableWithinGrace(one, wall) && roster.isMakerEntitled(one),
     );
     return {
-      replaced: roster === undefined ? [] : directories.mail.replaced(roster, pending),
+      replaced: directories.mail.replaced(roster, pending),
       invitedAt: (key) =>
-        roster?.invites.get(roster.admittedDevices.get(key)?.admission?.invite.key ?? '')?.madeAt ??
+        roster.invites.get(roster.admittedDevices.get(key)?.admission?.invite.key ?? '')?.madeAt ??
         0,
       oldestInviteAt: Math.min(...open.map(({ madeAt }) => madeAt ?? 0)),
     };
@@ -115,11 +114,9 @@ export class MailRoster {
   get unreachable(): readonly PeerKey[] {
     const { directories, group } = this.#deps;
     const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);
-    return [...(group.roster?.admittedDevices.keys() ?? [])].filter(
+    return [...group.roster.admittedDevices.keys()].filter(
       (key) =>
-        !reachable.has(key) &&
-        group.roster?.isMember(key) === true &&
-        !directories.profile.departed.has(key),
+        !reachable.has(key) && group.roster.isMember(key) && !directories.profile.departed.has(key),
     );
   }
 

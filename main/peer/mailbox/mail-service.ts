@@ -109,7 +109,7 @@ export class MailService {
   readonly #heartbeats = new Map<PeerKey, Seq>();
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
-    const { forkOffers, group, identity, invite, network, presence } = deps;
+    const { forkOffers, group, identity, network, presence } = deps;
     const { onChange, relays, ringing, roster, state } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     this.#welcomes = new WelcomeSightings({ group, machine: state.machine, roster });
@@ -162,7 +162,7 @@ export class MailService {
       notices,
       roster,
       state,
-      groupId: () => group.current?.id ?? invite?.group,
+      groupId: () => group.id,
       isLearner: network.isLearner,
       lifecycle: deps.lifecycle,
     });
@@ -292,8 +292,8 @@ export class MailService {
   }
 
   get #welcomeTag(): string | null {
-    const id = this.#deps.group.current?.id ?? this.#deps.invite?.group;
-    return this.#owner.state.data.joining === null || id === undefined
+    const { id } = this.#deps.group;
+    return this.#owner.state.data.joining === null || id === null
       ? null
       : welcomeTagOf(id, this.#keys.box);
   }
@@ -442,21 +442,17 @@ export class MailService {
   }
 
   async #applyInbox(): Promise<void> {
-    const { core, group, invite, join } = this.#deps;
-    const sought = group.current?.id ?? invite?.group;
+    const { core, group, join } = this.#deps;
+    const sought = group.id;
     const inbox = this.#inbox;
-    if (
-      inbox.length === 0 ||
-      sought === undefined ||
-      (group.current !== null && core.replica === null)
-    )
+    if (inbox.length === 0 || sought === null || (group.known !== null && core.replica === null))
       return;
     this.#inbox = [];
     const welcomes = inbox.flatMap((one) => {
       const learned = groupOfWelcome(one.letter, sought);
       return learned === null ? [] : [{ one, learned }];
     });
-    if (group.current === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
+    if (group.known === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
     if (core.replica === null) return;
     const letters = inbox.filter(
       (one) =>
@@ -486,7 +482,7 @@ export class MailService {
         encodeMailKeys(signedMailKeys(this.#keys, network.member)),
       );
     }
-    if (group.current?.roots.fork?.by === group.self) state.announceForkOnce();
+    if (group.known?.roots.fork?.by === group.self) state.announceForkOnce();
     const strangers = roster.others
       .map(({ member }) => member)
       .filter(({ key }) => !core.known.has(key) && !this.#introduced.has(key));
@@ -508,7 +504,7 @@ export class MailService {
 
 /** Null for a peer that has nothing to put into a join request, such as one that came with a join code. */
 function joinStageOf({ group, invite }: MailServiceDeps): JoinStage | null {
-  const { admission, current } = group;
-  if (current === null) return invite && { kind: 'invited', invite };
-  return admission && { kind: 'admitted', admission, group: current };
+  const { admission, known } = group;
+  if (known === null) return invite && { kind: 'invited', invite };
+  return admission && { kind: 'admitted', admission, group: known };
 }

@@ -192,9 +192,9 @@ export class Mailbox {
   /** Called after the log is replayed and before the replica starts. Resolves with whether the replica has to wait for its mail. */
   async open(): Promise<boolean> {
     const { group, invite, options, store } = this.#deps;
-    const inviteRelays = group.current === null ? (invite?.relays ?? []) : [];
+    const inviteRelays = group.known === null ? (invite?.relays ?? []) : [];
     const mayBeJoining =
-      group.current !== null &&
+      group.known !== null &&
       store.stored.group !== null &&
       (store.stored.durable?.commitIndex ?? 0) === 0;
     const isWanted =
@@ -297,9 +297,9 @@ export class Mailbox {
   }
 
   async #loadState(): Promise<MailStore | null> {
-    const { core, folder, group, invite, logger } = this.#deps;
-    const id = group.current?.id ?? invite?.group;
-    if (this.#state !== null || id === undefined) return this.#state;
+    const { core, folder, group, logger } = this.#deps;
+    const { id } = group;
+    if (this.#state !== null || id === null) return this.#state;
     const { MailStore } = await import('./mail-store.ts');
     const state = await MailStore.load(folder, id, logger);
     for (const [key, { bound }] of core.known) if (bound) this.#voters.add(key);
@@ -414,7 +414,7 @@ export class Mailbox {
     if (this.#reported.status === before.status) return;
     status.invalidate();
     // A joining peer has no replica, and so no turns.
-    if (group.current === null) lifecycle.emit({ kind: 'status', status: status.current() });
+    if (group.known === null) lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
   #currentStatus(unposted: number): MailboxStatus | null {

@@ -33,7 +33,7 @@ export class ServerCommands {
   chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
-    if (group.roster?.mayChooseRelays(group.self) !== true)
+    if (!group.roster.mayChooseRelays(group.self))
       return onlyAdminsCan('choose the relays of the mailbox');
     if (unique.length > RELAYS_MAX)
       return badCommandAsync(`the mailbox has at most ${RELAYS_MAX} relays`);
@@ -49,8 +49,7 @@ export class ServerCommands {
   chooseFileServers({ servers }: FileServerChoice, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(servers)];
-    if (group.roster?.mayChooseRelays(group.self) !== true)
-      return onlyAdminsCan('choose the file servers');
+    if (!group.roster.mayChooseRelays(group.self)) return onlyAdminsCan('choose the file servers');
     if (unique.length > FILE_SERVERS_MAX)
       return badCommandAsync(`a group has at most ${FILE_SERVERS_MAX} file servers`);
     if (!unique.every(isFileServerUrl))

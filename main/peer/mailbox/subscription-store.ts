@@ -45,7 +45,7 @@ export class SubscriptionStore {
     for (const one of received) {
       const { owner, signature, version } = one;
       const hasRoom =
-        group.roster?.isMember(owner) === true || Object.keys(subscriptions).length < DEVICES_MAX;
+        group.roster.isMember(owner) || Object.keys(subscriptions).length < DEVICES_MAX;
       if (!hasRoom || version <= (subscriptions[owner]?.version ?? 0)) continue;
       if (!verifySignature(owner, subscriptionSignedBytes(one), bytesOfHex(signature))) continue;
       subscriptions[owner] = one;
@@ -58,7 +58,7 @@ export class SubscriptionStore {
     const { directories, group, state } = this.#deps;
     const { subscriptions } = state.data;
     for (const owner of Object.keys(subscriptions))
-      if (group.roster?.removed.has(owner) === true || directories.profile.departed.has(owner))
+      if (group.roster.removed.has(owner) || directories.profile.departed.has(owner))
         Reflect.deleteProperty(subscriptions, owner);
   }
 }

@@ -18,7 +18,7 @@ import {
   mayMove,
   type MessageChange,
 } from '../../../shared/view/changes.ts';
-import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../shared/view/fold.ts';
+import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import { listAfter, type MemberGoneStep } from '../../../shared/view/seats.ts';
 import type { History } from '../replica-host/history.ts';
@@ -140,7 +140,7 @@ class RecordIndex {
   constructor(deps: HighlightDeps, scope: LogScope) {
     this.#deps = deps;
     this.#scope = scope;
-    this.#decided = deps.group.roster?.decisionsFrom(1) ?? NOTHING_DECIDED;
+    this.#decided = deps.group.roster.decisionsFrom(1);
   }
 
   async load(): Promise<void> {
@@ -205,7 +205,7 @@ class RecordIndex {
     const records = this.#recordsOf(message, history.isSigned);
     if (records.length === 0) return [];
     const counts = (one: Message): boolean =>
-      group.roster?.isMember(one.author) === true && history.hasEffect(one);
+      group.roster.isMember(one.author) && history.hasEffect(one);
     if (!records.every((one) => recordTypeOf(one.body) === PICK || counts(one))) return [];
     const before = message.after === null ? undefined : await this.find(message.after);
     return before !== undefined && assignedTopicIn(before.body) !== null

@@ -16,7 +16,7 @@ import type { RelayItem } from '../network/nostr-relays.ts';
 const WAITING_MAX = 256;
 
 export interface WelcomeSightingsDeps {
-  readonly group: Pick<GroupState, 'current'>;
+  readonly group: Pick<GroupState, 'known'>;
   readonly machine: MailMachine;
   readonly roster: Pick<MailRoster, 'others'>;
 }
@@ -42,7 +42,7 @@ export class WelcomeSightings {
   /** Call after the mail is applied. `isComplete` means that all mail was read, so no further recipient will turn up. */
   report(isComplete: boolean): void {
     const { group, machine, roster } = this.#deps;
-    const id = group.current?.id;
+    const id = group.known?.id;
     if (id === undefined || this.#waiting.length === 0) return;
     const keys = new Map(
       roster.others.map(({ box, member }) => [welcomeTagOf(id, box), member.key]),

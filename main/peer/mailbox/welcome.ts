@@ -48,7 +48,7 @@ export async function composeWelcome(
   const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
   const uncommitted = [...detached.all(), ...attached];
-  const credentials = group.admissionControl?.credentialsOf(group.self) ?? null;
+  const credentials = group.known?.admissionControl.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
   const current = status.current().members.filter(isCurrentMember);
   const members = current
@@ -78,7 +78,7 @@ async function partialRecords(
   const control = await membershipRecords(deps, scope, room - NEWEST_BYTES);
   const admitted = new Set(control.filter(({ body }) => isAdmission(body)).map(subjectOf));
   const isIntroduced = (device: PeerKey): boolean =>
-    admitted.has(device) || group.roster?.admittedDevices.get(device)?.admission === null;
+    admitted.has(device) || group.roster.admittedDevices.get(device)?.admission === null;
   const free = room - bytesOf(control);
   const highlights = await highlightRecords(
     deps,
@@ -116,7 +116,7 @@ export async function bootstrapRecordsOf(
 function isVoidAdmission({ body, id }: Message, { roster }: GroupState): boolean {
   const payload = payloadOf(body);
   return (
-    payload.kind === 'admission' && roster?.admittedDevices.get(payload.who)?.voucher?.id !== id
+    payload.kind === 'admission' && roster.admittedDevices.get(payload.who)?.voucher?.id !== id
   );
 }
 

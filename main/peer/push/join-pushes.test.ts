@@ -14,7 +14,7 @@ test('members who have opened the chat come before those whose subscription ends
     subscriptions: byKey(() => ({})),
   };
   const pushes = createJoinPushes({
-    group: { self: keyOf(1), everyDeviceOf: () => [] },
+    group: { roster: {}, self: keyOf(1), everyDeviceOf: () => [] },
     mail,
     status: { current: () => ({ members, groupName: '' }) },
     subscribers: {

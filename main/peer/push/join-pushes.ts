@@ -50,7 +50,7 @@ export function createJoinPushes({
    */
   function addressees(): readonly Addressee[] {
     // A direct chat's acceptance has its own push.
-    if (group.roster?.direct) return [];
+    if (group.roster.direct) return [];
     const dayOf = (device: PeerKey): number =>
       Math.floor((mail.members[device]?.heardAt ?? 0) / DAY_MS);
     // A page replaces the subscription of its join request when it first opens the group, and only the inviter can renew a join push.

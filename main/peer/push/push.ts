@@ -38,7 +38,7 @@ export class Push {
   /** The invites that were revoked. Their holders may still have a join push for this device. */
   revokedInvites(): readonly PeerKey[] {
     const { group } = this.#deps;
-    return [...(group.roster?.invites.values() ?? [])].flatMap(({ device, isRevoked, key }) =>
+    return [...group.roster.invites.values()].flatMap(({ device, isRevoked, key }) =>
       isRevoked && device === undefined ? key : [],
     );
   }

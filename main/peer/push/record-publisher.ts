@@ -48,7 +48,7 @@ export class PushRecordPublisher {
   reconcile(): void {
     const { directories, group, identity, mailbox, members, status, transport } = this.#deps;
     const [wanted, published] = [this.#wanted, directories.push.all.get(group.self)];
-    if (this.#isWriting || group.roster?.isMember(group.self) !== true) return;
+    if (this.#isWriting || !group.roster.isMember(group.self)) return;
     const older = new Set(
       membersWithout(FEATURE.ringing, status.current().members).map(({ key }) => key),
     );

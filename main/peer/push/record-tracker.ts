@@ -123,7 +123,7 @@ export class PushRecordTracker {
       isValid: () =>
         facts.isHidden !== true &&
         facts.deleters?.includes(group.personOf(author)) !== true &&
-        group.roster?.isMember(author) === true &&
+        group.roster.isMember(author) &&
         (isSigned ??= history.hasEffect(record)),
     };
     if (re !== undefined)

@@ -56,7 +56,7 @@ export class Subscribers {
   /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
     const { directories, group, mail, roster } = this.#deps;
-    const isMember = group.roster?.isMember(key) === true && !directories.profile.departed.has(key);
+    const isMember = group.roster.isMember(key) && !directories.profile.departed.has(key);
     if (!isMember || roster.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? directories.push.all.get(key);
     if (source === undefined) return this.requested.get(key) ?? null;
@@ -75,7 +75,7 @@ export class Subscribers {
     const person = group.personOf(key);
     const siblings = group
       .everyDeviceOf(key)
-      .filter((one) => one !== key && group.roster?.isMember(one));
+      .filter((one) => one !== key && group.roster.isMember(one));
     const commit = status.current().peers.find((peer) => peer.key === key)?.commit ?? 0;
     const { heads = [], seen = 0 } = mail.members[key] ?? {};
     const knownTo = Math.max(commit, seen, ...siblings.map(readBy));

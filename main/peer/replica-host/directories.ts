@@ -46,7 +46,7 @@ export class Directories {
   /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */
   applyVoters(entry: Entry): void {
     const voters = votersIn(entry).map(({ key }) => key);
-    this.#group.mutableRoster?.applyVoters(entry.seq, voters);
+    this.#group.mutableRoster.applyVoters(entry.seq, voters);
   }
 
   /** Call in log order. Returns whether anything may have changed. */
@@ -70,7 +70,7 @@ export class Directories {
   /** The roster comes last, so that the directories judge a record by the rights that its author had before it. */
   #apply({ body }: Message, applyTo: (directory: Directory, roster: Roster) => boolean): boolean {
     const roster = this.#group.mutableRoster;
-    if (roster === undefined || !isControlRecord(body)) return false;
+    if (!isControlRecord(body)) return false;
     return [...this.#all, roster].map((one) => applyTo(one, roster)).includes(true);
   }
 }

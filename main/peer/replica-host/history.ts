@@ -49,15 +49,15 @@ export class History {
     if (!this.isSigned(message)) return false;
     const { author, body } = message;
     const roster = this.#deps.group.roster;
-    if (roster?.isRetired(author) === true) return false;
-    if (recordTypeOf(body) === PICK) return roster?.isMember(author) === true;
-    if (isServerChoice(body)) return roster?.mayChooseRelays(author) === true;
-    return !needsAdmin(body) || roster?.admins.has(author) === true;
+    if (roster.isRetired(author)) return false;
+    if (recordTypeOf(body) === PICK) return roster.isMember(author);
+    if (isServerChoice(body)) return roster.mayChooseRelays(author);
+    return !needsAdmin(body) || roster.admins.has(author);
   };
 
   /** The admin who has hidden a committed message; null if it is visible. */
   hiderOf(message: MessageId): PersonKey | null {
-    return this.#deps.group.roster?.hiderOf(message) ?? null;
+    return this.#deps.group.roster.hiderOf(message);
   }
 
   /** The message with this id, final or not; null if this peer does not have it. */
@@ -113,7 +113,7 @@ export class History {
 
   /** The encoded roots from which the group id is derived; null while the group is unknown. */
   roots(): Uint8Array | null {
-    const group = this.#deps.group.current;
+    const group = this.#deps.group.known;
     return group === null ? null : encodeRoots(group.roots);
   }
 

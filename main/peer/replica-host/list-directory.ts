@@ -20,7 +20,7 @@ import {
   type MessageChange,
   contentAfterChanges,
 } from '../../../shared/view/changes.ts';
-import { foldEntries, NOTHING_DECIDED, viewAfter } from '../../../shared/view/fold.ts';
+import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../shared/view/seats.ts';
 import type { HostParts } from './host-parts.ts';
@@ -156,7 +156,7 @@ export class ListDirectory {
   /** Folds these entries into changes of the list, as the view does. */
   #changesIn(records: readonly Entry[], list: Entry): readonly (MessageChange | MemberGoneStep)[] {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
-    const decided = this.#deps.group.roster?.decisionsFrom(list.seq) ?? NOTHING_DECIDED;
+    const decided = this.#deps.group.roster.decisionsFrom(list.seq);
     const { changes } = foldEntries(
       viewAfter(list.seq),
       entries,

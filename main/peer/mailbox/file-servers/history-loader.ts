@@ -104,7 +104,7 @@ export class HistoryLoader {
   async #load(received: ReceivedOffer): Promise<boolean> {
     const { announce, group, isClosed, reader, spool, state } = this.#deps;
     const { from, offer } = received;
-    const isOfUse = offer.checkpoint.seq > this.#commit && group.roster?.isMember(from) === true;
+    const isOfUse = offer.checkpoint.seq > this.#commit && group.roster.isMember(from);
     const verified = isOfUse ? await this.#verify(offer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
@@ -141,7 +141,7 @@ export class HistoryLoader {
     const { core, group, reader } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);
-    const signed = group.current && checkpointSignedBytes(group.current.id, { seq, hash });
+    const signed = group.known && checkpointSignedBytes(group.known.id, { seq, hash });
     if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
     const checkpoints: Verified['checkpoints'][number][] = [];
     const ends: Seq[] = [];
@@ -156,7 +156,7 @@ export class HistoryLoader {
         last === undefined ? run.prev.seq <= this.#commit : bytesEqual(last.hash, run.prevHash);
       last = run.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, run)) return 'useless';
-      if (!records.every((one) => group.signatures?.isIntact(one) === true)) return 'useless';
+      if (!records.every((one) => group.isIntact(one))) return 'useless';
       for (const one of run.entries.filter(({ kind }) => kind === 'voters')) {
         voterSets.set(one.seq, hexOf(one.hash));
         for (const { key } of votersIn(one)) voters.add(key);
@@ -181,7 +181,7 @@ export class HistoryLoader {
    */
   #trusts(signer: PeerKey, sender: PeerKey): boolean {
     const { core, group, state } = this.#deps;
-    const anchors = [group.current?.roots.founder, ...state.data.blobs.welcomedBy];
+    const anchors = [group.known?.roots.founder, ...state.data.blobs.welcomedBy];
     const mayBegin = anchors.includes(signer) || anchors.includes(sender);
     return (this.#commit > 0 || mayBegin) && core.replica?.trustsCheckpointBy(signer) === true;
   }

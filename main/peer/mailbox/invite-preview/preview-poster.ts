@@ -75,7 +75,7 @@ export class InvitePreviewPoster {
 
   get #ownInvites(): readonly OwnInvite[] {
     const { roster, self } = this.#deps.group;
-    return [...(roster?.invites.values() ?? [])].filter(
+    return [...roster.invites.values()].filter(
       (one): one is OwnInvite =>
         one.maker === self && one.nonce !== null && one.device === undefined,
     );

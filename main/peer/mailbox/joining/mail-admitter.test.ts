@@ -27,13 +27,12 @@ test('the last of 25 devices waits for its turn, except with a request that it f
   const admitter = new MailAdmitter({
     core: { replica: { inspect: () => ({ commitIndex: 1 }), status: () => ({ progress: null }) } },
     group: {
-      current: { id },
+      known: { id, admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) } },
       roster: {
         admittedDevices: new Map(),
         invites: new Map([[invite.key, invite]]),
         isMakerEntitled: () => true,
       },
-      admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) },
     },
     outbox: { trySendAutomatic: vi.fn() },
     roster: {

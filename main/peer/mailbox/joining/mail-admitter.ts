@@ -84,24 +84,24 @@ export class MailAdmitter {
   /** Updates the watched tags, and returns them. A peer without the history admits nobody. */
   tags(): readonly string[] {
     const { core, group, state } = this.#deps;
-    const { current, roster } = group;
+    const { known, roster } = group;
     const hasHistory = (core.replica?.inspect().commitIndex ?? 0) >= Math.max(1, state.data.seen);
     const wall = wallNow();
     // An invite's maker keeps watching it, because a joining peer repeats its request until it is answered.
-    const invites = [...(roster?.invites.values() ?? [])].filter(
+    const invites = [...roster.invites.values()].filter(
       ({ maker, until }) => until === 0 || maker === group.self || until > wall - INVITE_GRACE_MS,
     );
     const open = invites.filter(
-      (one) => isUsableWithinGrace(one, wall) && roster?.isMakerEntitled(one) === true,
+      (one) => isUsableWithinGrace(one, wall) && roster.isMakerEntitled(one),
     );
     this.#open = new Set(open.map(({ key }) => key));
     const ended = invites.filter(({ key }) => !this.#open.has(key));
-    const known = new Map([...this.#watched.values()].map((one) => [one.invite, one]));
+    const previous = new Map([...this.#watched.values()].map((one) => [one.invite, one]));
     const watched =
-      current === null || !hasHistory
+      known === null || !hasHistory
         ? []
         : [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)].map(
-            ({ key }) => known.get(key) ?? { ...rendezvousOf(current.id, key), invite: key },
+            ({ key }) => previous.get(key) ?? { ...rendezvousOf(known.id, key), invite: key },
           );
     this.#watched = new Map(watched.map((one) => [one.tag, one]));
     return [...this.#watched.keys()];
@@ -159,12 +159,12 @@ export class MailAdmitter {
         continue;
       }
       const verdict = this.#open.has(admission.invite.key)
-        ? (group.admissionControl?.authoriseByMail(admission) ?? 'later')
+        ? (group.known?.admissionControl.authoriseByMail(admission) ?? 'later')
         : 'refused';
       if (verdict === 'later') break;
       this.#requests.delete(admission.who);
       // An earlier request of this peer, or a connection, may have admitted it.
-      const isAdmitted = group.roster?.admittedDevices.has(admission.who) === true;
+      const isAdmitted = group.roster.admittedDevices.has(admission.who);
       if (verdict === 'refused' && !isAdmitted) {
         onRefused(request);
         continue;
@@ -189,11 +189,7 @@ export class MailAdmitter {
   /** A member that has lost its connection before it could publish its mail keys gets no welcome without them. */
   #lacksKeys(who: PeerKey): boolean {
     const { directories, group, online } = this.#deps;
-    return (
-      !online.isConnected(who) &&
-      !directories.mail.hasKeys(who) &&
-      group.roster?.isMember(who) === true
-    );
+    return !online.isConnected(who) && !directories.mail.hasKeys(who) && group.roster.isMember(who);
   }
 
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {
@@ -206,10 +202,8 @@ export class MailAdmitter {
   /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */
   #deliverGreetings(author: Member, messages: readonly Message[]): void {
     const { core, group, roster } = this.#deps;
-    const isGenuine = (one: Message): boolean =>
-      group.signatures?.isIntact(one) === true && group.isSigned(one);
-    const mayWrite =
-      group.roster?.isMember(author.key) === true && !roster.isForbiddenBrowser(author.key);
+    const isGenuine = (one: Message): boolean => group.isIntact(one) && group.isSigned(one);
+    const mayWrite = group.roster.isMember(author.key) && !roster.isForbiddenBrowser(author.key);
     if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
     // The replica must learn the member's name before the messages, so that the notification can show it.
     core.input({ kind: 'mail', mail: { kind: 'members', members: [author] } });

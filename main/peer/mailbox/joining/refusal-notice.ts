@@ -26,7 +26,7 @@ export function listsRefusal(notice: Uint8Array, mark: Uint8Array): boolean {
 }
 
 export interface RefusalNoticesDeps {
-  readonly group: Pick<GroupState, 'current'>;
+  readonly group: Pick<GroupState, 'known'>;
   readonly notices: Pick<NoticePoster, 'post'>;
   readonly roster: Pick<MailRoster, 'isPoster'>;
 }
@@ -43,18 +43,18 @@ export class RefusalNotices {
 
   add({ invite, who }: Admission): void {
     const { group, roster } = this.#deps;
-    if (group.current !== null && roster.isPoster && this.#marks.size < MARKS_MAX)
-      this.#marks.add(hexOf(refusalIdOf(group.current.id, invite.key, who)));
+    if (group.known !== null && roster.isPoster && this.#marks.size < MARKS_MAX)
+      this.#marks.add(hexOf(refusalIdOf(group.known.id, invite.key, who)));
   }
 
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
   post(): void {
     const { group, notices } = this.#deps;
-    if (group.current === null || this.#marks.size === 0 || !this.#rate.tryTake(1, monotonicNow()))
+    if (group.known === null || this.#marks.size === 0 || !this.#rate.tryTake(1, monotonicNow()))
       return;
     const content = secureRandomBytes(MARKS_MAX * MARK_BYTES);
     content.set(bytesOfHex([...this.#marks].join('')));
     this.#marks.clear();
-    notices.post(refusalTagOf(group.current.id), content);
+    notices.post(refusalTagOf(group.known.id), content);
   }
 }

@@ -39,19 +39,19 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
   const computers = (): readonly MailDevice[] =>
     roster.others.filter(({ member }) => !members.isLearner(member.key));
   return {
-    relays: () => (group.current === null ? (invite?.relays ?? []) : roster.relays),
-    memberTag: () => (group.current === null ? null : memberTagOf(group.current.id)),
+    relays: () => (group.known === null ? (invite?.relays ?? []) : roster.relays),
+    memberTag: () => (group.known === null ? null : memberTagOf(group.known.id)),
     ownInvite: () =>
-      group.current === null && invite !== null
+      group.known === null && invite !== null
         ? rendezvousOf(invite.group, invite.ticket.invite.key)
         : null,
     openInvites: () => {
-      const { current, roster: groupRoster } = group;
-      if (current === null || groupRoster === undefined) return [];
+      const { known, roster: groupRoster } = group;
+      if (known === null) return [];
       return [...groupRoster.invites.values()]
         .filter((one) => isInviteUsable(one, wallNow()) && groupRoster.isMember(one.maker))
         .slice(-INVITES_MAX)
-        .map(({ key }) => rendezvousOf(current.id, key));
+        .map(({ key }) => rendezvousOf(known.id, key));
     },
     members: () => roster.others,
     computers,

@@ -76,7 +76,7 @@ export class DeviceCommands {
     terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
   ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
     const { group, membership, network, outbox, status } = this.#deps;
-    if (group.roster?.isMember(group.self) !== true) return err(STILL_JOINING);
+    if (!group.roster.isMember(group.self)) return err(STILL_JOINING);
     const older = errorForOlderApps(status.current().members);
     if (older !== null) return err(older);
     await network.listenBeyondLoopback();
@@ -88,7 +88,7 @@ export class DeviceCommands {
     const { made, ticket } = this.#create({ device, until, uses });
     if (!(await outbox.trySendAutomatic(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
-    const [invite, link] = [group.roster?.invites.get(made.key), membership.inviteLinkOf(ticket)];
+    const [invite, link] = [group.roster.invites.get(made.key), membership.inviteLinkOf(ticket)];
     if (invite === undefined || link === null) return err(STILL_JOINING);
     return ok({ ...membership.describe(invite), link });
   }
@@ -116,7 +116,7 @@ export class DeviceCommands {
     const { core, group, outbox, status } = this.#deps;
     if (device === group.self)
       return badCommandAsync('a device can not retire itself: leave the group on it');
-    if (group.roster?.isMember(device) !== true) return badCommandAsync('there is no such device');
+    if (!group.roster.isMember(device)) return badCommandAsync('there is no such device');
     if (!group.roster.mayRetire(group.self, device)) {
       return badCommandAsync('only its owner and admins can retire a device');
     }
@@ -141,7 +141,7 @@ export class DeviceCommands {
     const lineage = new Set([device]);
     const usedInvites = new Set<string>();
     // In the order of admission, so a maker comes before the devices that it has linked.
-    for (const [key, { admission }] of group.roster?.admittedDevices ?? []) {
+    for (const [key, { admission }] of group.roster.admittedDevices) {
       if (admission?.invite.device === undefined || key === group.self) continue;
       if (lineage.has(admission.invite.maker)) lineage.add(key);
       if (lineage.has(key)) usedInvites.add(admission.invite.key);
@@ -158,14 +158,14 @@ export class DeviceCommands {
   /** The open invites for other people that a device has made. They end with its retirement. */
   invitationsOf(device: PeerKey): InviteView[] {
     const { group, membership } = this.#deps;
-    return [...(group.roster?.invites.values() ?? [])]
+    return [...group.roster.invites.values()]
       .filter((one) => one.maker === device && one.device === undefined)
       .filter((one) => isInviteUsable(one, wallNow()))
       .map((invite) => membership.describe(invite));
   }
 
   #deviceInvites(): readonly InviteState[] {
-    const invites = [...(this.#deps.group.roster?.invites.values() ?? [])];
+    const invites = [...this.#deps.group.roster.invites.values()];
     return invites.filter(({ device }) => device !== undefined);
   }
 }

@@ -30,12 +30,12 @@ export class DirectCommands {
 
   /** Null unless this group is a direct chat. */
   get terms(): DirectTerms | null {
-    return this.#deps.group.roster?.direct ?? null;
+    return this.#deps.group.roster.direct;
   }
 
   /** The salt in the group's id. */
   get salt(): Uint8Array {
-    return must(this.#deps.group.current, 'the group is open when its salt is read').roots.salt;
+    return must(this.#deps.group.known, 'the group is open when its salt is read').roots.salt;
   }
 
   /** The aliases of both people in this chat. */
@@ -46,7 +46,7 @@ export class DirectCommands {
   /** Turns a group that this peer has just founded into a direct chat. */
   async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, PeerError>> {
     const { group, membership, outbox } = this.#deps;
-    if (group.roster?.mayBecomeDirect !== true) {
+    if (!group.roster.mayBecomeDirect) {
       return badCommand('only its founder can make a group a direct chat, while alone in it');
     }
     const invite = await membership.makeInvite({ until: 0, uses: 1 });
@@ -60,14 +60,14 @@ export class DirectCommands {
     const invites = this.#deps.membership.invites();
     const read = readInvite(invites.find(({ key }) => key === this.terms?.invite)?.link ?? '');
     // A direct chat is identified by its original group id, also after a fork.
-    const group = this.#deps.group.current?.origin;
+    const group = this.#deps.group.known?.origin;
     return read.ok && group !== undefined ? formatInvite({ ...read.value, group }) : null;
   }
 
   /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */
   signAlias(chat: string, person: PersonKey): Uint8Array {
     const { group, identity } = this.#deps;
-    const { origin } = must(group.current, 'the group is open when signing');
+    const { origin } = must(group.known, 'the group is open when signing');
     return createAlias(identity, { origin: hexOf(origin), chat, person });
   }
 

@@ -78,7 +78,7 @@ export class MembershipCommands implements MembershipHandlers {
   /** Resolves once the invite's record is durable, or with the rejection. */
   async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
     const { clockMonitor, group, identity, network, outbox } = this.#deps;
-    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REJECTION);
+    if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
     const invite = createInvite(identity, terms);
     if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(invite))))
@@ -99,7 +99,7 @@ export class MembershipCommands implements MembershipHandlers {
 
   /** All members' invites for other people, oldest first. */
   invites(): InviteView[] {
-    const invites = [...(this.#deps.group.roster?.invites.values() ?? [])];
+    const invites = [...this.#deps.group.roster.invites.values()];
     return invites.filter(({ device }) => device === undefined).map((one) => this.describe(one));
   }
 
@@ -131,7 +131,7 @@ export class MembershipCommands implements MembershipHandlers {
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
-    const invite = group.roster?.invites.get(key);
+    const invite = group.roster.invites.get(key);
     if (invite === undefined) return badCommandAsync('there is no such invite');
     if (!group.isSelf(invite.maker) && !group.isAdmin) {
       return badCommandAsync('only its maker and admins can take back an invite');
@@ -142,15 +142,18 @@ export class MembershipCommands implements MembershipHandlers {
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
   async makeJoinCode(): Promise<Result<JoinCode, PeerError>> {
     const { group, identity, network } = this.#deps;
-    if (group.roster?.direct) return badCommand(DIRECT_CHAT_REJECTION);
+    if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
-    const [admission, listening] = [group.admissionControl, network.listening];
-    if (admission === null || listening === null)
+    const [{ known }, { listening }] = [group, network];
+    if (known === null || listening === null)
       return err({
         ...CLOSED_BEFORE_STORED,
         message: 'This peer is not listening, so nobody could use a code.',
       });
-    return ok({ ...(await admission.joinCodes.issue(identity)), address: listening.address });
+    return ok({
+      ...(await known.admissionControl.joinCodes.issue(identity)),
+      address: listening.address,
+    });
   }
 
   /** For admins. `revokesInvites` also revokes all open invites. */
@@ -166,7 +169,7 @@ export class MembershipCommands implements MembershipHandlers {
     }
     if (!this.#isMember(who)) return badCommandAsync('there is no such member');
     if (!this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REJECTION);
-    const devices = group.roster?.devicesOf(who) ?? [];
+    const devices = group.roster.devicesOf(who);
     if (core.replica?.canDecideWithout(...devices) !== true) {
       return badCommandAsync({
         message:
@@ -184,11 +187,11 @@ export class MembershipCommands implements MembershipHandlers {
    */
   #revokeInvitesOf(who: PersonKey, revokesAll: boolean): void {
     const roster = this.#deps.group.roster;
-    const usedInvite = roster?.admittedDevices.get(who)?.admission?.invite.key;
-    for (const invite of roster?.invites.values() ?? []) {
+    const usedInvite = roster.admittedDevices.get(who)?.admission?.invite.key;
+    for (const invite of roster.invites.values()) {
       const mayHaveLink =
         invite.key === usedInvite ||
-        (revokesAll && invite.device === undefined && roster?.personOf(invite.maker) !== who);
+        (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== who);
       if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
       void this.#deps.outbox.trySendAutomatic(REVOCATION, encodeKey(invite.key));
     }
@@ -230,16 +233,16 @@ export class MembershipCommands implements MembershipHandlers {
 
   #mayRemoveOrDemote(who: PersonKey): boolean {
     const { group, identity } = this.#deps;
-    return group.roster?.mayRemoveOrDemote(identity.publicKey, who) === true;
+    return group.roster.mayRemoveOrDemote(identity.publicKey, who);
   }
 
   #isMember(who: PersonKey): boolean {
-    return this.#deps.group.roster?.hasPersonOf(who) === true;
+    return this.#deps.group.roster.hasPersonOf(who);
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
   inviteLinkOf(ticket: Ticket): string | null {
-    const [group, listening] = [this.#deps.group.current, this.#deps.network.listening];
+    const [group, listening] = [this.#deps.group.known, this.#deps.network.listening];
     if (group === null || listening === null) return null;
     const { groupName: name, id, members, peers } = this.#deps.status.current();
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
@@ -249,8 +252,8 @@ export class MembershipCommands implements MembershipHandlers {
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;
-    const relays = roster === undefined ? [] : this.#deps.directories.mail.relays(roster);
-    const people = roster?.direct ? null : peopleIn(members, this.#deps.group.person);
+    const relays = this.#deps.directories.mail.relays(roster);
+    const people = roster.direct ? null : peopleIn(members, this.#deps.group.person);
     return formatInvite({
       group: group.id,
       origin: group.origin,

@@ -102,7 +102,7 @@ export class OwnAdditions {
     const unsupported = errorForOlderApps(status.current().members);
     if (unsupported !== null) return err(unsupported);
     const chainOf = (device: PeerKey): readonly Admission[] =>
-      group.roster?.admissionChainOf(device) ?? [];
+      group.roster.admissionChainOf(device) ?? [];
     const path = devicePathBetween(chainOf(group.self), chainOf(author));
     if (path.length > DEVICE_PATH_MAX) {
       return badCommand(

@@ -53,7 +53,7 @@ export class AccessEnforcer {
   onFinalChange(entry: Entry): void {
     this.#onChange();
     if (entry.kind !== 'message') return;
-    this.#deps.group.admissionControl?.onFinal(entry);
+    this.#deps.group.known?.admissionControl.onFinal(entry);
     this.#enforceAdmission(entry);
   }
 
@@ -76,8 +76,7 @@ export class AccessEnforcer {
     // `messages` may include `voters` and `leader` entries. Their first byte is never a removal's record type.
     let isChanged = false;
     for (const message of messages) {
-      if (roster?.wouldRemove(message) === true)
-        isChanged = this.applyPending(message) || isChanged;
+      if (roster.wouldRemove(message)) isChanged = this.applyPending(message) || isChanged;
     }
     if (isChanged) this.enforce();
   }
@@ -86,14 +85,14 @@ export class AccessEnforcer {
   #enforceAdmission(entry: Entry): void {
     const { group, lifecycle, online } = this.#deps;
     if (
-      group.roster?.isFinalMember(group.self) === true &&
+      group.roster.isFinalMember(group.self) &&
       group.roster.finalPersonOf(group.self) !== group.person
     ) {
       lifecycle.fail(NOT_LINKED);
       return;
     }
     const isPresent = (who: PeerKey): boolean => who === group.self || online.isConnected(who);
-    const failure = group.admissionControl?.refusalForVoidAdmission(entry, isPresent) ?? null;
+    const failure = group.known?.admissionControl.refusalForVoidAdmission(entry, isPresent) ?? null;
     if (failure === null) return;
     const { refusal, who } = failure;
     if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
@@ -104,16 +103,12 @@ export class AccessEnforcer {
   applyRemovalEvidence(bytes: Uint8Array): boolean {
     const { mutableRoster: roster, self } = this.#deps.group;
     const decoded = decodeRemovalEvidence(bytes);
-    if (decoded === null || roster === undefined) return false;
+    if (decoded === null) return false;
     const { isFinal, message, vouchers = [] } = decoded;
     const newVouchers = vouchers.filter((voucher) => {
       const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
       const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
-      return (
-        isNew &&
-        this.#deps.group.signatures?.isIntact(voucher) === true &&
-        roster.applyPending(voucher)
-      );
+      return isNew && this.#deps.group.isIntact(voucher) && roster.applyPending(voucher);
     });
     const evidence = { isFinal, message, vouchers: newVouchers };
     if (roster.wouldRemove(message)) {
@@ -137,7 +132,7 @@ export class AccessEnforcer {
   #persistOwnRemoval(evidence: RemovalEvidence, at: 'front' | 'back'): void {
     const { isFinal, message, vouchers = [] } = evidence;
     const { core, group } = this.#deps;
-    if (group.roster?.removed.get(group.self)?.id !== message.id) return;
+    if (group.roster.removed.get(group.self)?.id !== message.id) return;
     if (recordTypeOf(message.body) === RETIREMENT && !isFinal) return;
     const records = [...vouchers, message];
     for (const record of at === 'front' ? records.toReversed() : records)
@@ -148,13 +143,13 @@ export class AccessEnforcer {
   enforce(): void {
     const { core, directories, group, lifecycle, online } = this.#deps;
     this.#isDue = false;
-    const removed = group.roster?.removed ?? new Map<PeerKey, Message>();
+    const { removed } = group.roster;
     if (removed.has(group.self)) {
       lifecycle.stopAsRemoved();
       return;
     }
     for (const [id, key] of online.connected) {
-      const refusal = group.admissionControl?.refusalIfRemoved(key) ?? null;
+      const refusal = group.known?.admissionControl.refusalIfRemoved(key) ?? null;
       if (refusal !== null) this.#disconnect(id, refusal);
     }
     this.#deps.learners.enforce();
@@ -168,7 +163,7 @@ export class AccessEnforcer {
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
   #disconnectUnconfirmed(): void {
     const { group, online } = this.#deps;
-    const unconfirmed = group.admissionControl?.takeUnconfirmed(monotonicNow()) ?? [];
+    const unconfirmed = group.known?.admissionControl.takeUnconfirmed(monotonicNow()) ?? [];
     if (unconfirmed.length === 0) return;
     for (const [id, key] of online.connected)
       if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);

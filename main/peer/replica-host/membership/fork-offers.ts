@@ -35,10 +35,10 @@ export class ForkOffers {
 
   /** Handles the evidence in a GONE_ON refusal, by which a member says that the group has forked. */
   receive(evidence: Uint8Array): void {
-    const { admissionControl, current } = this.#deps.group;
-    if (current === null) return;
-    const fork = forkIn(current, evidence)?.roots.fork;
-    if (!fork || admissionControl?.isForkByMember(fork.by, evidence) !== true) return;
+    const { known } = this.#deps.group;
+    if (known === null) return;
+    const fork = forkIn(known, evidence)?.roots.fork;
+    if (!fork || !known.admissionControl.isForkByMember(fork.by, evidence)) return;
     const { by, from } = fork;
     if (this.#reported.has(by)) return;
     const heardAt = monotonicNow();

@@ -1,7 +1,4 @@
-/**
- * The group that this peer belongs to: its id, its roster and signature checks, and this peer's credentials and rights in it.
- * All of that is null until the peer has founded, resumed or joined a group.
- */
+/** The group that this peer belongs to: its identity and roster, and this peer's credentials and rights in it. */
 import { must } from '../../../../shared/assert.ts';
 import { FEATURE, hasFeature, hasLearnerFlag } from '../../../../shared/features.ts';
 import type { ForkPoint, PeerKey, PersonKey } from '../../../../shared/model.ts';
@@ -47,6 +44,12 @@ export interface GroupStateDeps extends Pick<
   readonly onTurnedAway: () => void;
 }
 
+/** The group's identity, and the checks that depend on it. */
+export interface KnownGroup extends GroupIdentity {
+  readonly verifier: RecordVerifier;
+  readonly admissionControl: AdmissionControl;
+}
+
 const OUTDATED_MAX = 1_000;
 
 const LACKS_MULTI_DEVICE: Refusal = {
@@ -67,10 +70,8 @@ export class GroupState {
     onChange: () => this.#deps.onTurnedAway(),
   });
   readonly #deps: GroupStateDeps;
-  #current: GroupIdentity | null = null;
-  #roster: Roster | undefined;
-  #admissionControl: AdmissionControl | null = null;
-  #signatures: RecordVerifier | null = null;
+  #known: KnownGroup | null = null;
+  #roster = new Roster(null, { isSigned: () => false, verify: verifySignature });
   #firstEntryHash: Uint8Array | null = null;
   /** Null for a founder. */
   #joinCredentials: Credentials | null = null;
@@ -87,8 +88,14 @@ export class GroupState {
     this.initialise(groupOf(must(decodeRoots(stored.roots), 'the stored group roots are valid')));
   }
 
-  get current(): GroupIdentity | null {
-    return this.#current;
+  /** Null until the peer has founded, resumed or joined a group. */
+  get known(): KnownGroup | null {
+    return this.#known;
+  }
+
+  /** The group's id; while joining, the one in the invite link. Null if there is neither. */
+  get id(): Uint8Array | null {
+    return this.#known?.id ?? this.#deps.invite.groupId;
   }
 
   /** The admission that this peer has signed to join with an invite link. */
@@ -96,11 +103,8 @@ export class GroupState {
     return this.#joinCredentials?.kind === 'invited' ? this.#joinCredentials.admission : null;
   }
 
-  get admissionControl(): AdmissionControl | null {
-    return this.#admissionControl;
-  }
-
-  get roster(): ReadonlyRoster | undefined {
+  /** Empty until the group is known. */
+  get roster(): ReadonlyRoster {
     return this.#roster;
   }
 
@@ -108,12 +112,8 @@ export class GroupState {
    * Only two components may change the roster: `Directories` applies records, and `AccessEnforcer` applies the evidence of this
    * peer's own removal.
    */
-  get mutableRoster(): Roster | undefined {
+  get mutableRoster(): Roster {
     return this.#roster;
-  }
-
-  get signatures(): RecordVerifier | null {
-    return this.#signatures;
   }
 
   /** The hash of entry 1, which only admitted peers know. Null while this peer has no history. */
@@ -123,12 +123,12 @@ export class GroupState {
 
   /** The group's forks, in log order. */
   get forks(): readonly ForkPoint[] {
-    return this.#current === null ? [] : forkPointsOf(this.#current.roots);
+    return this.#known === null ? [] : forkPointsOf(this.#known.roots);
   }
 
   /** Whether this peer's user is an admin. Pending appointments count. */
   get isAdmin(): boolean {
-    return this.roster?.admins.has(this.self) === true;
+    return this.roster.admins.has(this.self);
   }
 
   /** Whether a committed voter set has bound this peer's current id to its key. */
@@ -173,17 +173,17 @@ export class GroupState {
   get person(): PersonKey {
     const linked =
       this.#joinCredentials?.kind === 'invited' ? this.#joinCredentials.person : undefined;
-    return linked ?? this.roster?.personOf(this.self) ?? this.self;
+    return linked ?? this.roster.personOf(this.self);
   }
 
   /** The person who owns a device. Pending admissions count. */
   readonly personOf = (key: PeerKey): PersonKey =>
-    key === this.self ? this.person : (this.roster?.personOf(key) ?? key);
+    key === this.self ? this.person : this.roster.personOf(key);
 
   /** All devices that the owner of `key` has ever had. */
   everyDeviceOf(key: PeerKey): readonly PeerKey[] {
     const { roster } = this;
-    if (roster?.hasLinkedDevices !== true || !roster.admittedDevices.has(key)) return [key];
+    if (!roster.hasLinkedDevices || !roster.admittedDevices.has(key)) return [key];
     const person = roster.personOf(key);
     return [...roster.admittedDevices.keys()].filter(
       (device) => roster.personOf(device) === person,
@@ -197,11 +197,11 @@ export class GroupState {
    */
   readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
     const proof = deviceDeletionIn(deletion.body);
-    if (proof?.by !== deletion.author || this.roster?.isMember(proof.by) !== true) return [];
+    if (proof?.by !== deletion.author || !this.roster.isMember(proof.by)) return [];
     const devices = proof.path.flatMap(({ invite, who }) => [invite.maker, who]);
     const person = this.personOf(proof.by);
     const isOnePerson = devices.every((device) => this.personOf(device) === person);
-    return isOnePerson && this.#signatures?.isValidDeletion(deletion) === true ? devices : [];
+    return isOnePerson && this.#known?.verifier.isValidDeletion(deletion) === true ? devices : [];
   };
 
   /** Whether `key` is this peer's user, or one of the user's devices. */
@@ -211,7 +211,11 @@ export class GroupState {
 
   /** Verifies the author's signature. */
   readonly isSigned = (message: Message): boolean =>
-    this.#signatures?.isSignedByAuthor(message) === true;
+    this.#known?.verifier.isSignedByAuthor(message) === true;
+
+  /** See {@link RecordVerifier.isIntact}. */
+  readonly isIntact = (message: Message): boolean =>
+    this.#known?.verifier.isIntact(message) === true;
 
   /** Founds a new group. */
   async create(isDirect: boolean): Promise<void> {
@@ -224,12 +228,10 @@ export class GroupState {
 
   initialise(group: GroupIdentity): void {
     const { core, outbox } = this.#deps;
-    this.#current = group;
-    this.#signatures = new RecordVerifier(group.origin);
     const { roots } = group;
     const checks = { isSigned: this.isSigned, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
-    this.#admissionControl = new AdmissionControl(group, {
+    const admissionControl = new AdmissionControl(group, {
       roster: this.#roster,
       commitIndex: () => core.replica?.inspect().commitIndex ?? 0,
       hasQuorum: () => core.replica?.status().established === true,
@@ -238,6 +240,7 @@ export class GroupState {
       writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),
     });
+    this.#known = { ...group, admissionControl, verifier: new RecordVerifier(group.origin) };
   }
 
   /** Persists the group; `first` is entry 1 if this peer is the founder. */
@@ -264,17 +267,19 @@ export class GroupState {
 
   /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
   knockKeys(): Promise<readonly Uint8Array[]> {
-    const admission = this.#admissionControl;
-    return admission === null ? this.#deps.invite.keys() : Promise.resolve(admission.knockKeys());
+    return this.#known === null
+      ? this.#deps.invite.keys()
+      : Promise.resolve(this.#known.admissionControl.knockKeys());
   }
 
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
   credentials(knock: Uint8Array): Credentials {
-    if (this.#admissionControl === null) {
+    if (this.#known === null) {
       this.#joinCredentials = this.#deps.invite.credentials(knock);
       return this.#joinCredentials;
     }
-    const credentials = this.#admissionControl.credentialsOf(this.self) ?? this.#joinCredentials;
+    const credentials =
+      this.#known.admissionControl.credentialsOf(this.self) ?? this.#joinCredentials;
     return must(credentials, 'a member has founded the group, or has joined with credentials');
   }
 
@@ -284,9 +289,9 @@ export class GroupState {
     this.#trackOutdated(peer.key, features);
     const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
     if (ban !== null)
-      return Promise.resolve(this.#admissionControl?.refusalIfRemoved(peer.key) ?? ban);
+      return Promise.resolve(this.#known?.admissionControl.refusalIfRemoved(peer.key) ?? ban);
     return (
-      this.#admissionControl?.authorise(remote) ??
+      this.#known?.admissionControl.authorise(remote) ??
       Promise.resolve(this.#deps.invite.authorise(remote))
     );
   }
@@ -296,8 +301,8 @@ export class GroupState {
    * would not show the reason of an unauthenticated refusal.
    */
   #trackOutdated(key: PeerKey, features: number): void {
-    const isOld = !hasFeature(features, FEATURE.devices) && this.roster?.isMember(key) === false;
-    if (!isOld || this.#admissionControl?.requiresMultiDevice !== true) {
+    const isOld = !hasFeature(features, FEATURE.devices) && !this.roster.isMember(key);
+    if (!isOld || this.#known?.admissionControl.requiresMultiDevice !== true) {
       this.#outdated.delete(key);
       return;
     }
@@ -307,6 +312,6 @@ export class GroupState {
   }
 
   hasMembershipProof(remote: AuthenticatedPeer): boolean {
-    return (this.#admissionControl ?? this.#deps.invite).hasMembershipProof(remote);
+    return (this.#known?.admissionControl ?? this.#deps.invite).hasMembershipProof(remote);
   }
 }

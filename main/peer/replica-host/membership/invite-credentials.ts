@@ -45,6 +45,11 @@ export class InviteCredentials {
     this.#store = store;
   }
 
+  /** The group id in the invite link; null without a link. */
+  get groupId(): Uint8Array | null {
+    return this.#given.invite?.group ?? null;
+  }
+
   /** The keys to offer in a KNOCK. Without an invite or a code, these are the group ids of the user's local invites. */
   async keys(): Promise<readonly Uint8Array[]> {
     const { code, invite } = this.#given;

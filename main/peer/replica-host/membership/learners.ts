@@ -48,7 +48,7 @@ export class Learners {
    */
   #correctOwnRecord(): void {
     const { group, isLearner, network, outbox } = this.#deps;
-    if (this.#hasRecordedSelf || group.roster?.isMember(group.self) !== true) return;
+    if (this.#hasRecordedSelf || !group.roster.isMember(group.self)) return;
     const { member } = network;
     if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
     this.#hasRecordedSelf = true;

@@ -52,7 +52,7 @@ export class Members {
     const first = person === key ? member : members.find((one) => one.key === person);
     const name = profile.nameOf(person) ?? (first ?? member).name;
     // A learner enters no voter set, and announces no name unless it changes it.
-    const admitted = this.isLearner(key) ? group.roster?.admittedDevices.get(key)?.seq : null;
+    const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
     const joined = admitted ?? profile.joinedOf(key);
     const features = this.#featuresOf(key);
     const isDirect = key === group.self || peers.some((one) => one.id === id && isLive(one));
@@ -97,7 +97,7 @@ export class Members {
     const { group } = this.#deps;
     const person = group.personOf(key);
     if (person === key) return {};
-    const { admission, voucher } = group.roster?.admittedDevices.get(key) ?? {};
+    const { admission, voucher } = group.roster.admittedDevices.get(key) ?? {};
     const link = admission &&
       voucher && { linkedBy: admission.invite.maker, linkedAt: voucher.sentAt };
     return { person, ...link };
@@ -117,7 +117,6 @@ export class Members {
     | 'admitted'
   > {
     const roster = this.#deps.group.roster;
-    if (roster === undefined) return {};
     const device = roster.admittedDevices.get(key);
     const removal = roster.removed.get(key);
     const inviter = roster.admittedDevices.get(roster.personOf(key))?.admission?.invite.maker;

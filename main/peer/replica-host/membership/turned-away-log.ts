@@ -14,7 +14,7 @@ import { verifySignature } from '../../keys/identity.ts';
 import type { ReadonlyRoster } from './admission-control.ts';
 
 export interface TurnedAwayLogDeps {
-  readonly roster: () => ReadonlyRoster | undefined;
+  readonly roster: () => ReadonlyRoster;
   readonly isSelf: (key: PeerKey) => boolean;
   readonly onChange: () => void;
 }
@@ -35,7 +35,7 @@ export class TurnedAwayLog {
   /** Call it for every refused admission; `name` must be authenticated by the key `admission.who`. */
   track(admission: Admission, name: string): void {
     const roster = this.#deps.roster();
-    if (roster === undefined || !this.#isOwnInvitation(roster, admission)) return;
+    if (!this.#isOwnInvitation(roster, admission)) return;
     const why = roster.termsProblemWith(admission, wallNow());
     if (why !== 'used' && why !== 'expired') return;
     const one = { invite: admission.invite.key, why, who: admission.who, name };

@@ -98,7 +98,7 @@ export class DetachedMessages {
       if (isControlRecord(message.body) && hasRoom && addIfNew(message)) onAdded(message);
     }
     for (const message of messages) {
-      if (!isControlRecord(message.body) && group.roster?.isMember(message.author))
+      if (!isControlRecord(message.body) && group.roster.isMember(message.author))
         addIfNew(message);
     }
     if (added.length === 0) return;

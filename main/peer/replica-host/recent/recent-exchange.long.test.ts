@@ -43,7 +43,7 @@ describe('the limits of the exchange', () => {
       detached: { addUnlessLogged },
       group: {
         roster: { isMember: () => isMember },
-        signatures: { isIntact: () => isIntact },
+        isIntact: () => isIntact,
         isSigned: () => true,
       },
       network: {

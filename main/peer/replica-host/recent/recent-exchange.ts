@@ -95,7 +95,7 @@ export class RecentExchange {
     for (const { body } of frame.messages) partner.expectedBytes -= framedBytes(body);
     if (partner.expectedBytes < 0) return true;
     const { detached, group } = this.#deps;
-    if (!frame.messages.every((message) => group.signatures?.isIntact(message))) return false;
+    if (!frame.messages.every((message) => group.isIntact(message))) return false;
     this.#answeredTo = frame.commit;
     // A log may hold records with invalid signatures, so these are no fault of the sender.
     void detached.addUnlessLogged(frame.messages.filter(group.isSigned));
@@ -104,7 +104,7 @@ export class RecentExchange {
 
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
     const { group, network, source } = this.#deps;
-    if (group.roster?.isMember(key) !== true) return;
+    if (!group.roster.isMember(key)) return;
     const answers = this.#answerBuckets.get(key) ?? new TokenBucket(ANSWERS, monotonicNow());
     this.#answerBuckets.set(key, answers);
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;

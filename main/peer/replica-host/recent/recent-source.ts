@@ -73,8 +73,8 @@ export class RecentSource {
     const { roster } = this.#deps.group;
     const payload = payloadOf(body);
     if (payload.kind === 'admission')
-      return roster?.admittedDevices.get(payload.who)?.voucher?.id !== id;
-    if (payload.kind === 'retirement') return roster?.isRetirementFinal(payload.who) !== true;
-    return payload.kind === 'removal' && roster?.removed.get(payload.who)?.id !== id;
+      return roster.admittedDevices.get(payload.who)?.voucher?.id !== id;
+    if (payload.kind === 'retirement') return !roster.isRetirementFinal(payload.who);
+    return payload.kind === 'removal' && roster.removed.get(payload.who)?.id !== id;
   }
 }

@@ -62,7 +62,7 @@ export class ClockMonitor {
     if (fastest === null) return;
     const { group, lifecycle, status } = this.#deps;
     const [now, { aheadMs, who }] = [wallNow(), fastest];
-    const expired = [...(group.roster?.invites.values() ?? [])].filter(
+    const expired = [...group.roster.invites.values()].filter(
       (one) =>
         group.isSelf(one.maker) && isInviteUsable(one, now) && !isInviteUsable(one, now + aheadMs),
     );

@@ -115,8 +115,8 @@ export class PeerNetwork {
   /** With port 0 in the options, falls back to a free port if the folder's is taken. */
   async listen(): Promise<Result<null, PeerError>> {
     const { group, metadata, options } = this.#deps;
-    const { admittedDevices, invites } = group.roster ?? {};
-    const isAlone = admittedDevices?.size === 1 && invites?.size === 0;
+    const { admittedDevices, invites } = group.roster;
+    const isAlone = admittedDevices.size === 1 && invites.size === 0;
     this.#isLoopbackOnly =
       options.loopbackUntilInvite === true && isAlone && !metadata.current.anywhere;
     return this.#listenWithFallback(options.port === 0);
@@ -145,7 +145,7 @@ export class PeerNetwork {
     const { address, port } = must(this.#listening, 'the peer is listening');
     await metadata.update({ port });
     this.#onMoved(address);
-    this.discover(must(group.current, 'the group is known before an invite is made').id, port);
+    this.discover(must(group.known, 'the group is known before an invite is made').id, port);
   }
 
   async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, PeerError>> {
@@ -188,12 +188,12 @@ export class PeerNetwork {
       {
         self: { id: selfId, name, identity },
         nonce,
-        group: group.current,
+        group: group.known,
         keys: () => group.knockKeys(),
         credentials: (knock) => group.credentials(knock),
         firstEntryHash: () => group.firstEntryHash,
         forkRefusalFor: (remoteGroupId) =>
-          group.admissionControl?.forkRefusalFor(remoteGroupId) ?? null,
+          group.known?.admissionControl.forkRefusalFor(remoteGroupId) ?? null,
         authorise: (remote) => group.authorise(remote),
         hasMembershipProof: (remote) => group.hasMembershipProof(remote),
         promised: () => core.durablePromise,
@@ -223,13 +223,11 @@ export class PeerNetwork {
   }
 
   #createPlatformTransport(): Transport {
-    const { checkedOptions, group, identity, metadata, options } = this.#deps;
+    const { group, identity, metadata, options } = this.#deps;
     if (!metadata.current.anywhere) return network.createTransport();
     const { bootstrap = null } = options;
-    const sought = (): Uint8Array | null =>
-      group.current?.id ?? checkedOptions.invite?.group ?? null;
     const { privateKey } = identity;
-    return network.createTransport({ privateKey, bootstrap, group: sought });
+    return network.createTransport({ privateKey, bootstrap, group: () => group.id });
   }
 
   #handlers(): ConnectionHandlers {

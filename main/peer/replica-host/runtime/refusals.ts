@@ -213,7 +213,7 @@ export class Refusals {
   #isEverySeedWrong({ address, code, proven, seed }: ConnectionRefused): boolean {
     const { checkedOptions, group } = this.#deps;
     const { invite, seeds } = checkedOptions;
-    if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group.current !== null) {
+    if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group.known !== null) {
       return false;
     }
     this.#wrongSeeds.add(address);

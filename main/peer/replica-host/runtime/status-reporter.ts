@@ -48,10 +48,10 @@ export class StatusReporter {
   /** Adds what the replica does not know. */
   extend(status: ReplicaStatus): PeerStatus {
     const { directories, group, members, network } = this.#deps;
-    const [direct, founder] = [group.roster?.direct, group.current?.roots.founder];
+    const [direct, founder] = [group.roster.direct, group.known?.roots.founder];
     return this.#deps.withInfo({
       ...status,
-      groupId: hexOf(group.current?.id ?? new Uint8Array(0)),
+      groupId: hexOf(group.known?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => members.describe(member, status)),
       ...(group.person !== group.self && { person: group.person }),
       groupName: directories.profile.groupName,
