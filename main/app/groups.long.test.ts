@@ -477,6 +477,21 @@ describe('joining', () => {
     expect(entered).toEqual(['Old friends']);
   });
 
+  test('keeps the name in the invite while the log has members but no name yet', async () => {
+    const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', seeds: [form.seed] };
+    const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
+    const [self] = statusAt(0).members;
+    const ben = { ...self, id: 1, key: keyOf(1), name: 'Ben' };
+    node.status = (commit) => ({ ...statusAt(commit), groupName: '', members: [ben, self] });
+    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite });
+    node.tell(ready);
+    await untilShown({ kind: 'open' });
+    expect(entered).toEqual(['Old friends']);
+    expect(windowSession.view().groups).toMatchObject([{ name: 'Old friends' }]);
+    node.tell({ kind: 'status', status: { ...node.status(9), groupName: 'New friends' } });
+    expect(windowSession.view().groups).toMatchObject([{ name: 'New friends' }]);
+  });
+
   test('also reports addresses that were unreachable while the peer was starting', async () => {
     const error = { ...noAnswer, about: 'home:6001' };
     node.early = [{ kind: 'error', error }];

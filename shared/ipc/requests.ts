@@ -112,7 +112,7 @@ const orThrow = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
-/** Handled by main/peer/groups/reachability.ts. */
+/** Handled by main/peer/groups/session/reachability.ts. */
 export const REACHABILITY_REQUESTS = {
   /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
   setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
@@ -122,13 +122,13 @@ export const REACHABILITY_REQUESTS = {
   setNatTraversal: inGroup({ isOn: v.boolean() }, formOutcome<null>),
 };
 
-/** Handled by main/peer/groups/turned-away.ts. */
+/** Handled by main/peer/groups/session/turned-away.ts. */
 export const TURNED_AWAY_REQUESTS = {
   /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
   dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
 };
 
-/** Requests about a group, open or not; handled by main/peer/groups/group-session.ts. */
+/** Requests about a group, open or not; handled by main/peer/groups/session/group-session.ts. */
 export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),
@@ -352,7 +352,7 @@ export const MEMBERSHIP_REQUESTS = {
   allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
 };
 
-/** Invites to an open group; handled by main/peer/groups/open/group-invites.ts. */
+/** Invites to an open group; handled by main/peer/groups/open-group/group-invites.ts. */
 export const INVITE_REQUESTS = {
   makeInvite: inGroup(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
@@ -362,7 +362,7 @@ export const INVITE_REQUESTS = {
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
 };
 
-/** Handled by main/peer/groups/open/key-verification.ts. */
+/** Handled by main/peer/groups/open-group/key-verification.ts. */
 export const SAFETY_NUMBER_REQUESTS = {
   /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
   getSafetyNumber: inGroup({}, orNull<SafetyNumber>),
@@ -373,7 +373,7 @@ export const SAFETY_NUMBER_REQUESTS = {
   confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
 };
 
-/** Reading the conversation; handled by main/peer/groups/open/conversation-queries.ts. */
+/** Reading the conversation; handled by main/peer/groups/open-group/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
   loadRows: inGroup(
@@ -400,7 +400,7 @@ export const QUERY_REQUESTS = {
   findRowIndex: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
 };
 
-/** Sending and downloading attachments in an open group; handled by main/peer/groups/open/group-files.ts. */
+/** Sending and downloading attachments in an open group; handled by main/peer/groups/open-group/group-files.ts. */
 export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
   beginFileImport: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),

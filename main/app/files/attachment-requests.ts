@@ -12,7 +12,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { streamChunks } from '../../peer/files/complete-file.ts';
 import { isAnimated } from '../../peer/files/first-frame.ts';
 import type { GroupManager } from '../../peer/groups/group-manager.ts';
-import type { OpenGroup } from '../../peer/groups/open/open-group.ts';
+import type { OpenGroup } from '../../peer/groups/open-group/open-group.ts';
 import { saveFile } from './save-dialog.ts';
 import { openPath } from './open-path.ts';
 import { copyPixels } from './picture-clipboard.ts';

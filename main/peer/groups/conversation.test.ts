@@ -12,7 +12,7 @@ import { packEntries } from '../storage/write-codec.ts';
 import { Conversation } from './conversation.ts';
 import { localViews } from './testing/local-views.ts';
 
-function open(log, final, options = {}) {
+function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...options } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
   const conversation = new Conversation({
     folder,
@@ -31,15 +31,17 @@ function open(log, final, options = {}) {
       clocks: NO_CLOCKS,
     }),
     clocks: () => NO_CLOCKS,
-    onRowsChanged: () => undefined,
-    onCounted: () => undefined,
-    onUnread: () => undefined,
-    onCorrection: () => undefined,
-    onListNotice: () => undefined,
     topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),
     isAdmin: () => false,
     onFailed: ({ message }) => expect.unreachable(message),
     ...options,
+    listener: {
+      onRowsChanged,
+      onCounted: () => undefined,
+      onUnread,
+      onCorrection: () => undefined,
+      onListNotice: () => undefined,
+    },
   });
   onTestFinished(async () => {
     await conversation.close();

@@ -42,23 +42,22 @@ export const EMPTY_CONVERSATION_VIEW: ConversationView = {
   rows: [],
 };
 
-/** The options of the projection, and the callbacks into the group. */
 export interface ConversationDeps
   extends Omit<ViewOptions, 'onChange'>, UnreadTrackerDeps, IncomingMessagesDeps {
   readonly views: Pick<ViewClient, 'open'>;
   readonly order: () => PendingOrder;
-  /** The person who owns a device. Without it every device is a person of its own. */
-  readonly personOf?: (device: PeerKey) => PersonKey;
+  /** The person who owns a device. */
+  readonly personOf: (device: PeerKey) => PersonKey;
   /** The authors' clock offsets. */
   readonly clocks: () => Clocks;
-  readonly onRowsChanged: (change: RowsChange) => void;
-  readonly onListNotice: (notice: ListNotice) => void;
+  readonly listener: ConversationListener;
 }
 
-export type ConversationListener = Pick<
-  ConversationDeps,
-  'onCorrection' | 'onCounted' | 'onListNotice' | 'onRowsChanged' | 'onUnread'
->;
+export type ConversationListener = UnreadTrackerDeps['listener'] &
+  IncomingMessagesDeps['listener'] & {
+    readonly onRowsChanged: (change: RowsChange) => void;
+    readonly onListNotice: (notice: ListNotice) => void;
+  };
 
 interface OrderedPending extends FoldedPending {
   readonly order: PendingOrder;
@@ -330,8 +329,8 @@ export class Conversation {
     const update =
       shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
     const marks = { missedTo: this.#missedTo, readTo: this.unread.unreadAfterSeq };
-    this.#deps.onRowsChanged({ ...update, finalized, ...marks });
-    for (const notice of listNotices) this.#deps.onListNotice(notice);
+    this.#deps.listener.onRowsChanged({ ...update, finalized, ...marks });
+    for (const notice of listNotices) this.#deps.listener.onListNotice(notice);
     this.unread.recountSoon();
     this.#onProjected();
   }

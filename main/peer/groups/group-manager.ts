@@ -10,7 +10,7 @@ import { isLoopbackHost } from '../addresses.ts';
 import type { LeaveMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
-import { GroupSession, type GroupSessionDeps } from './group-session.ts';
+import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
 import { joinRouteOf } from './opening/join-route.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './opening/opening.ts';
 import { compareInList } from './overview/overview-state.ts';

@@ -3,7 +3,7 @@ import { hasMailRecipients } from '../../../shared/mailbox/availability.ts';
 import { isAdmittedMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
-import type { OpenGroup } from './open/open-group.ts';
+import type { OpenGroup } from './open-group/open-group.ts';
 import type { GroupSettings, LastKnownMember } from './settings-schema.ts';
 
 /** Counts of one group's unreplicated messages and files. */

@@ -12,7 +12,7 @@ import type { DeviceHostDeps } from './devices/device-host-deps.ts';
 import { OwnDevices } from './devices/own-devices.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
-import type { GroupSession } from './group-session.ts';
+import type { GroupSession } from './session/group-session.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
 

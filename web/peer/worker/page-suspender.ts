@@ -1,5 +1,5 @@
 /** Suspends the peers of a hidden page, as the app does before the computer sleeps. A suspended page has no socket and no timer. */
-import type { GroupSession } from '../../../main/peer/groups/group-session.ts';
+import type { GroupSession } from '../../../main/peer/groups/session/group-session.ts';
 import type { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
 
 /**

@@ -5,7 +5,7 @@ import type { DeviceId, DevicesView, LeftOutGroup } from '../../../../shared/ipc
 import type { PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { ALL_INTERFACES } from '../opening/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
 import { addOffersAllowingReuse } from './offered-groups.ts';

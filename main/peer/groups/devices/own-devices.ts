@@ -11,7 +11,7 @@ import { NAME_BYTES_MAX } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
 import { withTimeout } from '../../with-timeout.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';

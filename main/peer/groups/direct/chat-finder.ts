@@ -6,7 +6,7 @@ import { bytesOfBase64Url, hexOf } from '../../bytes.ts';
 import { type AliasClaim, provesAlias } from '../../keys/alias.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { joinRouteOf } from '../opening/join-route.ts';
 import {
   allOpenSnapshots,

@@ -17,7 +17,7 @@ import { base64UrlOf } from '../../bytes.ts';
 import { monotonicNow } from '../../clock.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { Logger } from '../../logger.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import type { GroupManager } from '../group-manager.ts';

@@ -3,7 +3,7 @@ import type { MessageId, PeerError } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { MessageRowContent } from '../../../../shared/view/row.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
-import type { OpenGroup } from '../open/open-group.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
 import type { DirectStore } from './direct-store.ts';
 
 const PAGE_ROWS = 200;

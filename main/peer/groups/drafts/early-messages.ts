@@ -2,25 +2,17 @@
  * The texts that the user writes before being admitted to a group. They start as `queued`. The peer turns those that fit into its
  * join request into greetings, and sends these itself.
  */
-import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import type { EarlyMessageStore } from '../../replica-host/commands/greetings.ts';
-import type { SettingsStore } from '../settings-store.ts';
-
-export interface EarlyMessagesDeps {
-  readonly store: SettingsStore;
-  readonly onChanged: () => void;
-  /** Lets a joining peer repeat its join request with the new text. */
-  readonly postGreetings: () => void;
-}
+import type { SessionContext } from '../session/session-context.ts';
 
 export class EarlyMessages implements EarlyMessageStore {
-  readonly #deps: EarlyMessagesDeps;
+  readonly #session: SessionContext;
   #key: string;
 
-  constructor(ref: GroupRef, deps: EarlyMessagesDeps) {
-    this.#key = ref;
-    this.#deps = deps;
+  constructor(session: SessionContext) {
+    this.#key = session.ref;
+    this.#session = session;
   }
 
   /** While joining, the key is the group id, so that the texts survive a retry with another invite. */
@@ -29,17 +21,19 @@ export class EarlyMessages implements EarlyMessageStore {
   }
 
   read(): readonly EarlyMessage[] {
-    return this.#deps.store.early(this.#key);
+    return this.#session.store.early(this.#key);
   }
 
   write(messages: readonly EarlyMessage[]): void {
-    this.#deps.store.saveEarly(this.#key, messages);
-    this.#deps.onChanged();
+    this.#session.store.saveEarly(this.#key, messages);
+    this.#session.onCardChanged();
   }
 
   add(text: string): void {
     this.write([...this.read(), { kind: 'queued', text }]);
-    this.#deps.postGreetings();
+    const { peer, phase } = this.#session;
+    // A joining peer repeats its join request with the new text.
+    if (phase.kind !== 'open') peer?.latestInstance.mailbox.postGreetings();
   }
 
   /** A greeting can't be deleted, since a member may have it already. */

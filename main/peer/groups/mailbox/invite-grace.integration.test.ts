@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../../replica-host/testing/peers.ts';
-import { GroupInvites } from '../open/group-invites.ts';
+import { GroupInvites } from '../open-group/group-invites.ts';
 
 test('the app lists an invite during its grace, without a link to share', () => {
   const invites = [60_000, INVITE_GRACE_MS + 60_000].map((ago) => ({

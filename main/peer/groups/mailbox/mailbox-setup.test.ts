@@ -3,6 +3,7 @@ import { t } from '../../../../shared/i18n/texts.ts';
 import { ok } from '../../../../shared/result.ts';
 import { SILENT } from '../../replica-host/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
+import { fakeSession } from '../testing/fake-session.ts';
 import { MailboxSetup } from './mailbox-setup.ts';
 import { RelayProvider } from './relay-provider.ts';
 
@@ -40,17 +41,11 @@ function setUp({ failing = '', isAdmin = true } = {}) {
   const [self] = statusAt(1).members;
   let status = { ...statusAt(1), members: [{ ...self, ...(isAdmin && { admin: true }) }] };
   const chooseRelays = async ({ relays }) => ok(String(chosen.push(relays)));
-  const record = {};
-  const mailbox = new MailboxSetup('group', {
-    provider,
-    logger: SILENT,
-    onCardChanged: () => {},
-    store: { group: () => record, updateGroupLater: (_, note) => Object.assign(record, note) },
-    peer: () => ({
-      status: () => status,
-      whenRunning: async () => ({ mailbox: { servers: { chooseFileServers, chooseRelays } } }),
-    }),
-  });
+  const peer = {
+    status: () => status,
+    whenRunning: async () => ({ mailbox: { servers: { chooseFileServers, chooseRelays } } }),
+  };
+  const mailbox = new MailboxSetup(fakeSession({ peer }), { provider, logger: SILENT });
   /** Reports the relays' states, and waits for what the app does about them. */
   const report = async (states: Record<string, string | object>, state = 'on') => {
     const relays = Object.entries(states).map(([name, is]) => ({

@@ -1,7 +1,6 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
 import { DAY_MS } from '../../../../shared/durations.ts';
 import { t } from '../../../../shared/i18n/texts.ts';
-import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { Answer, GroupArgs, MailboxHandlers } from '../../../../shared/ipc/requests.ts';
 import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
 import type { PeerError, PeerStatus } from '../../../../shared/model.ts';
@@ -11,11 +10,10 @@ import type { Peer } from '../../assembly/peer.ts';
 import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { ownMemberOf } from '../group-card.ts';
-import type { PeerHandle } from '../peer-handle.ts';
-import type { SettingsStore } from '../settings-store.ts';
 import { localised, notReady } from '../error-text.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelayProvider } from './relay-provider.ts';
+import type { SessionContext } from '../session/session-context.ts';
 
 /** The least time between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
@@ -25,22 +23,17 @@ type Provider = Pick<RelayProvider, 'fileServers' | 'findWorking' | 'isCandidate
 export interface MailboxSetupDeps {
   /** Null if this app uses no mailbox in any group. */
   readonly provider: Provider | null;
-  readonly store: Pick<SettingsStore, 'group' | 'updateGroupLater'>;
   readonly logger: Logger;
-  /** The group's peer, also while it is joining. */
-  readonly peer: () => PeerHandle | null;
-  /** The group's card may have changed. */
-  readonly onCardChanged: () => void;
 }
 
 export class MailboxSetup implements MailboxHandlers {
-  readonly #ref: GroupRef;
+  readonly #session: SessionContext;
   readonly #deps: MailboxSetupDeps;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #search: Promise<readonly string[]> | null = null;
 
-  constructor(ref: GroupRef, deps: MailboxSetupDeps) {
-    this.#ref = ref;
+  constructor(session: SessionContext, deps: MailboxSetupDeps) {
+    this.#session = session;
     this.#deps = deps;
   }
 
@@ -96,25 +89,25 @@ export class MailboxSetup implements MailboxHandlers {
   }
 
   dismissMailboxOffer(): null {
-    this.#deps.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
-    this.#deps.onCardChanged();
+    this.#session.updateSettings({ isMailboxDecided: true });
+    this.#session.onCardChanged();
     return null;
   }
 
   async probeRelays(): Promise<readonly RelayProbe[]> {
-    return (await (await this.#deps.peer()?.whenRunning())?.mailbox.probe()) ?? [];
+    return (await (await this.#session.peer?.whenRunning())?.mailbox.probe()) ?? [];
   }
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
   async flush(): Promise<void> {
-    await this.#deps.peer()?.latestInstance.mailbox.flush();
+    await this.#session.peer?.latestInstance.mailbox.flush();
   }
 
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
-    this.#deps.store.updateGroupLater(this.#ref, { isMailboxDecided: true });
+    this.#session.updateSettings({ isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseRelays(status))
       void this.#replaceFailing(chosenRelaysOf(status));
   }
@@ -124,7 +117,7 @@ export class MailboxSetup implements MailboxHandlers {
    * replaced: the group may want no public one.
    */
   async #replaceFailing(relays: readonly RelayStatus[]): Promise<void> {
-    const { logger, peer, store, provider } = this.#deps;
+    const { logger, provider } = this.#deps;
     if (provider === null) return;
     const suspects = relays.filter(
       ({ detail, state, url }) => isRelayAtFault(state, detail) && provider.isCandidate(url),
@@ -135,9 +128,9 @@ export class MailboxSetup implements MailboxHandlers {
     );
     if (suspects.length === 0 || isOffline) return;
     const now = wallNow();
-    const checkedAt = store.group(this.#ref)?.relaysCheckedAt ?? 0;
+    const checkedAt = this.#session.settings?.relaysCheckedAt ?? 0;
     if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
-    store.updateGroupLater(this.#ref, { relaysCheckedAt: now });
+    this.#session.updateSettings({ relaysCheckedAt: now });
 
     const probes = await Promise.all(suspects.map(({ url }) => provider.probe(url)));
     const failing = probes
@@ -147,7 +140,7 @@ export class MailboxSetup implements MailboxHandlers {
     const before = relays.map(({ url }) => url);
     const fresh = (await provider.findWorking(before)).slice(0, failing.length);
     // An admin may have made another choice meanwhile, or switched the mailbox off.
-    const current = chosenRelaysOf(peer()?.status()).map(({ url }) => url);
+    const current = chosenRelaysOf(this.#session.peer?.status()).map(({ url }) => url);
     if (fresh.length === 0 || current.join() !== before.join()) return;
     const dropped = failing.slice(0, fresh.length);
     const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
@@ -156,7 +149,7 @@ export class MailboxSetup implements MailboxHandlers {
   }
 
   get #status(): PeerStatus['mailbox'] {
-    return this.#deps.peer()?.status().mailbox;
+    return this.#session.peer?.status().mailbox;
   }
 
   get #usesFileServers(): boolean {
@@ -165,8 +158,8 @@ export class MailboxSetup implements MailboxHandlers {
 
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
   #providerForAdmin(): Result<Provider, PeerError> {
-    const { peer, provider } = this.#deps;
-    const status = peer()?.status();
+    const { provider } = this.#deps;
+    const status = this.#session.peer?.status();
     if (status === undefined) return notReady(t.errors.notOpen);
     if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
     if (provider === null) return notReady(t.mailbox.unavailable);
@@ -192,7 +185,7 @@ export class MailboxSetup implements MailboxHandlers {
   async #run(
     command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
-    const peer = await this.#deps.peer()?.whenRunning();
+    const peer = await this.#session.peer?.whenRunning();
     if (peer === undefined) return notReady(t.errors.notOpen);
     const answer = await command(peer);
     return answer.ok ? ok(null) : localised<null>(answer);

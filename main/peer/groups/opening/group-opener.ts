@@ -1,17 +1,12 @@
 /**
- * Opens, reopens and stops one group's peer, and owns the group's phase (opening, joining, open, ended). It retries
+ * Opens, reopens and stops one group's peer, and sets the session's phase (opening, joining, open, ended). It retries
  * under a new id after an id collision or a rollback. Only the current attempt counts: peer events of a cancelled one
  * are dropped.
  */
 import { network } from '#platform/network';
 import { t } from '../../../../shared/i18n/texts.ts';
-import type {
-  FormError,
-  GroupPhase,
-  GroupRef,
-  PeerProfile,
-} from '../../../../shared/ipc/contract.ts';
-import type { PeerError, PeerId, Seq } from '../../../../shared/model.ts';
+import type { FormError, GroupPhase, PeerProfile } from '../../../../shared/ipc/contract.ts';
+import type { PeerError, PeerId, PersonKey, Seq } from '../../../../shared/model.ts';
 import type { PeerEvent } from '../../peer-event.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../clock.ts';
@@ -25,25 +20,23 @@ import { ownMemberOf } from '../group-card.ts';
 import { removeFolder } from '../group-folders.ts';
 import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './opening.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
-import type { GroupSettings } from '../settings-schema.ts';
-import type { SettingsStore } from '../settings-store.ts';
-import type { OpenGroup } from '../open/open-group.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
 import { warningText } from '../error-text.ts';
+import type { OpeningAttempt, PeerReadyEvent } from './attempt.ts';
 import { formErrorFor } from './form-errors.ts';
 import { JoinProgress } from './join-progress.ts';
 import { joinRouteOf, peerOptionsOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
+import type { SessionContext } from '../session/session-context.ts';
 
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
-  readonly store: Pick<SettingsStore, 'folderOf' | 'group' | 'joins' | 'rememberGroup'>;
   readonly logger: Logger;
   readonly earlyMessages: EarlyMessages;
   /** Called once the peer knows its group. The result lives as long as the attempt; `fail` ends the attempt. */
   readonly createOpenGroup: (
-    attempt: Readonly<OpeningAttempt>,
     peer: PeerHandle,
-    ready: PeerReadyEvent,
+    identity: { readonly origin: string; readonly self: PersonKey },
     fail: (error: PeerError) => void,
   ) => OpenGroup;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
@@ -67,9 +60,6 @@ export interface GroupOpenerListener {
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
   readonly onOpened: (peer: PeerHandle, hasWaited: boolean) => void;
   readonly onEvent: (event: ContentEvent) => void;
-  /** A non-fatal error, worded for the user. */
-  readonly onWarning: (warning: PeerError) => void;
-  readonly onPhase: (phase: GroupPhase) => void;
   readonly onLeaving: (peer: PeerHandle) => void;
 }
 
@@ -79,23 +69,6 @@ export interface OpenFailure {
   readonly prefill: Prefill;
   /** The device link, if this device tried to join with one; otherwise null. */
   readonly deviceLink: string | null;
-}
-
-export type PeerReadyEvent = Extract<PeerEvent, { kind: 'ready' }>;
-
-/** One attempt to open the group. */
-export interface OpeningAttempt {
-  readonly params: OpenParams;
-  /** Settles once the peer has started, or failed to. */
-  started: Promise<unknown>;
-  peer: PeerHandle | null;
-  ready: PeerReadyEvent | null;
-  openGroup: OpenGroup | null;
-  /** The `open` phase has been emitted. Until then the renderer may show the previous attempt's conversation. */
-  isShown: boolean;
-  /** The attempt's first fatal error. */
-  fatalError: PeerError | null;
-  readonly joinProgress: JoinProgress;
 }
 
 /** Longest graceful leave; the peer promises 3 s, the rest is for closing files. */
@@ -108,25 +81,19 @@ const DATA_IS_GONE: PeerError = {
 };
 
 export class GroupOpener {
-  readonly #ref: GroupRef;
+  readonly #session: SessionContext;
   readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;
-  #phase: GroupPhase = { kind: 'opening' };
-  #attempt: OpeningAttempt | null = null;
   /** Identifies a fork that other members have made and this peer may follow. */
   #offeredFork: Uint8Array | null = null;
   #failure: OpenFailure | null = null;
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
 
-  constructor(ref: GroupRef, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
-    this.#ref = ref;
+  constructor(session: SessionContext, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
+    this.#session = session;
     this.#deps = deps;
     this.#listener = listener;
-  }
-
-  get phase(): GroupPhase {
-    return this.#phase;
   }
 
   /** Why a new group could not be opened, for the form to show; otherwise null. */
@@ -136,17 +103,12 @@ export class GroupOpener {
 
   /** No attempt has been made yet. */
   get isIdle(): boolean {
-    return this.#attempt === null && this.#phase.kind === 'opening';
+    return this.#session.attempt === null && this.#session.phase.kind === 'opening';
   }
 
   /** The current attempt's form values, to prefill the form again. */
   get prefill(): Prefill | null {
-    return this.#attempt === null ? null : prefillOf(this.#attempt.params);
-  }
-
-  /** Null before the first attempt, and after the group was left or has ended. */
-  get attempt(): Readonly<OpeningAttempt> | null {
-    return this.#attempt;
+    return this.#session.attempt === null ? null : prefillOf(this.#session.attempt.params);
   }
 
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
@@ -161,12 +123,12 @@ export class GroupOpener {
       fatalError: null,
       joinProgress: new JoinProgress(params),
     };
-    this.#attempt = attempt;
+    this.#session.attempt = attempt;
     this.#failure = null;
     const invitedTo = params.route.kind === 'invite' ? params.route.groupId : null;
-    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#ref);
+    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#session.ref);
     // A group stays on screen while it is reopened.
-    if (this.#phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
+    if (this.#session.phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
     const started = this.#start(attempt);
     attempt.started = started;
     return started;
@@ -182,10 +144,10 @@ export class GroupOpener {
   /** Opens a stored group, after stopping its peer if that runs. */
   async reopen(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
     await this.stopPeer();
-    const stored = this.#stored();
+    const stored = this.#session.settings;
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
-    if (this.#attempt !== null) return ok(null);
+    if (this.#session.attempt !== null) return ok(null);
     return this.open(reopenParams(stored, overrides));
   }
 
@@ -194,8 +156,8 @@ export class GroupOpener {
    * still starting or closing.
    */
   async stopPeer(how?: LeaveMode): Promise<void> {
-    const attempt = this.#attempt;
-    this.#attempt = null;
+    const attempt = this.#session.attempt;
+    this.#session.attempt = null;
     await this.#trackShutdown(this.#stopPeerOf(attempt, how));
   }
 
@@ -221,14 +183,11 @@ export class GroupOpener {
     return this.#shutdowns;
   }
 
-  #stored(): GroupSettings | null {
-    return this.#deps.store.group(this.#ref);
-  }
-
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, route } = attempt.params;
-    const { earlyMessages, store, logger, openPeerHandle, presence } = this.#deps;
-    const data = store.folderOf(this.#ref);
+    const { earlyMessages, logger, openPeerHandle, presence } = this.#deps;
+    const { ref, store } = this.#session;
+    const data = store.folderOf(ref);
     const opened = await openPeerHandle(
       {
         data,
@@ -248,7 +207,7 @@ export class GroupOpener {
     if (!opened.ok) return this.#fail(attempt, opened.error);
     attempt.peer = opened.value;
     this.#listener.onStarted(attempt.peer);
-    if (this.#attempt !== attempt) {
+    if (this.#session.attempt !== attempt) {
       // Cancelled, or left, while the peer was starting.
       await this.#discard(attempt, this.#awaitsWelcome());
       return ok(null);
@@ -264,13 +223,17 @@ export class GroupOpener {
 
   /** The welcome mail (the reply to a join request) is encrypted for the keys in the data folder, so the folder must survive a quit. */
   #awaitsWelcome(): boolean {
-    const joins = this.#deps.store.joins();
-    return joins.some((join) => join.ref === this.#ref && joinRouteOf(join).link?.relays);
+    const joins = this.#session.store.joins();
+    return joins.some((join) => join.ref === this.#session.ref && joinRouteOf(join).link?.relays);
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
-    if (attempt !== this.#attempt) return;
-    if (event.kind === 'status' && this.#phase.kind === 'joining' && attempt.ready === null) {
+    if (attempt !== this.#session.attempt) return;
+    if (
+      event.kind === 'status' &&
+      this.#session.phase.kind === 'joining' &&
+      attempt.ready === null
+    ) {
       const { joinProgress } = attempt;
       if (joinProgress.applyMailboxStatus(event.status.mailbox)) this.#setPhase(joinProgress.phase);
     }
@@ -295,19 +258,23 @@ export class GroupOpener {
   }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
     this.#offeredFork = roots;
     if (followsAutomatically) void this.fork('follow');
-    else if (this.#phase.kind === 'open') this.#setPhase({ ...this.#phase, forkedBy: by });
+    else if (this.#session.phase.kind === 'open')
+      this.#setPhase({ ...this.#session.phase, forkedBy: by });
   }
 
   #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
-    const isOpen = this.#phase.kind === 'open';
+    const isOpen = this.#session.phase.kind === 'open';
     // The invite dialog shows this where it matters, and users who are offline know it anyway.
     if (isOpen && error.code === 'BLOCKED') return;
     // A member has closed their app. The member list already shows who is offline.
     if (isOpen && error.code === 'UNREACHABLE') return;
     // Clock skew that is found while joining still matters once the group is open.
     if (isOpen || error.code === 'CLOCK')
-      this.#listener.onWarning({ ...error, message: warningText(error) });
-    if (!isOpen && joinProgress.applyWarning(error) && this.#phase.kind === 'joining')
+      this.#session.emit({
+        kind: 'error-reported',
+        payload: { ...error, message: warningText(error) },
+      });
+    if (!isOpen && joinProgress.applyWarning(error) && this.#session.phase.kind === 'joining')
       this.#setPhase(joinProgress.phase);
   }
 
@@ -334,7 +301,7 @@ export class GroupOpener {
     const { openGroup, params, peer } = attempt;
     this.#deps.logger.info('another-id', { id: params.profile.id });
     await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
-    if (this.#attempt !== attempt) return ok(null);
+    if (this.#session.attempt !== attempt) return ok(null);
     const profile = { ...params.profile, id, name: null };
     return this.open({ ...params, profile });
   }
@@ -342,11 +309,11 @@ export class GroupOpener {
   /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const { params } = attempt;
-    const isCurrent = this.#attempt === attempt;
-    const isStored = this.#stored() !== null;
+    const isCurrent = this.#session.attempt === attempt;
+    const isStored = this.#session.settings !== null;
     if (isCurrent) {
       this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
-      this.#attempt = null;
+      this.#session.attempt = null;
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
     await this.#trackShutdown(this.#discard(attempt));
@@ -361,7 +328,7 @@ export class GroupOpener {
     const formError = formErrorFor(error, params.profile, context, freePort);
     if (isCurrent && !isStored) {
       // No phase event: the window returns to the form, and never shows this group as ended.
-      this.#phase = { kind: 'ended', error };
+      this.#session.phase = { kind: 'ended', error };
       this.#failure = {
         error: formError,
         prefill: prefillOf(params),
@@ -381,9 +348,9 @@ export class GroupOpener {
     // A greeting (a text in the join request) can be final before this peer has stored it, and would then also stay in the
     // pending list.
     await peer.latestInstance.greetings.whenStored();
-    if (attempt !== this.#attempt || attempt.fatalError !== null) return;
+    if (attempt !== this.#session.attempt || attempt.fatalError !== null) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
-    const stored = this.#stored();
+    const stored = this.#session.settings;
     if (stored !== null && stored.group !== origin) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.fatalError = DATA_IS_GONE;
@@ -391,7 +358,8 @@ export class GroupOpener {
       return;
     }
     const openedAt = wallNow();
-    attempt.openGroup = this.#deps.createOpenGroup(attempt, peer, ready, (error) =>
+    const self = (this.#session.self = ready.person ?? key);
+    attempt.openGroup = this.#deps.createOpenGroup(peer, { origin, self }, (error) =>
       this.#onFatal(attempt, error),
     );
     const { conversation } = attempt.openGroup;
@@ -400,50 +368,53 @@ export class GroupOpener {
     await conversation.show(
       peer.status().topics?.find(({ id }) => id === stored?.topic)?.id ?? null,
     );
-    if (attempt !== this.#attempt || attempt.fatalError !== null) return;
+    if (attempt !== this.#session.attempt || attempt.fatalError !== null) return;
     const name =
       attempt.params.profile.name ?? ownMemberOf(peer.status())?.name ?? stored?.name ?? '';
-    const self: PeerProfile = { id, name, host, port };
-    this.#deps.store.rememberGroup({
+    const profile: PeerProfile = { id, name, host, port };
+    this.#session.store.rememberGroup({
       // The user may have muted or pinned the group while it was opening.
-      ...(this.#deps.store.group(this.#ref) ?? {
+      ...(this.#session.settings ?? {
         ...NEW_GROUP_SETTINGS,
         title: attempt.params.route.link?.name ?? '',
         openedAt,
         activeAt: openedAt,
         joinedAt: openedAt,
       }),
-      ...self,
-      ref: this.#ref,
+      ...profile,
+      ref: this.#session.ref,
       group: origin,
     });
     this.#deps.logger.info('group-open', { group: origin, id, port });
     const hasWaited =
-      stored === null && this.#phase.kind === 'joining' && attempt.params.route.kind !== 'device';
+      stored === null &&
+      this.#session.phase.kind === 'joining' &&
+      attempt.params.route.kind !== 'device';
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     attempt.isShown = true;
     const { person } = peer.status();
-    this.#setPhase({ kind: 'open', self, key, ...(person && { person }), group: origin });
+    this.#setPhase({ kind: 'open', self: profile, key, ...(person && { person }), group: origin });
     this.#listener.onOpened(peer, hasWaited);
   }
 
   #becomeEnded(): void {
-    void this.#attempt?.openGroup?.conversation.close();
-    this.#attempt = null;
+    void this.#session.attempt?.openGroup?.conversation.close();
+    this.#session.attempt = null;
     this.#setPhase({ kind: 'ended', error: null });
   }
 
   #setPhase(phase: GroupPhase): void {
-    this.#phase = phase;
-    this.#listener.onPhase(phase);
+    this.#session.phase = phase;
+    this.#session.emit({ kind: 'phase-changed', payload: phase });
+    this.#session.onCardChanged();
   }
 
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
   async #discard({ openGroup, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
-    const { store, logger } = this.#deps;
+    const { ref, store } = this.#session;
     await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
-    if (this.#stored() === null && !keepsFolder)
-      await removeFolder(store.folderOf(this.#ref), logger);
+    if (this.#session.settings === null && !keepsFolder)
+      await removeFolder(store.folderOf(ref), this.#deps.logger);
   }
 }
 

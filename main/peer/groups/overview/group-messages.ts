@@ -23,7 +23,7 @@ import {
   searchableTextOf,
 } from '../../../../shared/view/search-text.ts';
 import { startOf } from '../../view/search-query.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 
 /** How much of a message's text is sent after its first search highlight, UTF-16 units. More than a list displays. */
 const SHOWN_LENGTH = 400;

@@ -6,7 +6,7 @@ import type { GroupEvent } from '../../../../shared/ipc/contract.ts';
 import type { ListedMessage, MessageListing } from '../../../../shared/ipc/overview.ts';
 import type { Handlers, Args, LISTING_REQUESTS } from '../../../../shared/ipc/requests.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import type { Bookmark } from '../settings-schema.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { findInGroup, searchInGroup } from './group-messages.ts';

@@ -2,37 +2,26 @@
  * Whether the user has pinned or archived one group or marked it as unread, and its bookmarks. These live in the settings
  * store, and no other member learns of them.
  */
-import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
 import { BOOKMARKS_MAX } from '../../../../shared/ipc/overview.ts';
 import type { GroupArgs, OverviewStateHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../../shared/mute.ts';
 import { wallNow } from '../../clock.ts';
 import type { GroupSettings } from '../settings-schema.ts';
-import type { GroupChange, SettingsStore } from '../settings-store.ts';
-
-export interface OverviewStateDeps {
-  readonly store: Pick<
-    SettingsStore,
-    'bookmarks' | 'group' | 'saveBookmarks' | 'updateGroupLater' | 'updateGroupNow'
-  >;
-  readonly markAllRead: () => void;
-  readonly emit: (event: GroupEvent) => void;
-  /** The group's card may have changed. */
-  readonly onCardChanged: () => void;
-}
+import type { GroupChange } from '../settings-store.ts';
+import type { SessionContext } from '../session/session-context.ts';
 
 export class OverviewState implements OverviewStateHandlers {
-  readonly #ref: GroupRef;
-  readonly #deps: OverviewStateDeps;
+  readonly #session: SessionContext;
+  readonly #markAllRead: () => void;
 
-  constructor(ref: GroupRef, deps: OverviewStateDeps) {
-    this.#ref = ref;
-    this.#deps = deps;
+  constructor(session: SessionContext, markAllRead: () => void) {
+    this.#session = session;
+    this.#markAllRead = markAllRead;
   }
 
   pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
-    const pinnedAt = this.#stored?.pinnedAt ?? wallNow();
+    const pinnedAt = this.#session.settings?.pinnedAt ?? wallNow();
     this.#set(isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined });
     return null;
   }
@@ -44,32 +33,32 @@ export class OverviewState implements OverviewStateHandlers {
 
   markUnread({ isOn }: GroupArgs<'markUnread'>): null {
     this.#set({ isMarkedUnread: isOn });
-    if (!isOn) this.#deps.markAllRead();
+    if (!isOn) this.#markAllRead();
     return null;
   }
 
   /** The user has opened the group on purpose. */
   onOpened(): void {
-    if (this.#stored?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
+    if (this.#session.settings?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
   }
 
   /** Moves the group up in the list to the time of its newest text, if there is a new one. */
   onActivity(newest: { readonly sentAt: number } | null): void {
     // If an author's clock is ahead, the group must not stay at the top of the list.
     const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
-    if (newest !== null) this.#deps.store.updateGroupLater(this.#ref, { activeAt });
-    this.#deps.onCardChanged();
+    if (newest !== null) this.#session.updateSettings({ activeAt });
+    this.#session.onCardChanged();
   }
 
   /** The user has written in the group. */
   onSent(): void {
     this.onOpened();
-    if (this.#stored?.isArchived === true) this.#set({ isArchived: false });
+    if (this.#session.settings?.isArchived === true) this.#set({ isArchived: false });
   }
 
   /** Another member's message takes the group out of the archive, unless the group is muted for it. */
   onReceived({ isMention }: { readonly isMention: boolean }): void {
-    const stored = this.#stored;
+    const stored = this.#session.settings;
     if (stored?.isArchived !== true) return;
     const level = notificationLevelAt(stored, wallNow()) ?? 'all';
     if (notifies(level, isMention)) this.#set({ isArchived: false });
@@ -77,37 +66,35 @@ export class OverviewState implements OverviewStateHandlers {
 
   /** The group's saved messages. */
   get saved(): readonly MessageId[] {
-    const own = this.#deps.store.bookmarks().filter(({ group }) => group === this.#ref);
+    const own = this.#session.store.bookmarks().filter(({ group }) => group === this.#session.ref);
     return own.map(({ message }) => message);
   }
 
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
-    const { store, emit } = this.#deps;
+    const { store, emit } = this.#session;
     if (!isOn) this.removeBookmarks([message]);
-    if (!isOn || this.#stored === null || this.saved.includes(message)) return true;
+    if (!isOn || this.#session.settings === null || this.saved.includes(message)) return true;
     if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
-    store.saveBookmarks([...store.bookmarks(), { group: this.#ref, message }]);
+    store.saveBookmarks([...store.bookmarks(), { group: this.#session.ref, message }]);
     emit({ kind: 'bookmarks-changed', payload: this.saved });
     return true;
   }
 
   removeBookmarks(messages: readonly MessageId[]): void {
-    const { store, emit } = this.#deps;
+    const { store, emit } = this.#session;
     const removed = new Set(messages);
     const all = store.bookmarks();
-    const kept = all.filter(({ group, message }) => group !== this.#ref || !removed.has(message));
+    const kept = all.filter(
+      ({ group, message }) => group !== this.#session.ref || !removed.has(message),
+    );
     if (kept.length === all.length) return;
     store.saveBookmarks(kept);
     emit({ kind: 'bookmarks-changed', payload: this.saved });
   }
 
-  get #stored(): GroupSettings | null {
-    return this.#deps.store.group(this.#ref);
-  }
-
   #set(marks: GroupChange): void {
-    this.#deps.store.updateGroupNow(this.#ref, marks);
-    this.#deps.onCardChanged();
+    this.#session.store.updateGroupNow(this.#session.ref, marks);
+    this.#session.onCardChanged();
   }
 }
 

@@ -31,11 +31,13 @@ export interface UnreadMessage extends MessageSummary {
 export interface IncomingMessagesDeps extends Pick<UnreadTrackerDeps, 'self' | 'topicReadState'> {
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
-  /** Called once for each new unread message from another member. */
-  readonly onUnread: (incoming: UnreadMessage) => void;
   readonly isAdmin: (who: PersonKey) => boolean;
-  /** Another member has edited or deleted a message, or an admin has hidden one. */
-  readonly onCorrection: (correction: Correction) => void;
+  readonly listener: {
+    /** Called once for each new unread message from another member. */
+    readonly onUnread: (incoming: UnreadMessage) => void;
+    /** Another member has edited or deleted a message, or an admin has hidden one. */
+    readonly onCorrection: (correction: Correction) => void;
+  };
 }
 
 interface ConversationAccess {
@@ -72,7 +74,7 @@ export class IncomingMessages {
         else this.#hidden.delete(change.message);
       }
       if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
-      this.#deps.onCorrection(change);
+      this.#deps.listener.onCorrection(change);
     }
     for (const row of rows)
       if (row.kind === 'text' && !this.#conversation.unread.isAlreadySeen(row.id))
@@ -95,6 +97,14 @@ export class IncomingMessages {
       this.#conversation.unread.trackMention(message);
     const text = messageSummaryOf(row);
     const isInOtherTopic = !this.#conversation.showsTopic(row.topic);
-    this.#deps.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
+    this.#deps.listener.onUnread({
+      author,
+      message,
+      sentAt,
+      text,
+      isMention,
+      isMissed,
+      isInOtherTopic,
+    });
   }
 }

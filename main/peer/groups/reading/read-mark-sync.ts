@@ -14,13 +14,9 @@ import { devicesOf, selfOf } from '../../../../shared/persons.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
+import type { SessionContext } from '../session/session-context.ts';
 
 export interface ReadMarkSyncDeps {
-  readonly lastStatus: () => PeerStatus | null;
-  /** Gets the status for entries that become final before the first status event. */
-  readonly pollStatus: () => PeerStatus | undefined;
-  readonly readTo: () => Seq;
-  readonly send: (seq: Seq, to: PeerId) => void;
   /** Raises the local read marks to `marks`. False if none has changed. */
   readonly raise: (marks: ReadMarks) => boolean;
   /**
@@ -31,6 +27,7 @@ export interface ReadMarkSyncDeps {
 }
 
 export class ReadMarkSync {
+  readonly #session: SessionContext;
   readonly #deps: ReadMarkSyncDeps;
   /** The user's other connected devices, each with the last position that it was sent or has sent. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
@@ -38,7 +35,8 @@ export class ReadMarkSync {
   #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
 
-  constructor(deps: ReadMarkSyncDeps) {
+  constructor(session: SessionContext, deps: ReadMarkSyncDeps) {
+    this.#session = session;
     this.#deps = deps;
   }
 
@@ -89,7 +87,8 @@ export class ReadMarkSync {
    * topics, since a message in one topic implies nothing about the others.
    */
   #devicesImplyingRead(): ReadonlySet<PeerKey> {
-    const status = this.#deps.lastStatus() ?? this.#deps.pollStatus();
+    // Entries can become final before the first status event.
+    const status = this.#session.lastStatus ?? this.#session.peer?.status();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
     const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
@@ -97,7 +96,7 @@ export class ReadMarkSync {
 
   /** Whether the user has written this pending text on another device. */
   isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
-    const status = this.#deps.lastStatus();
+    const status = this.#session.lastStatus;
     const isOwn = status !== null && author === selfOf(status);
     return (
       isOwn &&
@@ -131,11 +130,11 @@ export class ReadMarkSync {
 
   #send(): void {
     if (this.#connected.size === 0) return;
-    const seq = this.#deps.readTo();
+    const seq = this.#session.settings?.readTo ?? 0;
     for (const device of this.#connected.values()) {
       if (device.knows >= seq) continue;
       device.knows = seq;
-      this.#deps.send(seq, device.id);
+      this.#session.peer?.sendPresence({ kind: 'has-read', seq }, device.id);
     }
   }
 }

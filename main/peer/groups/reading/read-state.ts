@@ -2,27 +2,15 @@
  * The user's read state in one group: read positions, the selected topic and muted topics. It is persisted in the
  * settings store, and the conversation counts unread messages from it.
  */
-import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { GroupArgs, ReadStateHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../../shared/model.ts';
-import type { Conversation } from '../conversation.ts';
 import type { GroupSettings } from '../settings-schema.ts';
-import type { GroupChange, SettingsStore } from '../settings-store.ts';
 import { isDeepEqual } from '../../deep-equal.ts';
 import type { SentElsewhere } from '../../view/view-messages.ts';
+import type { SessionContext } from '../session/session-context.ts';
 
 /** How far the user has read: in the group, in each topic, and in each author's pending messages. */
 export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
-
-export interface ReadStateDeps {
-  readonly store: Pick<SettingsStore, 'group' | 'muteTopic' | 'updateGroupLater'>;
-  /** Null while the group is not open. */
-  readonly conversation: () => Conversation | null;
-  /** True while the group is being reopened and the renderer still shows the previous conversation. */
-  readonly isRendererStale: () => boolean;
-  /** Called when the user has read the group up to some position. */
-  readonly onRead: () => void;
-}
 
 /** Merges two sets of read marks, keeping the higher mark of each key. Message ids are ordered by their authors' times. */
 function highest<Mark extends Seq | MessageId>(
@@ -37,38 +25,43 @@ function highest<Mark extends Seq | MessageId>(
 }
 
 export class ReadState implements ReadStateHandlers {
-  readonly #ref: GroupRef;
-  readonly #deps: ReadStateDeps;
+  readonly #session: SessionContext;
+  readonly #onRead: () => void;
 
-  constructor(ref: GroupRef, deps: ReadStateDeps) {
-    this.#ref = ref;
-    this.#deps = deps;
+  /** `onRead` is called when the user has read the group up to some position. */
+  constructor(session: SessionContext, onRead: () => void) {
+    this.#session = session;
+    this.#onRead = onRead;
+  }
+
+  /** While the group is being reopened, the sequence numbers on screen may belong to other messages by now. */
+  get #isRendererStale(): boolean {
+    return this.#session.attempt?.isShown === false;
   }
 
   markRead({ seq, topic }: GroupArgs<'markRead'>): null {
-    // The sequence numbers on screen may belong to other messages by now.
-    if (this.#deps.isRendererStale()) return null;
+    if (this.#isRendererStale) return null;
     if (topic !== undefined) {
       void this.#markReadIn(topic, seq);
       return null;
     }
-    this.#conversation?.unread.markRead(seq);
-    const readTo = Math.max(seq, this.#stored()?.readTo ?? 0);
+    this.#session.conversation?.unread.markRead(seq);
+    const readTo = Math.max(seq, this.#session.settings?.readTo ?? 0);
     const newest = new Map<PersonKey, MessageId>();
-    for (const { author, id } of this.#conversation?.pending ?? []) newest.set(author, id);
-    const known = this.#stored()?.readPending;
+    for (const { author, id } of this.#session.conversation?.pending ?? []) newest.set(author, id);
+    const known = this.#session.settings?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
-    this.#save({ readTo, ...((readPending ?? known) && { readPending }) });
-    this.#deps.onRead();
+    this.#session.updateSettings({ readTo, ...((readPending ?? known) && { readPending }) });
+    this.#onRead();
     return null;
   }
 
   async markPartlyRead({ pending, seq }: GroupArgs<'markPartlyRead'>): Promise<number | null> {
-    const conversation = this.#conversation;
-    if (conversation === null || this.#deps.isRendererStale()) return null;
+    const conversation = this.#session.conversation;
+    if (conversation === null || this.#isRendererStale) return null;
     const end = conversation.pending.findIndex(({ id }) => id === pending) + 1;
     const read = conversation.pending.slice(0, end).map(({ author, id }) => [author, id] as const);
-    if (this.raise({ readTo: seq, readPending: Object.fromEntries(read) })) this.#deps.onRead();
+    if (this.raise({ readTo: seq, readPending: Object.fromEntries(read) })) this.#onRead();
     await conversation.unread.recount();
     const unread = conversation.unread.inView;
     return unread && unread.count + (unread.pending?.length ?? 0);
@@ -76,7 +69,7 @@ export class ReadState implements ReadStateHandlers {
 
   /** Merges read marks, such as those of another device; the higher mark wins. False if nothing has changed. */
   raise(marks: ReadMarks): boolean {
-    const stored = this.#stored();
+    const stored = this.#session.settings;
     if (stored === null) return false;
     const known = {
       readTo: stored.readTo ?? 0,
@@ -89,8 +82,8 @@ export class ReadState implements ReadStateHandlers {
       readPending: highest(known.readPending, marks.readPending),
     };
     if (isDeepEqual(known, raised)) return false;
-    this.#save(raised);
-    this.#conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
+    this.#session.updateSettings(raised);
+    this.#session.conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
     return true;
   }
 
@@ -99,54 +92,42 @@ export class ReadState implements ReadStateHandlers {
    * offline, and only it knows which messages it has shown.
    */
   trackSentElsewhere({ sentAt, seq }: SentElsewhere): void {
-    this.#save({ lastSentElsewhere: { sentAt, seq } });
+    this.#session.updateSettings({ lastSentElsewhere: { sentAt, seq } });
   }
 
   /** Reading the last unread topic marks the whole group as read. */
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
-    const conversation = this.#conversation;
+    const conversation = this.#session.conversation;
     if (conversation === null) return;
-    this.#save({ readIn: { ...this.#stored()?.readIn, [topic]: seq } });
+    this.#session.updateSettings({ readIn: { ...this.#session.settings?.readIn, [topic]: seq } });
     conversation.unread.markReadIn(topic);
     await conversation.unread.recount();
     const isAllRead =
       conversation.unread.total.count + Object.keys(conversation.unread.byTopic).length === 0;
-    if (isAllRead && conversation === this.#conversation) this.markRead({ seq });
+    if (isAllRead && conversation === this.#session.conversation) this.markRead({ seq });
   }
 
   async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
-    this.#save({ topic: topic ?? undefined });
-    await this.#conversation?.show(topic);
+    this.#session.updateSettings({ topic: topic ?? undefined });
+    await this.#session.conversation?.show(topic);
     return null;
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
-    this.#deps.store.muteTopic(this.#ref, topic, isMuted);
-    await this.#conversation?.unread.recount();
+    this.#session.store.muteTopic(this.#session.ref, topic, isMuted);
+    await this.#session.conversation?.unread.recount();
     return null;
   }
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#stored() ?? {};
+    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#session.settings ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
       this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
-    if (readTo !== null && readTo > after) this.#save({ readTo: after });
+    if (readTo !== null && readTo > after) this.#session.updateSettings({ readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
     );
-    if (kept.length > 0) this.#save({ readIn: Object.fromEntries(kept) });
-  }
-
-  #save(change: GroupChange): void {
-    this.#deps.store.updateGroupLater(this.#ref, change);
-  }
-
-  #stored(): GroupSettings | null {
-    return this.#deps.store.group(this.#ref);
-  }
-
-  get #conversation(): Conversation | null {
-    return this.#deps.conversation();
+    if (kept.length > 0) this.#session.updateSettings({ readIn: Object.fromEntries(kept) });
   }
 }

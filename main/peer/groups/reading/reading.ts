@@ -1,55 +1,41 @@
 /** What the user has read in one group, here or on another device, and who hears of it: other members, own devices and the notifier. */
-import type { GroupEvent, GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../../shared/model.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import type { Notifier } from '../notifier.ts';
-import type { PeerHandle } from '../peer-handle.ts';
-import type { PresenceTracker } from '../presence.ts';
-import type { ReportedStatus } from '../reported-status.ts';
+import type { PresenceTracker } from '../session/presence.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
-import { ReadState, type ReadStateDeps } from './read-state.ts';
+import { ReadState } from './read-state.ts';
+import type { SessionContext } from '../session/session-context.ts';
 
-export interface ReadingDeps extends Omit<ReadStateDeps, 'onRead'> {
+export interface ReadingDeps {
   readonly notifier: Pick<Notifier, 'onRead'>;
-  readonly peer: () => PeerHandle | null;
   readonly presences: Pick<PresenceTracker, 'onRead'>;
-  readonly reported: ReportedStatus;
-  readonly emit: (event: GroupEvent) => void;
-  readonly onCardChanged: () => void;
 }
 
 export class Reading {
   readonly state: ReadState;
   readonly sync: ReadMarkSync;
-  readonly #deps: ReadingDeps;
+  readonly #session: SessionContext;
 
-  constructor(ref: GroupRef, deps: ReadingDeps) {
-    const { emit, notifier, onCardChanged, peer, presences, reported, store } = deps;
-    this.#deps = deps;
-    this.state = new ReadState(ref, {
-      ...deps,
-      onRead: () => {
-        presences.onRead();
-        this.sync.onReadHere();
-        notifier.onRead(ref);
-        onCardChanged();
-      },
+  constructor(session: SessionContext, { notifier, presences }: ReadingDeps) {
+    this.#session = session;
+    this.state = new ReadState(session, () => {
+      presences.onRead();
+      this.sync.onReadHere();
+      notifier.onRead(session.ref);
+      session.onCardChanged();
     });
-    this.sync = new ReadMarkSync({
-      lastStatus: () => reported.last,
-      pollStatus: () => peer()?.status(),
-      readTo: () => store.group(ref)?.readTo ?? 0,
-      send: (seq, to) => peer()?.sendPresence({ kind: 'has-read', seq }, to),
+    this.sync = new ReadMarkSync(session, {
       raise: (marks) => this.state.raise(marks),
       onReadElsewhere: (unread) => {
-        if (unread === 0) notifier.onRead(ref, 'elsewhere');
-        emit({ kind: 'read-elsewhere', payload: unread });
+        if (unread === 0) notifier.onRead(session.ref, 'elsewhere');
+        session.emit({ kind: 'read-elsewhere', payload: unread });
       },
     });
   }
 
   markAllRead(): void {
-    const seq = this.#deps.conversation()?.allTopics.seq;
+    const seq = this.#session.conversation?.allTopics.seq;
     if (seq !== undefined) this.state.markRead({ seq });
   }
 
@@ -67,7 +53,7 @@ export class Reading {
 
   /** The conversation has counted its unread messages. */
   onCounted(): void {
-    this.sync.onCounted(() => this.#deps.conversation()?.unread.total.count ?? 0);
-    this.#deps.onCardChanged();
+    this.sync.onCounted(() => this.#session.conversation?.unread.total.count ?? 0);
+    this.#session.onCardChanged();
   }
 }

@@ -42,9 +42,11 @@ export interface UnreadTrackerDeps {
   readonly joined: () => Seq | null;
   /** When the user joined, milliseconds since 1970. */
   readonly joinedAt: () => number;
-  /** The newest text or the number of unread messages may have changed. */
-  readonly onCounted: () => void;
   readonly topicReadState: () => TopicReadState;
+  readonly listener: {
+    /** The newest text or the number of unread messages may have changed. */
+    readonly onCounted: () => void;
+  };
 }
 
 /** The conversation's messages. The conversation keeps the maps up to date. */
@@ -106,7 +108,7 @@ export class UnreadTracker {
   /** Records that a pending message mentions or replies to the user. */
   trackMention(id: MessageId): void {
     this.#mentions.add(id);
-    this.#deps.onCounted();
+    this.#deps.listener.onCounted();
   }
 
   /** Call when a message has its final row, and is no longer pending. */
@@ -267,7 +269,7 @@ export class UnreadTracker {
       topics.length === 0 ? {} : query({ kind: 'unread-in', ...criteria, topics }),
     ]);
     this.#updates.counted = arrived;
-    if (!this.#isClosed) this.#deps.onCounted();
+    if (!this.#isClosed) this.#deps.listener.onCounted();
   }
 
   recountSoon(): void {

@@ -5,7 +5,7 @@ import type { PeerError } from '../../../../shared/model.ts';
 import { selfOf } from '../../../../shared/persons.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { rekeyFolder } from '../../replica-host/membership/rekey.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { rejectionText, notReady } from '../error-text.ts';
 

@@ -18,7 +18,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
     ref: 'ref',
     phase: { kind: 'open', group: 'id' },
     peer: { latestInstance: peer, status: peer.status },
-    directChat: { withKnownDeparture: (same) => same },
+    completeStatus: (same) => same,
   };
   const heard = [];
   const bus = new NoteBus({

@@ -3,7 +3,7 @@ import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 
 /** An open group with a snapshot of its peer and status. */
 export interface OpenGroupSnapshot {
@@ -22,7 +22,7 @@ export function openSnapshotOf(
 ): OpenGroupSnapshot | null {
   const handle = group?.peer ?? null;
   if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
-  const status = reported ?? group.directChat.withKnownDeparture(handle.status());
+  const status = reported ?? group.completeStatus(handle.status());
   return { group, origin: group.phase.group, peer: handle.latestInstance, status };
 }
 

@@ -16,7 +16,7 @@ import { draftKey } from '../drafts/draft-keys.ts';
 import { ComposerDraft } from '../drafts/composer-draft.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 export interface ComposerStateDeps {

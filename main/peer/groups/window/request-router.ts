@@ -10,8 +10,8 @@ import type { Handlers, HandlersInGroup, RequestName } from '../../../../shared/
 import type { Peer } from '../../assembly/peer.ts';
 import type { Logger } from '../../logger.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../group-session.ts';
-import type { OpenGroup } from '../open/open-group.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
 import type { UserState } from '../user-state.ts';
 import type { WindowSession } from './window-session.ts';
 

@@ -16,7 +16,7 @@ import { FIRST_PROPOSED_PORT } from '../../addresses.ts';
 import { hexOf } from '../../bytes.ts';
 import { parseInvite } from '../../keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { type JoinRoute, joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../opening/onboarding-defaults.ts';
 import { joinParams, type OpenParams, startParams } from '../opening/opening.ts';

@@ -19,7 +19,7 @@ import type { SharedTimer } from '../../network/shared-timer.ts';
 import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forwarding.ts';
 import type { GroupListener } from '../group-manager.ts';
-import type { GroupSession } from '../group-session.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { MessageListings } from '../overview/message-listings.ts';
 import { ComposerState } from './composer-state.ts';
 import { warningText } from '../error-text.ts';

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Peer } from '../../assembly/peer.ts';
-import { PresenceTracker } from '../../groups/presence.ts';
+import { PresenceTracker } from '../../groups/session/presence.ts';
+import { fakeSession } from '../../groups/testing/fake-session.ts';
 import { until, valueOf } from '../../replica-host/testing/peers.ts';
 import {
   DAY_MS,
@@ -174,23 +175,20 @@ test.each([true, false])(
     const readPending = {};
     const visit = async (person, settings = DEFAULT_SETTINGS) => {
       const started: { peer?: Peer } = {};
-      const tracker = new PresenceTracker({
-        settings: () => settings,
-        readTo: () => 0,
-        readPending: () => readPending,
-        self: () => started.peer?.status().key ?? null,
-        send: (frame) => started.peer?.sendPresence(frame),
-        onViewChanged: () => undefined,
-        known: {},
-        remember: () => undefined,
+      const session = fakeSession({
+        settings,
+        stored: { readPending },
+        peer: { sendPresence: (frame) => started.peer?.sendPresence(frame) },
       });
+      const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
       const presence = {
         readTo: () => 0,
         pendingReads: () => tracker.pendingReads,
         onPresence: (who, frame) => tracker.receive(who, frame),
       };
       const peer = (started.peer = await person.start({ presence }));
-      return { key: peer.status().key, peer, tracker };
+      session.self = peer.status().key;
+      return { key: session.self, peer, tracker };
     };
     const writer = await visit(ada);
     const text = valueOf(await writer.peer.messages.sendText({ text: 'at nine' }));

@@ -20,7 +20,7 @@ import {
 import { openLocalStore } from '../../../storage/testing/local-store.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
-import type { GroupSession } from '../../group-session.ts';
+import type { GroupSession } from '../../session/group-session.ts';
 import { openSettingsStore, type SettingsStore } from '../../settings-store.ts';
 import { SuspendablePeers } from '../../suspendable-peer.ts';
 import { openSession } from '../../testing/group-fixture.ts';

@@ -3,27 +3,29 @@
  * reciprocal: a user who turns one off neither sends nor sees it. The last known state of offline members is persisted.
  */
 import { runtime, type Timer } from '#platform/runtime';
-import type { PresenceView, Settings } from '../../../shared/ipc/contract.ts';
+import type { PresenceView } from '../../../../shared/ipc/contract.ts';
 import {
   isLive,
   type MessageId,
   type PeerKey,
-  type PeerStatus,
   type PeerView,
   type PendingMessage,
-  type PersonKey,
   type Seq,
-} from '../../../shared/model.ts';
-import { memberWithId, selfOf } from '../../../shared/persons.ts';
+} from '../../../../shared/model.ts';
+import { memberWithId, selfOf } from '../../../../shared/persons.ts';
 import {
   lastReadOf,
   type PendingReads,
   pendingReadsOf,
-} from '../../../shared/protocol/pending-reads.ts';
-import type { Presence as AnyPresence, TracePresence } from '../../../shared/protocol/presence.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { wallNow } from '../clock.ts';
-import type { LastKnownMember } from './settings-schema.ts';
+} from '../../../../shared/protocol/pending-reads.ts';
+import type {
+  Presence as AnyPresence,
+  TracePresence,
+} from '../../../../shared/protocol/presence.ts';
+import type { Entry } from '../../../../shared/protocol/types.ts';
+import { wallNow } from '../../clock.ts';
+import type { LastKnownMember } from '../settings-schema.ts';
+import type { SessionContext } from './session-context.ts';
 
 /** Interval at which the typing indicator is resent while the user types. */
 const TYPING_REFRESH_MS = 3_000;
@@ -40,34 +42,18 @@ const HOLDS_MAX = 200;
 /** trace-sharing.ts handles the frames about traces. */
 type Presence = Exclude<AnyPresence, TracePresence>;
 
-type People = Readonly<Record<PeerKey, LastKnownMember>>;
-
 type StoredMessages = Readonly<{ ids?: readonly MessageId[]; seq?: Seq }>;
 
 const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
 
 export interface PresenceTrackerDeps {
-  readonly settings: () => Settings;
-  /** The user's read position. */
-  readonly readTo: () => Seq;
-  /** See `GroupSettings.readPending`. */
-  readonly readPending: () => Readonly<Record<PersonKey, MessageId>>;
-  /** The user; null until the peer has started. */
-  readonly self: () => PersonKey | null;
-  readonly lastStatus: () => PeerStatus | null;
-  /** The peer's current status; undefined unless the group is open. */
-  readonly pollStatus: () => PeerStatus | undefined;
   readonly clockOffsetOf: (device: PeerKey) => number;
-  /** Sends a presence frame to the connected peers. */
-  readonly send: (presence: Presence) => void;
   /** {@link PresenceTracker.view} has changed. */
   readonly onViewChanged: () => void;
-  /** The state persisted by an earlier run. */
-  readonly known: People;
-  readonly remember: (people: People) => void;
 }
 
 export class PresenceTracker {
+  readonly #session: SessionContext;
   readonly #deps: PresenceTrackerDeps;
   /** Members who are typing, each with its expiry timer. */
   readonly #typing = new Map<PeerKey, Timer>();
@@ -82,9 +68,10 @@ export class PresenceTracker {
   /** When the typing indicator was last sent; null while the user is not typing. */
   #typingSentAt: number | null = null;
 
-  constructor(deps: PresenceTrackerDeps) {
+  constructor(session: SessionContext, deps: PresenceTrackerDeps) {
+    this.#session = session;
     this.#deps = deps;
-    this.#people = new Map(Object.entries(deps.known));
+    this.#people = new Map(Object.entries(session.settings?.people ?? {}));
     // Stored times may lie in the future if the clock was wrong.
     const now = wallNow();
     for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#people) {
@@ -95,7 +82,7 @@ export class PresenceTracker {
 
   /** The other members' presence, for the renderer. */
   get view(): Omit<PresenceView, 'traceSubscribers'> {
-    const { showReading, showWriting } = this.#deps.settings();
+    const { showReading, showWriting } = this.#session.store.settings();
     return {
       typing: showWriting ? [...this.#typing.keys()] : [],
       readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
@@ -116,15 +103,16 @@ export class PresenceTracker {
 
   /** The read position that may be shared; 0 if read receipts are off. */
   get readTo(): Seq {
-    return this.#deps.settings().showReading ? this.#deps.readTo() : 0;
+    return this.#session.store.settings().showReading ? (this.#session.settings?.readTo ?? 0) : 0;
   }
 
   /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
   get pendingReads(): PendingReads | undefined {
-    const { readPending, self, settings } = this.#deps;
-    const user = self();
-    const others = Object.entries(readPending()).filter(([author]) => author !== user);
-    const isShared = settings().showReading && others.length > 0;
+    const { self, settings, store } = this.#session;
+    const others = Object.entries(settings?.readPending ?? {}).filter(
+      ([author]) => author !== self,
+    );
+    const isShared = store.settings().showReading && others.length > 0;
     return isShared ? pendingReadsOf(Object.fromEntries(others)) : undefined;
   }
 
@@ -133,7 +121,7 @@ export class PresenceTracker {
     if (presence.kind === 'has-read') {
       this.#update(who, { readTo: presence.seq });
       this.#trackPendingReads(who, presence.pending ?? []);
-      this.#deps.remember(Object.fromEntries(this.#people));
+      this.#persist();
       this.#deps.onViewChanged();
       return;
     }
@@ -168,7 +156,7 @@ export class PresenceTracker {
     for (const key of this.#online)
       if (!heard.includes(key) && !before.has(key)) this.trackActivityAt(key, now);
     this.#online = heard;
-    this.#deps.remember(Object.fromEntries(this.#people));
+    this.#persist();
     if (gone.length > 0) this.#deps.onViewChanged();
   }
 
@@ -181,7 +169,7 @@ export class PresenceTracker {
   trackFinal(entries: readonly Entry[]): void {
     this.#trackAuthors(entries);
     this.#trackLastSeen(entries.filter(({ kind }) => kind === 'message'));
-    const own = entries.findLast(({ author }) => author === this.#deps.lastStatus()?.key);
+    const own = entries.findLast(({ author }) => author === this.#session.lastStatus?.key);
     if (own !== undefined) this.#trackStoredByLeader({ seq: own.seq });
   }
 
@@ -189,7 +177,7 @@ export class PresenceTracker {
     const isOrdered = message.provisionalSeq !== null;
     if (isOrdered) this.#trackAuthors([message]);
     this.#trackLastSeen([message]);
-    const status = this.#deps.lastStatus();
+    const status = this.#session.lastStatus;
     if (isOrdered && status !== null && message.author === selfOf(status))
       this.#trackStoredByLeader({ ids: [message.id] });
   }
@@ -197,7 +185,7 @@ export class PresenceTracker {
   /** The leader stores every message that it orders, so these still show as delivered after it goes offline. */
   #trackStoredByLeader(messages: StoredMessages): void {
     // The last reported status may still name the previous leader.
-    const status = this.#deps.pollStatus();
+    const status = this.#session.open?.peer.status();
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // A provisional leader may lack final entries.
     if (messages.seq !== undefined && !status.established) return;
@@ -208,7 +196,7 @@ export class PresenceTracker {
   /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
   #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
     const authors = new Set(messages.map(({ author, device }) => device ?? author));
-    const status = this.#deps.lastStatus();
+    const status = this.#session.lastStatus;
     const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
     this.trackHeardNow(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
@@ -217,7 +205,7 @@ export class PresenceTracker {
   #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
-      if (device !== this.#deps.lastStatus()?.key)
+      if (device !== this.#session.lastStatus?.key)
         this.trackActivityAt(device, sentAt - this.#deps.clockOffsetOf(device));
   }
 
@@ -236,7 +224,7 @@ export class PresenceTracker {
     // A connected member's last-seen time is set when it disconnects.
     if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
     this.#update(who, { activeAt });
-    this.#deps.remember(Object.fromEntries(this.#people));
+    this.#persist();
     this.#deps.onViewChanged();
   }
 
@@ -245,7 +233,7 @@ export class PresenceTracker {
    * sides share read receipts.
    */
   trackLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
-    if (hasReadMark && this.#deps.settings().showReading) this.trackActivityAt(who, at);
+    if (hasReadMark && this.#session.store.settings().showReading) this.trackActivityAt(who, at);
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
@@ -257,18 +245,22 @@ export class PresenceTracker {
       storedTo: Math.max(storedTo, seq),
       holds: [...holds, ...fresh].slice(-HOLDS_MAX),
     });
-    this.#deps.remember(Object.fromEntries(this.#people));
+    this.#persist();
     this.#deps.onViewChanged();
   }
 
   /** The read mark never decreases: a message that is final for its reader may still be pending here. */
   #trackPendingReads(who: PeerKey, reads: PendingReads): void {
-    const last = lastReadOf(reads, this.#deps.self() ?? '') ?? '';
+    const last = lastReadOf(reads, this.#session.self ?? '') ?? '';
     if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
   }
 
   #update(who: PeerKey, held: Partial<LastKnownMember>): void {
     this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...held });
+  }
+
+  #persist(): void {
+    this.#session.updateSettings({ people: Object.fromEntries(this.#people) });
   }
 
   /** Call when the user types or empties the composer. */
@@ -277,8 +269,8 @@ export class PresenceTracker {
     const sentAt = this.#typingSentAt;
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
-    if (this.#deps.settings().showWriting) {
-      this.#deps.send({ kind: 'typing', isTyping });
+    if (this.#session.store.settings().showWriting) {
+      this.#session.open?.peer.sendPresence({ kind: 'typing', isTyping });
     }
   }
 
@@ -302,6 +294,6 @@ export class PresenceTracker {
     if (JSON.stringify(receipt) === this.#sentReceipt) return;
     this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();
-    this.#deps.send(receipt);
+    this.#session.open?.peer.sendPresence(receipt);
   }
 }

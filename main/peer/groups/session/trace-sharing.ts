@@ -3,13 +3,13 @@
  * opted in to sharing. If the user has opted in, members with an open inspector get this peer's events.
  */
 import { runtime, type Timer } from '#platform/runtime';
-import type { PeerId, PeerKey } from '../../../shared/model.ts';
-import type { TracePresence } from '../../../shared/protocol/presence.ts';
-import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
-import { parseNodeTraceEvents } from '../../../shared/trace/recording.ts';
-import { monotonicNow } from '../clock.ts';
-import type { Peer } from '../assembly/peer.ts';
-import type { PeerTraceListener } from '../replica-host/runtime/tracer.ts';
+import type { PeerId, PeerKey } from '../../../../shared/model.ts';
+import type { TracePresence } from '../../../../shared/protocol/presence.ts';
+import type { ReportedTraceEvent } from '../../../../shared/trace/events.ts';
+import { parseNodeTraceEvents } from '../../../../shared/trace/recording.ts';
+import { monotonicNow } from '../../clock.ts';
+import type { Peer } from '../../assembly/peer.ts';
+import type { PeerTraceListener } from '../../replica-host/runtime/tracer.ts';
 
 /** Interval at which a watching member renews its subscription. */
 const RENEW_MS = 3_000;

@@ -1,8 +1,12 @@
 /** Throttling and expiry of typing indicators and read receipts, and last-seen times. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
-import type { Presence } from '../../../shared/protocol/presence.ts';
-import { PresenceTracker, type PresenceTrackerDeps } from './presence.ts';
+import type { Presence } from '../../../../shared/protocol/presence.ts';
+import { PresenceTracker } from './presence.ts';
+import { fakeSession } from '../testing/fake-session.ts';
+
+function trackerOf(session, onViewChanged = () => {}) {
+  return new PresenceTracker(fakeSession(session), { clockOffsetOf: () => 0, onViewChanged });
+}
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -11,20 +15,11 @@ beforeEach(() => {
 
 test('continuous typing and reading are throttled, and the last frame has the final state', () => {
   const shown: Presence[] = [];
-  let readTo = 0;
-  const presences = new PresenceTracker({
-    settings: () => DEFAULT_SETTINGS,
-    readTo: () => readTo,
-    readPending: () => ({}),
-    self: () => null,
-    send: (presence) => shown.push(presence),
-    onViewChanged: () => undefined,
-    known: {},
-    remember: () => undefined,
-  });
+  const stored = { readTo: 0 };
+  const presences = trackerOf({ stored, peer: { sendPresence: (one) => shown.push(one) } });
   for (let time = 0; time < 6_000; time += 100) {
     presences.setTyping(true);
-    readTo += 1;
+    stored.readTo += 1;
     presences.onRead();
     vi.advanceTimersByTime(100);
   }
@@ -35,21 +30,12 @@ test('continuous typing and reading are throttled, and the last frame has the fi
   expect(shown.length - writing.length).toBeLessThanOrEqual(8);
   expect(shown.findLast(({ kind }) => kind === 'has-read')).toEqual({
     kind: 'has-read',
-    seq: readTo,
+    seq: stored.readTo,
   });
 });
 
 test('a typing indicator expires if its stop frame is lost', () => {
-  const presences = new PresenceTracker({
-    settings: () => DEFAULT_SETTINGS,
-    readTo: () => 0,
-    readPending: () => ({}),
-    self: () => null,
-    send: () => undefined,
-    onViewChanged: () => undefined,
-    known: {},
-    remember: () => undefined,
-  });
+  const presences = trackerOf({});
   presences.receive('ben', { kind: 'typing', isTyping: true });
   expect(presences.view.typing).toEqual(['ben']);
   vi.advanceTimersByTime(6_000);
@@ -57,18 +43,8 @@ test('a typing indicator expires if its stop frame is lost', () => {
 });
 
 test('the last-seen state of offline members is persisted', () => {
-  let remembered: PresenceTrackerDeps['known'] = {};
-  const start = (): PresenceTracker =>
-    new PresenceTracker({
-      settings: () => DEFAULT_SETTINGS,
-      readTo: () => 0,
-      readPending: () => ({}),
-      self: () => null,
-      send: () => undefined,
-      onViewChanged: () => undefined,
-      known: remembered,
-      remember: (people) => (remembered = people),
-    });
+  const stored = {};
+  const start = () => trackerOf({ stored });
   const ben = { id: 2, key: 'ben', connected: true, suspected: false, phi: 0, rttMs: 1, commit: 7 };
   const presences = start();
   presences.receive('ben', { kind: 'has-read', seq: 6 });
@@ -85,18 +61,8 @@ test('the last-seen state of offline members is persisted', () => {
 });
 
 test('any evidence of activity updates aliveAt, which is persisted', () => {
-  let remembered: PresenceTrackerDeps['known'] = {};
-  const start = (): PresenceTracker =>
-    new PresenceTracker({
-      settings: () => DEFAULT_SETTINGS,
-      readTo: () => 0,
-      readPending: () => ({}),
-      self: () => null,
-      send: () => undefined,
-      onViewChanged: () => undefined,
-      known: remembered,
-      remember: (people) => (remembered = people),
-    });
+  const stored = {};
+  const start = () => trackerOf({ stored });
   const aliveAt = ({ view }: PresenceTracker, who: string): number | undefined =>
     view.lastSeen[who]?.aliveAt;
   const day = 86_400_000;
@@ -117,18 +83,11 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
 });
 
 test('what a leader has committed stays known if it goes before its next heartbeat', () => {
-  const remember = vi.fn();
-  const presences = new PresenceTracker({
-    settings: () => DEFAULT_SETTINGS,
-    readTo: () => 0,
-    known: {},
-    remember,
-    send: () => undefined,
-    onViewChanged: () => undefined,
-  });
+  const stored = {};
+  const presences = trackerOf({ stored });
   presences.trackStoredBy('ben', { seq: 7 });
   presences.trackLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
-  expect(remember.mock.lastCall).toMatchObject([{ ben: { storedTo: 7 } }]);
+  expect(stored).toMatchObject({ people: { ben: { storedTo: 7 } } });
 });
 
 test.each([
@@ -138,14 +97,7 @@ test.each([
   ['a letter to a user without read receipts', { showReading: false }, 0, null],
 ])('last seen by mail: %s', (_, { hasReadMark = true, showReading = true }, sent, seen) => {
   const changed = vi.fn();
-  const presences = new PresenceTracker({
-    settings: () => ({ ...DEFAULT_SETTINGS, showReading }),
-    readTo: () => 0,
-    known: {},
-    send: () => undefined,
-    remember: () => undefined,
-    onViewChanged: changed,
-  });
+  const presences = trackerOf({ settings: { showReading } }, changed);
   presences.trackLetter('ben', Date.now() + sent, hasReadMark);
   // Mail arrives in any order.
   presences.trackLetter('ben', Date.now() - 86_400_000, hasReadMark);

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { PeerId, PeerKey } from '../../../shared/model.ts';
-import type { TracePresence } from '../../../shared/protocol/presence.ts';
-import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
-import { monotonicNow } from '../clock.ts';
-import type { PeerTraceListener } from '../replica-host/runtime/tracer.ts';
-import { statusAt } from './testing/fake-peer.ts';
+import type { PeerId, PeerKey } from '../../../../shared/model.ts';
+import type { TracePresence } from '../../../../shared/protocol/presence.ts';
+import type { ReportedTraceEvent } from '../../../../shared/trace/events.ts';
+import { monotonicNow } from '../../clock.ts';
+import type { PeerTraceListener } from '../../replica-host/runtime/tracer.ts';
+import { statusAt } from '../testing/fake-peer.ts';
 import { TraceSharing } from './trace-sharing.ts';
 
 beforeEach(() => {

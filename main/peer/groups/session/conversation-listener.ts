@@ -1,42 +1,37 @@
 /** Passes the events of one group's conversation to the windows and the notifier. */
-import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
-import { notificationLevelAt } from '../../../shared/mute.ts';
-import { wallNow } from '../clock.ts';
-import type { Conversation, ConversationListener } from './conversation.ts';
-import { newestMessageOf } from './group-card.ts';
-import type { NotifiableMessage, Notifier } from './notifier.ts';
-import type { OverviewState } from './overview/overview-state.ts';
-import type { Reading } from './reading/reading.ts';
-import type { ReportedStatus } from './reported-status.ts';
-import type { GroupSettings } from './settings-schema.ts';
-import type { SettingsStore } from './settings-store.ts';
+import { t } from '../../../../shared/i18n/texts.ts';
+import { notificationLevelAt } from '../../../../shared/mute.ts';
+import { wallNow } from '../../clock.ts';
+import type { ConversationListener } from '../conversation.ts';
+import { newestMessageOf } from '../group-card.ts';
+import type { NotifiableMessage, Notifier } from '../notifier.ts';
+import type { OverviewState } from '../overview/overview-state.ts';
+import type { Reading } from '../reading/reading.ts';
+import type { GroupSettings } from '../settings-schema.ts';
+import type { SessionContext } from './session-context.ts';
 
 export interface ConversationListenerDeps {
   readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
   readonly overview: OverviewState;
   readonly reading: Reading;
-  readonly reported: ReportedStatus;
-  readonly store: Pick<SettingsStore, 'group'>;
-  readonly emit: (event: GroupEvent) => void;
-  /** The conversation if the windows show it; null while they show that of an earlier or later attempt. */
-  readonly shown: () => Conversation | null;
 }
 
+/** The listener for the session's current attempt. */
 export function createConversationListener(
-  ref: GroupRef,
-  { emit, notifier, overview, reading, reported, shown, store }: ConversationListenerDeps,
+  session: SessionContext,
+  { notifier, overview, reading }: ConversationListenerDeps,
 ): ConversationListener {
+  const { attempt, emit, ref } = session;
   return {
     onRowsChanged: (change) => {
-      const conversation = shown();
-      if (conversation === null) return;
+      // The windows may show the conversation of an earlier or later attempt.
+      if (attempt !== session.attempt || attempt?.isShown !== true) return;
       emit({ kind: 'rows-changed', payload: change });
-      overview.onActivity(conversation.newest);
+      overview.onActivity(session.conversation?.newest ?? null);
     },
     onCounted: () => reading.onCounted(),
     onUnread: ({ isInOtherTopic, isMention, isMissed, message, ...unread }) => {
-      const [summary, settings] = [newestMessageOf(unread, reported.last), store.group(ref)];
+      const [summary, settings] = [newestMessageOf(unread, session.lastStatus), session.settings];
       if (summary === null || settings === null) return;
       overview.onReceived({ isMention });
       notifier.onMessage({
@@ -52,7 +47,7 @@ export function createConversationListener(
       });
     },
     onListNotice: (notice) => {
-      const settings = store.group(ref);
+      const settings = session.settings;
       if (settings !== null) notifier.onListNotice(notificationFieldsOf(settings), notice);
       emit({ kind: 'list-notice', payload: notice });
     },
