@@ -182,7 +182,7 @@ test.runIf(process.platform === 'linux')(
     for (const text of [POLL, PIN, t.lists.votes(2)]) await dev.reads(text);
     await hasScore(dev);
     await dev.look('4-admitted');
-    await expect.poll(() => lastSeen('Dev')).toContain(t.people.lastSeen.justNow);
+    await expect.poll(() => lastSeen('Dev')).toContain(t.status.online);
     await dev.close();
     await ada.look('4-evening');
     await closeUnasked(ada.app);

@@ -54,9 +54,16 @@ const DEFAULTS = { composerHint: '', progress: null, displayDelayMs: TRANSIENT_M
 /** A {@link GroupHealth} that may omit the fields of {@link DEFAULTS}. */
 type HealthCase = Omit<GroupHealth, keyof typeof DEFAULTS> & Partial<GroupHealth>;
 
-/** `partnerSeen`: “last seen …” of the other person in a direct chat; empty if it is unknown. */
-export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): GroupHealth {
-  const health = { ...DEFAULTS, ...describeConnections(status, partnerSeen) };
+/**
+ * `partnerSeen`: “last seen …” of the other person in a direct chat; empty if it is unknown. `activeByMail`: how many members are online
+ * without a connection.
+ */
+export function describeGroupHealth(
+  status: PeerStatus,
+  partnerSeen = '',
+  activeByMail = 0,
+): GroupHealth {
+  const health = { ...DEFAULTS, ...describeConnections(status, partnerSeen, activeByMail) };
   const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
@@ -82,7 +89,11 @@ function describeLoneChat(
     : null;
 }
 
-function describeConnections(status: PeerStatus, partnerSeen: string): HealthCase {
+function describeConnections(
+  status: PeerStatus,
+  partnerSeen: string,
+  activeByMail: number,
+): HealthCase {
   const remover = removerIn(status);
   if (remover !== null) return removed(remover, status);
   if (status.diverged) return diverged();
@@ -91,10 +102,11 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   const quorum = viewQuorum(status);
   const { offline, online } = peopleOf(status);
   const others = online.filter((person) => !person.isSelf);
-  const partnerIs = others.length > 0 ? t.status.online : partnerSeen || t.direct.label;
+  const partnerIs =
+    others.length + activeByMail > 0 ? t.status.online : partnerSeen || t.direct.label;
   const label =
     status.direct === undefined
-      ? t.situation.members(online.length + offline.length, online.length)
+      ? t.situation.members(online.length + offline.length, online.length + activeByMail)
       : partnerIs;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (offline.length > 0 || !status.established))

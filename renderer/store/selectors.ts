@@ -119,13 +119,19 @@ export function deviceName(status: PeerStatus, key: PeerKey): string {
 }
 
 /** When any of a person's devices was last connected or active by mail, milliseconds since 1970; 0 if never. */
-export function lastSeenAt({ presence, status }: ChatState, who: PersonKey): number {
+export function lastSeenAt(
+  { presence, status }: Pick<ChatState, 'presence' | 'status'>,
+  who: PersonKey,
+): number {
   const known = deviceKeysOf(status, who).flatMap((key) => presence.lastSeen[key] ?? []);
   return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
 /** Like {@link lastSeenAt}, but 0 without the mailbox, or if the last sign was the end of a connection: that person has gone. */
-export function activeByMailAt(state: ChatState, who: PersonKey): number {
+export function activeByMailAt(
+  state: Pick<ChatState, 'presence' | 'status'>,
+  who: PersonKey,
+): number {
   if (state.status?.mailbox === undefined) return 0;
   const at = lastSeenAt(state, who);
   return deviceKeysOf(state.status, who).some((key) => state.presence.lastSeen[key]?.at === at)
@@ -158,7 +164,8 @@ export function describeNamesake(status: PeerStatus | null, who: PersonKey): str
 export function describeRoute(status: PeerStatus | null, { id, isOnline, isSelf }: Person): string {
   if (status === null || status.farLinks.length === 0 || isSelf || !isOnline) return '';
   const link = status.farLinks.find(({ to }) => to === id);
-  if (link === undefined) return t.people.way.direct;
+  const isConnected = status.peers.some((peer) => peer.id === id && peer.connected);
+  if (link === undefined) return isConnected ? t.people.way.direct : '';
   if (link.through === null) return t.people.way.internet;
   return t.people.way.through(nameOf(status, link.through));
 }

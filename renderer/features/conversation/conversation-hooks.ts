@@ -60,9 +60,12 @@ export function useToday(): number {
   return useSyncExternalStore(subscribeClock, today);
 }
 
-/** Whether the time `at` lies within the last minute. Re-renders soon after that ends. */
-export function useIsJustNow(at: number): boolean {
-  return useSyncExternalStore(subscribeClock, () => Math.abs(Date.now() - at) < 60_000);
+/** How many of these times lie within the last minute. Re-renders soon after that changes. */
+export function useJustNowCount(times: readonly number[]): number {
+  return useSyncExternalStore(
+    subscribeClock,
+    () => times.filter((at) => Math.abs(Date.now() - at) < 60_000).length,
+  );
 }
 
 function today(): number {

@@ -40,21 +40,22 @@ test('People marks only the member in a browser, and the quorum leaves that memb
 });
 
 test.each([
-  [0, /id 2 · active just now/],
-  [120_000, /id 2 · last seen /],
+  [0, t.people.here, /id 2 · online/, 2],
+  [120_000, t.people.others, /id 2 · last seen /, 1],
 ])(
-  'a member who was active by mail %i ms ago reads %s, and the others get no words',
-  async (ago, words) => {
+  'a member who was active by mail %i ms ago is listed under “%s” as %s, and %i are online',
+  async (ago, name, words, online) => {
     const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
     const group = status({ mailbox, peers: [], leader: null, established: false });
     const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, activeAt: Date.now() - ago } };
     const presence = { ...snapshot().presence, lastSeen };
     renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
-    const others = within(await screen.findByRole('list', { name: t.people.others }));
-    expect(others.getAllByRole('listitem').map((one) => one.textContent)).toEqual([
+    const list = within(await screen.findByRole('list', { name }));
+    expect(list.getAllByRole('listitem').map((one) => one.textContent)).toContainEqual(
       expect.stringMatching(words),
-      expect.stringMatching(/id 3$/),
-    ]);
+    );
+    expect(screen.getByRole('list', { name: t.people.others }).textContent).toMatch(/id 3$/);
+    await screen.findAllByText(t.situation.members(3, online));
   },
 );
 

@@ -9,7 +9,6 @@ import { hasTypedIds } from '../../../shared/names.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import {
-  activeByMailAt,
   describeLastSeen,
   describeNamesake,
   isLearner,
@@ -21,11 +20,12 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { useIsJustNow, useToday } from '../conversation/conversation-hooks.ts';
+import { useToday } from '../conversation/conversation-hooks.ts';
 import { DeliveryLegend } from '../conversation/legend.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
+import { useActiveByMail } from './use-active-by-mail.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
 const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
@@ -69,7 +69,15 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
   const count = online.length + offline.length;
   const isMany = count >= SEARCH_MEMBERS_MIN;
   const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, query);
-  const found = { online: online.filter(isFound), offline: offline.filter(isFound) };
+  const activeByMail = useActiveByMail();
+  const isActive = ({ key }: Person): boolean => activeByMail.includes(key);
+  const found = {
+    online: [
+      ...online,
+      ...offline.filter(isActive).map((one) => ({ ...one, isOnline: true })),
+    ].filter(isFound),
+    offline: offline.filter((one) => !isActive(one) && isFound(one)),
+  };
   return (
     <div
       className="people-search"
@@ -241,8 +249,7 @@ function PersonHints({ person }: { readonly person: Person }) {
   const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
-  const isActive = useIsJustNow(useChat((chat) => activeByMailAt(chat, key)));
-  const state = isOnline ? t.status.online : isActive ? t.people.lastSeen.justNow : lastSeen;
+  const state = isOnline ? t.status.online : lastSeen;
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
   const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, belonging, namesake];
   const notes = lines.filter((note) => note !== '');

@@ -22,6 +22,7 @@ import { InfoBar } from '../group-info/info-bar.tsx';
 import { FileServerOffer } from '../mailbox/file-server-offer.tsx';
 import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
+import { useActiveByMail } from '../people/use-active-by-mail.ts';
 import { RecoveryOffer } from '../recovery/recovery-entries.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
@@ -59,11 +60,12 @@ export function ChatWindow(props: {
   const isRemoved = removerIn(status) !== null;
   const { hidesElections, language, protocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, today));
+  const activeByMail = useActiveByMail().length;
   const hostNote = use(HostHint);
   const now = useMemo(
-    () => (status === null ? null : describeGroupHealth(status, partnerSeen)),
+    () => (status === null ? null : describeGroupHealth(status, partnerSeen, activeByMail)),
     // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
-    [language, partnerSeen, status],
+    [activeByMail, language, partnerSeen, status],
   );
   const health = useDelayedValue(now, healthDisplayDelay);
   useBackGesture(isSearching, endSearch);

@@ -159,7 +159,6 @@ export const group = {
     },
     others: 'Die anderen',
     lastSeen: {
-      justNow: 'gerade eben aktiv',
       today: (time: string) => `zuletzt online um ${time}`,
       earlier: (day: string) => `zuletzt online: ${day}`,
     },

@@ -168,7 +168,6 @@ export const group = {
     },
     others: 'Others',
     lastSeen: {
-      justNow: 'active just now',
       today: (time: string) => `last seen at ${time}`,
       earlier: (day: string) => `last seen ${day}`,
     },
