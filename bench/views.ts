@@ -17,7 +17,7 @@ import type { ExportSource } from '../main/peer/view/export-source.ts';
 import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
 import type { ViewChange } from '../main/peer/view/view-messages.ts';
 import { type View, ViewClient } from '../main/peer/view/views.ts';
-import { NOTHING_DECIDED } from '../shared/view/fold.ts';
+import { NO_VERDICTS } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
 import { untilIdle } from '../e2e/usage.ts';
@@ -60,7 +60,7 @@ function open(views: ViewClient, store: LogStore): Opened {
     wasTruncated: false,
     read: async (from) => ({
       packed: await store.readPacked({ from, to: last, bytesMax: READ_BYTES }),
-      decided: NOTHING_DECIDED,
+      verdicts: NO_VERDICTS,
       clocks: NO_CLOCKS,
     }),
     onChange: (change) => {

@@ -104,7 +104,7 @@ try {
   await compare(peer, '1,000 in flight', messages, 1_000);
   await compare(peer, 'one at a time', Math.ceil(messages / 20), 1);
 } finally {
-  await peer.leave();
+  await peer.stop();
   await cluster.close();
   rmSync(folder, { recursive: true });
 }

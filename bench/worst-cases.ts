@@ -22,7 +22,7 @@ import { DELETION, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/reco
 import { encodeDeletion } from '../shared/record/record.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries, NOTHING_DECIDED } from '../shared/view/fold.ts';
+import { EMPTY_VIEW, foldEntries, NO_VERDICTS } from '../shared/view/fold.ts';
 import { namesSelf, story } from '../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 
@@ -76,7 +76,7 @@ const deletedEdits: Case = (size) => {
       requestEntries: (from) => {
         const packed = packEntries(log.slice(from - 1));
         setImmediate(() =>
-          projector.applyChunk({ packed, decided: NOTHING_DECIDED, clocks: NO_CLOCKS }),
+          projector.applyChunk({ packed, verdicts: NO_VERDICTS, clocks: NO_CLOCKS }),
         );
       },
       changed: ({ seq }) => void (applied = seq),

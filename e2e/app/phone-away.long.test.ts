@@ -16,7 +16,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   const service = await MockPushService.start();
   const { ada, restart, site, url } = await groupOnSite(launcher);
   await ada.messages.sendText({ text: 'Who brings bread?' });
-  await ada.leave();
+  await ada.stop();
   const phone = await Phone.open(launcher, 'about:blank');
   const { page } = phone.app;
   const serverKeys = await mockPushManager(page, service);
@@ -139,7 +139,7 @@ test('a link that was taken back says so, and the next one brings her in with he
   const { ada, restart, site, url } = await groupOnSite(launcher);
   for (const { key } of ada.membership.invites())
     await ada.membership.revokeInvite({ invite: key });
-  await ada.leave();
+  await ada.stop();
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;
   await phone.accept('Mia');

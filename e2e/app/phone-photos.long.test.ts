@@ -41,7 +41,7 @@ test('a photo is readable on both sides by mail alone', async () => {
   const { conversation, page } = phone.app;
   await phone.accept('Mia');
   await phone.app.untilOpen();
-  await ada.leave();
+  await ada.stop();
   const file = { name: 'bus.jpg', mimeType: 'image/jpeg', buffer: await photo(page) };
   await page.locator('input[type=file]').first().setInputFiles(file);
   await phone.say('The bus');

@@ -54,7 +54,7 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   expect(ada.status().mailbox.phonesNeedComputer).toBeUndefined();
   const url = await invite();
   const home = ben.phone.app.page.url();
-  await Promise.all([ada.leave(), ben.close(), cleo.close()]);
+  await Promise.all([ada.stop(), ben.close(), cleo.close()]);
 
   // Mia asks while nobody is on, and never opens her page again. Ben's phone lets her in.
   const mia = await subscriber(service, url, 'Mia', false);
@@ -87,7 +87,7 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   await expect
     .poll(() => [ben, cleo, mia].map(({ rings }) => rings().at(-1)))
     .toEqual([last, last, last]);
-  await back.leave();
+  await back.stop();
   expect([ben.rings(), cleo.rings(), mia.rings(), forwarder.requests]).toEqual([
     [answer, last],
     ['Mia: Hello', question, last],

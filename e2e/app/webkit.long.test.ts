@@ -105,7 +105,7 @@ describe.skipIf(WEBKIT_DRIVER === null)('in WebKit', () => {
   test('a phone asks by mail, reloads before it is admitted, and sends a photo and a voice message', async () => {
     const { ada: away, restart, url } = await groupOnSite(launcher);
     await away.messages.sendText({ text: 'Who brings bread?' });
-    await away.leave();
+    await away.stop();
     const phone = await WebKit.open(launcher, url);
     await phone.type(NAME, 'Mia');
     await phone.saveScreenshot('webkit-mail-1-invitation');

@@ -7,7 +7,7 @@ import { createIdentity } from '../../main/peer/keys/identity.ts';
 import { HEADER_BYTES, sealFrame } from '../../main/peer/network/connection/frame-codec.ts';
 import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
-import { encodePresence } from '../../shared/protocol/presence.ts';
+import { encodeEphemeral } from '../../shared/protocol/ephemeral.ts';
 import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
 import type { Member, Message } from '../../shared/protocol/types.ts';
 import {
@@ -140,7 +140,7 @@ describe('with an old invite', () => {
       closing.push(() => link.destroy());
       await group.final([1], group.send(1, 1));
       for (let i = 0; i < 10; i++) {
-        link.write(sealFrame(encodePresence({ kind: 'dial-back' }, HEADER_BYTES)));
+        link.write(sealFrame(encodeEphemeral({ kind: 'dial-back' }, HEADER_BYTES)));
         await pause(50);
       }
       await hasRead(link);

@@ -14,10 +14,10 @@ test('a released app stores and forwards a note between two who are not online t
   const ada = await startVoter(1, { invite: await older.invite() });
   const ben = await startVoter(2, { invite: await older.invite() });
   const to = [ben.peer.status().key];
-  await ben.peer.leave();
+  await ben.peer.stop();
   const id = valueOf(await ada.peer.notes.write('direct', Uint8Array.of(7), { to }));
   await until(() => expect(older.final.map(({ message }) => message)).toContain(id));
-  await ada.peer.leave();
+  await ada.peer.stop();
 
   const { peer } = await startPeer(2, { data: ben.data });
   await until(async () => expect(await peer.notes.read('direct')).toMatchObject([{ id }]));

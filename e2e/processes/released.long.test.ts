@@ -120,7 +120,7 @@ test('the features record of a later version is invisible to users of an older a
     // Without a quorum the older app would show a row for it.
     expect(older.events.filter(({ event }) => event === 'provisional')).toEqual([]);
   } finally {
-    await later.leave();
+    await later.stop();
   }
   await older.quit();
   const again = await group.startPeer(1, [], firstRelease);

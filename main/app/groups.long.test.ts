@@ -57,7 +57,7 @@ let store: SettingsStore;
 let sent: RendererEvent[];
 /** Groups whose keys were removed. */
 let forgotten: string[];
-let node: FakePeer;
+let fakePeer: FakePeer;
 /** Messages passed to the notifier. */
 let news: NotifiableMessage[];
 /** Edits, deletions and hidings passed to the notifier. */
@@ -76,7 +76,7 @@ beforeEach(() => {
   news = [];
   corrections = [];
   entered = [];
-  node = new FakePeer();
+  fakePeer = new FakePeer();
   begin();
 });
 
@@ -89,7 +89,7 @@ afterEach(async () => {
 
 /** Starts an app on the stored settings. */
 function begin(): void {
-  ({ manager, user, windowSession } = createGroupFixture(node.open, store, {
+  ({ manager, user, windowSession } = createGroupFixture(fakePeer.open, store, {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
     send: (event) => void sent.push(event),
     notifier: {
@@ -143,10 +143,10 @@ async function untilShown(part: object): Promise<void> {
 }
 
 async function openGroup(): Promise<GroupRef> {
-  const before = node.opened.length;
+  const before = fakePeer.opened.length;
   const started = windowSession.startScreen.startGroup(beginning);
-  await vi.waitFor(() => expect(node.opened).toHaveLength(before + 1));
-  node.tell(ready);
+  await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(before + 1));
+  fakePeer.emit(ready);
   expect(await started).toEqual(ok(null));
   await untilShown({ kind: 'open' });
   return selected();
@@ -158,27 +158,27 @@ describe('starting', () => {
     const { group, key } = ready;
     expect(shown()).toEqual({ kind: 'open', self: ada, key, group });
     expect(store.groups()).toMatchObject([{ ...ada, group, ref }]);
-    expect(node.options).toMatchObject({ data: store.folderOf(ref), groupName: 'Lab' });
-    node.tell({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
+    expect(fakePeer.options).toMatchObject({ data: store.folderOf(ref), groupName: 'Lab' });
+    fakePeer.emit({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
     expect(windowSession.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
   });
 
   test('a group that fails to start leaves no folder, and the error names the field', async () => {
-    node.refusal = 'PORT_IN_USE';
+    fakePeer.refusal = 'PORT_IN_USE';
     const refused = await windowSession.startScreen.startGroup(beginning);
     expect(refused).toMatchObject({ error: { field: 'port' } });
-    expect(existsSync(node.options?.data ?? '')).toBe(false);
+    expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
     expect(windowSession.view().groups).toEqual([]);
-    node.refusal = null;
+    fakePeer.refusal = null;
     await openGroup();
   });
 
   test('a proposed port that is in use is replaced silently', async () => {
     const { port } = windowSession.view().start.proposed;
-    node.early = [ready];
-    node.taken = port;
+    fakePeer.early = [ready];
+    fakePeer.taken = port;
     expect(await windowSession.startScreen.startGroup({ ...beginning, port })).toEqual(ok(null));
-    expect(node.opened.map((options) => options.port)).toEqual([port, 0]);
+    expect(fakePeer.opened.map((options) => options.port)).toEqual([port, 0]);
     expect(shown()).toMatchObject({ kind: 'open' });
   });
 
@@ -186,20 +186,20 @@ describe('starting', () => {
     'a group that is left while its peer starts leaves nothing behind, whatever the outcome: %s',
     async (refusal) => {
       const starting = gate();
-      node.started = starting.passed;
-      node.refusal = refusal;
+      fakePeer.started = starting.passed;
+      fakePeer.refusal = refusal;
       const joining = windowSession.startScreen.joinGroup(form);
-      await vi.waitFor(() => expect(node.opened).toHaveLength(1));
+      await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(1));
       const leaving = manager.shutDown();
       starting.open();
       await Promise.all([joining, leaving]);
       expect(phases()).toEqual([]);
-      expect(node.closed).toBe(refusal === null ? 1 : 0);
-      expect(existsSync(node.options?.data ?? '')).toBe(false);
+      expect(fakePeer.closed).toBe(refusal === null ? 1 : 0);
+      expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
       expect(await windowSession.startScreen.startGroup(beginning)).toMatchObject({
         error: { code: 'NOT_READY' },
       });
-      expect(node.opened).toHaveLength(1);
+      expect(fakePeer.opened).toHaveLength(1);
     },
   );
 });
@@ -207,13 +207,13 @@ describe('starting', () => {
 describe('stored groups', () => {
   test('reopen with their stored values, and the command line overrides those of the first', async () => {
     know({ openedAt: 2 }, { ref: 'other', id: 9, name: 'A.' });
-    node.status = (commit) => statusAt(commit, 'Ada L.');
-    node.early = [{ ...ready, port: 6011 }];
+    fakePeer.status = (commit) => statusAt(commit, 'Ada L.');
+    fakePeer.early = [{ ...ready, port: 6011 }];
     await showFirst('--name', 'Ada L.', '--port', '6011');
     expect(shown()).toMatchObject({ kind: 'open', self: { name: 'Ada L.', port: 6011 } });
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     const { host } = ada;
-    expect(node.opened).toMatchObject([
+    expect(fakePeer.opened).toMatchObject([
       { data: store.folderOf('known'), id: 7, name: 'Ada L.', host, port: 6011 },
       // The stored name and port, or a free port.
       { data: store.folderOf('other'), id: 9, name: null, host, port: 0 },
@@ -224,23 +224,23 @@ describe('stored groups', () => {
   test('open concurrently', async () => {
     know({}, { ref: 'second' }, { ref: 'third' });
     const starting = gate();
-    node.started = starting.passed;
-    node.early = [ready];
+    fakePeer.started = starting.passed;
+    fakePeer.early = [ready];
     const opening = manager.openAll();
     expect(manager.list().map(({ phase }) => phase.kind)).toEqual([
       'opening',
       'opening',
       'opening',
     ]);
-    expect(node.opened).toHaveLength(3);
+    expect(fakePeer.opened).toHaveLength(3);
     starting.open();
     await opening;
   });
 
   test('are unaffected by a corrupt one, which shows its error and can be retried or left', async () => {
     know({ openedAt: 2 }, { ref: 'damaged', group: 'bb' });
-    node.refusals.set('damaged', 'CORRUPT');
-    node.early = [ready];
+    fakePeer.refusals.set('damaged', 'CORRUPT');
+    fakePeer.early = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('damaged')?.phase.kind).toBe('ended'));
     expect(windowSession.view()).toMatchObject({
@@ -252,8 +252,8 @@ describe('stored groups', () => {
     });
     windowSession.select('damaged');
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
-    node.refusals.clear();
-    node.early = [{ ...ready, group: 'bb' }];
+    fakePeer.refusals.clear();
+    fakePeer.early = [{ ...ready, group: 'bb' }];
     await manager.get('damaged')?.opener.reopen();
     expect(shown()).toMatchObject({ kind: 'open' });
     await windowSession.leaveGroup({ group: 'damaged' });
@@ -267,28 +267,28 @@ describe('stored groups', () => {
     know({});
     mkdirSync(store.folderOf('left'), { recursive: true });
     await markFolderForDeletion(store.folderOf('left'));
-    node.early = [ready];
+    fakePeer.early = [ready];
     await manager.openAll();
     expect(readdirSync(store.folder)).toEqual(['known']);
   });
 
   test('a group whose folder was emptied is not confused with the new group that a peer founds there', async () => {
     know({});
-    node.early = [{ ...ready, group: 'bb' }];
+    fakePeer.early = [{ ...ready, group: 'bb' }];
     await showFirst();
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     expect(store.group('known')).toMatchObject({ group: 'aa' });
-    expect(node.closed).toBe(1);
+    expect(fakePeer.closed).toBe(1);
   });
 
   test('all stay open while another is selected, and only that one sends all its events', async () => {
     know({ openedAt: 2 }, { ref: 'other' });
-    node.early = [ready];
+    fakePeer.early = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     await windowSession.getSnapshot({ group: 'known' });
     sent.length = 0;
-    node.finalise([entryAt(1, { author: keyOf(2), sentAt: Date.now() + 1 })], 'other');
+    fakePeer.finalise([entryAt(1, { author: keyOf(2), sentAt: Date.now() + 1 })], 'other');
     await vi.waitFor(() => expect(windowSession.view().groups[0]).toMatchObject({ unread: 1 }));
     await vi.waitFor(() =>
       expect(sent.at(-1)).toMatchObject({
@@ -303,8 +303,8 @@ describe('stored groups', () => {
       conversation: { rows: [{ text: 'text 1' }] },
       unread: { count: 1, first: 1, isFirstVisit: true },
     });
-    expect(node.closed).toBe(0);
-    manager.get('other')?.reading.state.markRead({ seq: 1 });
+    expect(fakePeer.closed).toBe(0);
+    manager.get('other')?.readTracker.state.markRead({ seq: 1 });
     expect(await windowSession.getSnapshot({ group: 'other' })).toMatchObject({
       unread: { count: 0, first: null },
     });
@@ -314,14 +314,14 @@ describe('stored groups', () => {
 
 test('two windows can select different groups', async () => {
   know({ openedAt: 2 }, { ref: 'other' });
-  node.early = [ready];
+  fakePeer.early = [ready];
   await showFirst();
   await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
   const heard: RendererEvent[] = [];
   const second = openSession(manager, store, { user, send: (event) => void heard.push(event) });
   second.select('other');
   expect([windowSession.selected, second.selected]).toEqual(['known', 'other']);
-  node.finalise([entryAt(1)], 'other');
+  fakePeer.finalise([entryAt(1)], 'other');
   const isAboutRows = ({ kind }: RendererEvent): boolean => kind === 'rows-changed';
   await vi.waitFor(() => expect(heard.filter(isAboutRows)).toMatchObject([{ group: 'other' }]));
   expect(sent.filter(isAboutRows)).toEqual([]);
@@ -329,11 +329,11 @@ test('two windows can select different groups', async () => {
 
 test('each message of another member since the user joined notifies once', async () => {
   const members = [{ id: 7, key: keyOf(7), name: 'Ada', address: '', voter: true, joined: 1 }];
-  node.status = (commit) => ({ ...statusAt(commit), members });
+  fakePeer.status = (commit) => ({ ...statusAt(commit), members });
   await openGroup();
   const say = (seq: number, text: string, part: Partial<Entry> = {}): void => {
     const body = unsignedText(Buffer.from(text));
-    node.finalise([entryAt(seq, { author: keyOf(2), sentAt: Date.now() + 1, body, ...part })]);
+    fakePeer.finalise([entryAt(seq, { author: keyOf(2), sentAt: Date.now() + 1, body, ...part })]);
   };
   say(1, 'before');
   say(2, 'hi');
@@ -347,7 +347,7 @@ test('each message of another member since the user joined notifies once', async
     sentAt: Date.now() + 1,
     provisionalSeq: 1,
   };
-  node.tell({ kind: 'pending', message: waiting });
+  fakePeer.emit({ kind: 'pending', message: waiting });
   say(5, 'waits');
   const told = news.map(({ isMissed, text }) => [text, isMissed]);
   expect(told).toEqual([
@@ -358,10 +358,10 @@ test('each message of another member since the user joined notifies once', async
 
 test('a message with an old timestamp counts as missed only during a catch-up, since clocks may be slow', async () => {
   const ben = { id: 2, key: keyOf(2), connected: true, suspected: false, phi: 0, rttMs: 1 };
-  node.status = (commit) => ({ ...statusAt(commit), peers: [{ ...ben, commit: 2 }] });
+  fakePeer.status = (commit) => ({ ...statusAt(commit), peers: [{ ...ben, commit: 2 }] });
   await openGroup();
   for (const seq of [1, 2, 3]) {
-    node.finalise([entryAt(seq, { author: ben.key, sentAt: Date.now() - 90_000 })]);
+    fakePeer.finalise([entryAt(seq, { author: ben.key, sentAt: Date.now() - 90_000 })]);
   }
   expect(news.map(({ isMissed }) => isMissed)).toEqual([true, true, false]);
   await vi.waitFor(() => {
@@ -378,10 +378,10 @@ describe('a clock skew warning', () => {
 
   test('is shown in whichever group is selected', async () => {
     know({ openedAt: 2 }, { ref: 'other' });
-    node.early = [ready];
+    fakePeer.early = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
-    node.tell({ kind: 'error', error }, 'other');
+    fakePeer.emit({ kind: 'error', error }, 'other');
     const told = () => sent.filter(({ kind }) => kind === 'error-reported');
     await vi.waitFor(() => expect(told()).toMatchObject([{ group: 'known' }]));
     expect(told()).toMatchObject([{ payload: words }]);
@@ -389,8 +389,8 @@ describe('a clock skew warning', () => {
 
   test('is shown after admission even if it was raised while joining', async () => {
     await windowSession.startScreen.joinGroup(form);
-    node.tell({ kind: 'error', error });
-    node.tell(ready);
+    fakePeer.emit({ kind: 'error', error });
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     expect(await windowSession.getSnapshot({ group: selected() })).toMatchObject({ notice: words });
   });
@@ -401,7 +401,7 @@ test('a reply that is deleted during the lookup of its parent does not notify', 
   const ben = { author: keyOf(2), sentAt: Date.now() + 1 };
   const { id } = entryAt(2);
   const answer = encodeText({ re: entryAt(1).id, text: 'no' });
-  node.finalise([
+  fakePeer.finalise([
     entryAt(1),
     entryAt(2, { ...ben, body: unsigned(REFERRING_TEXT, answer) }),
     entryAt(3, { ...ben, body: unsigned(DELETION, encodeDeletion(id)) }),
@@ -418,15 +418,15 @@ describe('joining', () => {
     expect(await windowSession.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toEqual({ kind: 'joining', target: form.seed, notice: null });
     const error = { ...noAnswer, about: 'home:6001' };
-    node.tell({ kind: 'error', error });
+    fakePeer.emit({ kind: 'error', error });
     expect(shown()).toMatchObject({
       kind: 'joining',
       notice: 'home:6001 does not answer; still trying.',
     });
-    node.tell(ready);
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     // From now on the member list shows who is offline.
-    node.tell({ kind: 'error', error });
+    fakePeer.emit({ kind: 'error', error });
     expect(await windowSession.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
     expect(sent.filter(({ kind }) => kind === 'error-reported')).toEqual([]);
   });
@@ -436,7 +436,7 @@ describe('joining', () => {
     async (seed) => {
       const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
       await windowSession.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
-      expect(node.options).toMatchObject({ name: 'Cleo' });
+      expect(fakePeer.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
     },
   );
@@ -457,22 +457,22 @@ describe('joining', () => {
     const invited = { by: 'Ben', to: 'Old friends' };
     expect(shown()).toMatchObject({ kind: 'joining', notice: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
-    node.tell({ kind: 'error', error: blocked });
+    fakePeer.emit({ kind: 'error', error: blocked });
     expect(shown()).toMatchObject({
       notice: expect.stringMatching(/offline/),
       isLocalProblem: true,
     });
-    node.tell({ kind: 'error', error: { ...noAnswer, about: form.seed } });
+    fakePeer.emit({ kind: 'error', error: { ...noAnswer, about: form.seed } });
     expect(shown()).toMatchObject({ kind: 'joining', notice: expect.any(String), invited });
     expect(shown()).not.toHaveProperty('isHere');
     expect(entered).toEqual([]);
-    node.tell(ready);
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
-    node.tell({ kind: 'closed' });
+    fakePeer.emit({ kind: 'closed' });
     windowSession.select(selected());
     await manager.get(selected())?.opener.reopen();
-    node.tell(ready);
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
   });
@@ -482,19 +482,19 @@ describe('joining', () => {
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
     const [self] = statusAt(0).members;
     const ben = { ...self, id: 1, key: keyOf(1), name: 'Ben' };
-    node.status = (commit) => ({ ...statusAt(commit), groupName: '', members: [ben, self] });
+    fakePeer.status = (commit) => ({ ...statusAt(commit), groupName: '', members: [ben, self] });
     await windowSession.startScreen.joinGroup({ ...form, seed: '', invite });
-    node.tell(ready);
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
     expect(windowSession.view().groups).toMatchObject([{ name: 'Old friends' }]);
-    node.tell({ kind: 'status', status: { ...node.status(9), groupName: 'New friends' } });
+    fakePeer.emit({ kind: 'status', status: { ...fakePeer.status(9), groupName: 'New friends' } });
     expect(windowSession.view().groups).toMatchObject([{ name: 'New friends' }]);
   });
 
   test('also reports addresses that were unreachable while the peer was starting', async () => {
     const error = { ...noAnswer, about: 'home:6001' };
-    node.early = [{ kind: 'error', error }];
+    fakePeer.early = [{ kind: 'error', error }];
     expect(await windowSession.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toMatchObject({
       kind: 'joining',
@@ -505,7 +505,7 @@ describe('joining', () => {
   test('reports the most promising of several unreachable addresses', async () => {
     await windowSession.startScreen.joinGroup(form);
     const lead = (about: string, joinFailure: JoinFailureCause): void =>
-      node.tell({ kind: 'error', error: { ...noAnswer, about, joinFailure } });
+      fakePeer.emit({ kind: 'error', error: { ...noAnswer, about, joinFailure } });
     lead('10.0.0.2:6001', 'itself');
     expect(shown()).toMatchObject({
       notice: '10.0.0.2:6001 is this computer; still trying.',
@@ -522,30 +522,30 @@ describe('joining', () => {
     const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
     await windowSession.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'itself' } as const;
-    node.tell({ kind: 'error', error });
+    fakePeer.emit({ kind: 'error', error });
     expect(shown()).toMatchObject({ kind: 'joining', notice: null });
   });
 
   test('the first error of a starting peer is shown in the form', async () => {
-    node.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
+    fakePeer.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
     });
     expect(await windowSession.startScreen.joinGroup(form)).toMatchObject({
       error: { code: 'NOT_INVITED' },
     });
     expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
-    expect(node.closed).toBe(1);
-    expect(existsSync(node.options?.data ?? '')).toBe(false);
+    expect(fakePeer.closed).toBe(1);
+    expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
   });
 
   test('a cancelled join leaves nothing behind and its later events are ignored', async () => {
     await windowSession.startScreen.joinGroup(form);
     await windowSession.startScreen.cancelJoin({ group: selected() });
     await untilShown({ kind: 'start', error: null, proposed: ada });
-    expect(node.closed).toBe(1);
-    expect(existsSync(node.options?.data ?? '')).toBe(false);
-    node.tell(ready);
-    node.fail('NOT_INVITED');
+    expect(fakePeer.closed).toBe(1);
+    expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
+    fakePeer.emit(ready);
+    fakePeer.fail('NOT_INVITED');
     expect(windowSession.view()).toMatchObject({
       selected: null,
       groups: [],
@@ -566,10 +566,16 @@ describe('joining', () => {
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
     const { host, name } = ada;
-    expect(node.opened).toHaveLength(2);
+    expect(fakePeer.opened).toHaveLength(2);
     // The stored port, or a free one.
-    expect(node.options).toMatchObject({ host, name, port: 0, seeds: [form.seed], code: 'K7QF' });
-    node.tell(ready);
+    expect(fakePeer.options).toMatchObject({
+      host,
+      name,
+      port: 0,
+      seeds: [form.seed],
+      code: 'K7QF',
+    });
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     expect(openSettingsStore(root, logger).joins()).toEqual([]);
     await restart();
@@ -578,7 +584,7 @@ describe('joining', () => {
 
   test('resumes even if its port is in use by then', async () => {
     await windowSession.startScreen.joinGroup(form);
-    node.taken = form.port;
+    fakePeer.taken = form.port;
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
   });
@@ -586,7 +592,7 @@ describe('joining', () => {
   test.each(['cancelled', 'refused'])('does not resume after it was %s', async (how) => {
     await windowSession.startScreen.joinGroup(form);
     if (how === 'cancelled') await windowSession.startScreen.cancelJoin({ group: selected() });
-    else node.fail('INVITE_USED');
+    else fakePeer.fail('INVITE_USED');
     await restart();
     expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
     for (const file of readdirSync(root, { withFileTypes: true })) {
@@ -619,21 +625,23 @@ describe('joining', () => {
       expect(windowSession.view().groups).toMatchObject([
         { early: [{ text: 'Hello' }, { text: 'I am Tess' }] },
       ]);
-      node.tell(ready);
+      fakePeer.emit(ready);
       await untilShown({ kind: 'open' });
       windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Just now' });
-      await vi.waitFor(() => expect(node.payload).toEqual(['Hello', 'I am Tess', 'Just now']));
+      await vi.waitFor(() =>
+        expect(fakePeer.sentTexts).toEqual(['Hello', 'I am Tess', 'Just now']),
+      );
       await vi.waitFor(() => expect(filesWith('Tess')).toEqual([]));
     });
 
     test('sends them with the next invite if the first is refused', async () => {
       await windowSession.startScreen.joinGroup(invited);
       windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
-      node.fail('INVITE_EXPIRED');
+      fakePeer.fail('INVITE_EXPIRED');
       await untilShown({ kind: 'start' });
-      node.early = [ready];
+      fakePeer.early = [ready];
       await windowSession.startScreen.joinGroup(invited);
-      await vi.waitFor(() => expect(node.payload).toEqual(['Hello']));
+      await vi.waitFor(() => expect(fakePeer.sentTexts).toEqual(['Hello']));
     });
 
     test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
@@ -658,26 +666,29 @@ describe('joining', () => {
 
   test('the founder gets the leading id; a joining peer gets a lower one and retries on a collision', async () => {
     await windowSession.startScreen.startGroup({ ...beginning, id: null });
-    const founder = node.options?.id ?? 0;
+    const founder = fakePeer.options?.id ?? 0;
     await windowSession.startScreen.joinGroup({ ...form, id: null });
-    node.tell(ready);
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
-    const { id, data } = node.options ?? { id: 0, data: '' };
+    const { id, data } = fakePeer.options ?? { id: 0, data: '' };
     expect(id).toBeLessThan(founder);
-    node.early = [{ ...ready, id: 8 }];
-    node.fail('ID_TAKEN');
+    fakePeer.early = [{ ...ready, id: 8 }];
+    fakePeer.fail('ID_TAKEN');
     await untilShown({ kind: 'open', self: { id: 8 } });
-    expect(node.options).toMatchObject({ data });
-    expect(node.options?.id).not.toBe(id);
+    expect(fakePeer.options).toMatchObject({ data });
+    expect(fakePeer.options?.id).not.toBe(id);
     expect(phases()).not.toContain('ended');
   });
 
   test('a rolled-back data folder is reopened under its new id', async () => {
     await windowSession.startScreen.startGroup(beginning);
-    node.tell(ready);
+    fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
-    node.early = [{ ...ready, id: 8 }];
-    node.tell({ kind: 'error', error: { code: 'ROLLED_BACK', message: 'words', fatal: false } });
+    fakePeer.early = [{ ...ready, id: 8 }];
+    fakePeer.emit({
+      kind: 'error',
+      error: { code: 'ROLLED_BACK', message: 'words', fatal: false },
+    });
     await untilShown({ kind: 'open', self: { id: 8 } });
     expect(phases()).not.toContain('ended');
   });
@@ -687,22 +698,22 @@ describe('joining', () => {
     const link = formatInvite({ ...to, ticket: ticketBy(founder) });
     const group = 'aa'.repeat(16);
     know({ group });
-    node.early = [{ ...ready, group }];
+    fakePeer.early = [{ ...ready, group }];
     windowSession.select(null);
     await windowSession.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
     // No member was connected, and the link's addresses may be newer.
-    expect(node.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
+    expect(fakePeer.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
     const { id, key } = statusAt(1);
     const self = { id, key, name: 'Ada', address: '', voter: false, removed: true } as const;
-    node.tell({ kind: 'status', status: { ...statusAt(1), members: [self] } });
+    fakePeer.emit({ kind: 'status', status: { ...statusAt(1), members: [self] } });
     expect(manager.findByInvite(link)).toBeNull();
-    node.tell({ kind: 'status', status: statusAt(1) });
+    fakePeer.emit({ kind: 'status', status: statusAt(1) });
     expect(manager.findByInvite(link)?.ref).toBe('known');
-    node.fail('CORRUPT');
+    fakePeer.fail('CORRUPT');
     expect(manager.findByInvite(link)).toBeNull();
     await windowSession.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
-    expect(node.options).toMatchObject({ id: 9, invite: link });
+    expect(fakePeer.options).toMatchObject({ id: 9, invite: link });
     expect(windowSession.view().groups).toHaveLength(2);
   });
 
@@ -712,9 +723,9 @@ describe('joining', () => {
     ['VERSION', 'seed'],
   ] as const)('%s returns to the form, at the field %s', async (code, field) => {
     await windowSession.startScreen.joinGroup(form);
-    node.fail(code);
+    fakePeer.fail(code);
     await untilShown({ kind: 'start', error: { code, field }, proposed: ada });
-    expect(existsSync(node.options?.data ?? '')).toBe(false);
+    expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
     expect(phases()).not.toContain('ended');
   });
 
@@ -723,7 +734,7 @@ describe('joining', () => {
     await windowSession.startScreen.joinGroup(form);
     const failing = selected();
     windowSession.select(ref);
-    node.fail('NOT_INVITED');
+    fakePeer.fail('NOT_INVITED');
     const trouble = expect.stringContaining('has not been in that group');
     await vi.waitFor(() =>
       expect(windowSession.view().groups).toContainEqual(
@@ -740,23 +751,26 @@ describe('joining', () => {
 describe('an open group', () => {
   test('is the only peer that can admit invitees until another member is online', async () => {
     const started = windowSession.startScreen.startGroup(beginning);
-    await vi.waitFor(() => expect(node.opened).toHaveLength(1));
-    node.tell({ ...ready, host: '0.0.0.0' });
+    await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(1));
+    fakePeer.emit({ ...ready, host: '0.0.0.0' });
     await started;
     expect(manager.groupsWithoutOtherAdmitter.map(({ ref }) => ref)).toEqual([selected()]);
     const seen = { connected: true, suspected: false, phi: 0, rttMs: 1, commit: 0 };
-    node.status = (commit) => ({ ...statusAt(commit), peers: [{ id: 8, key: keyOf(8), ...seen }] });
+    fakePeer.status = (commit) => ({
+      ...statusAt(commit),
+      peers: [{ id: 8, key: keyOf(8), ...seen }],
+    });
     expect(manager.groupsWithoutOtherAdmitter).toEqual([]);
   });
 
   test('shows what was on disk, then what came since, without a gap or a repetition', async () => {
-    node.stored = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
+    fakePeer.stored = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
     const started = windowSession.startScreen.startGroup(beginning);
-    await vi.waitFor(() => expect(node.options).not.toBeNull());
-    node.tell({ ...ready, commit: 300 });
-    node.finalise([entryAt(301)]);
+    await vi.waitFor(() => expect(fakePeer.options).not.toBeNull());
+    fakePeer.emit({ ...ready, commit: 300 });
+    fakePeer.finalise([entryAt(301)]);
     await started;
-    node.finalise([entryAt(302)]);
+    fakePeer.finalise([entryAt(302)]);
     const last = async () => (await windowSession.getSnapshot({ group: selected() }))?.conversation;
     await vi.waitFor(async () => expect(await last()).toMatchObject({ rowCount: 302 }));
     const rows = (await last())?.rows ?? [];
@@ -775,12 +789,12 @@ describe('an open group', () => {
     const { id, author, sentAt } = entryAt(2);
     const payload = { kind: 'text', text: 'text 2' } as const;
     const waiting = { id, author, payload, sentAt, provisionalSeq: null };
-    node.finalise([entryAt(1)]);
-    node.tell({ kind: 'accepted', message: waiting, correlationId: null });
+    fakePeer.finalise([entryAt(1)]);
+    fakePeer.emit({ kind: 'accepted', message: waiting, correlationId: null });
     expect((await windowSession.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
-    node.finalise([entryAt(2)]);
+    fakePeer.finalise([entryAt(2)]);
     expect(manager.get(ref)?.snapshot().pending).toEqual([waiting]);
-    node.finalise([entryAt(3)]);
+    fakePeer.finalise([entryAt(3)]);
     await vi.waitFor(async () => {
       expect(await windowSession.getSnapshot({ group: ref })).toMatchObject({
         pending: [],
@@ -796,8 +810,8 @@ describe('an open group', () => {
 
   test('a message read while pending stays read when it is final', async () => {
     know({ readTo: 1 });
-    node.stored = [entryAt(1)];
-    node.early = [{ ...ready, commit: 1 }];
+    fakePeer.stored = [entryAt(1)];
+    fakePeer.early = [{ ...ready, commit: 1 }];
     await showFirst();
     const group = manager.get('known');
     const unread = () => windowSession.view().groups[0]?.unread;
@@ -808,13 +822,13 @@ describe('an open group', () => {
     } as const;
     const tell = (seq: number): void => {
       const { id, sentAt } = entryAt(seq);
-      node.tell({ kind: 'pending', message: { ...ben, id, sentAt } });
+      fakePeer.emit({ kind: 'pending', message: { ...ben, id, sentAt } });
     };
     tell(2);
     expect(unread()).toBe(1);
-    group?.reading.state.markRead({ seq: 1 });
+    group?.readTracker.state.markRead({ seq: 1 });
     tell(3);
-    node.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
+    fakePeer.finalise([2, 3, 4].map((seq) => entryAt(seq, { author: keyOf(2) })));
     await vi.waitFor(() => expect(group?.snapshot().conversation.rowCount).toBe(4));
     await group?.recountUnread();
     expect(group?.snapshot().unread).toEqual({ count: 2, first: 3, mentions: 0 });
@@ -824,9 +838,9 @@ describe('an open group', () => {
   test('a muted topic neither notifies nor counts, and topics are marked read separately', async () => {
     const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
     const topics = [trip, food].map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
-    node.status = (commit) => ({ ...statusAt(commit), topics });
+    fakePeer.status = (commit) => ({ ...statusAt(commit), topics });
     const group = manager.get(await openGroup());
-    await group?.reading.state.muteTopic({ topic: food, isMuted: true });
+    await group?.readTracker.state.muteTopic({ topic: food, isMuted: true });
     const assigned = [trip, food].flatMap((topic, i) => {
       const assignment = entryAt(2 * i + 1, {
         author: keyOf(2),
@@ -834,7 +848,7 @@ describe('an open group', () => {
       });
       return [assignment, entryAt(2 * i + 2, { author: keyOf(2), after: assignment.id })];
     });
-    node.finalise(assigned);
+    fakePeer.finalise(assigned);
     await vi.waitFor(() =>
       expect(group?.card()).toMatchObject({
         unread: 1,
@@ -842,13 +856,13 @@ describe('an open group', () => {
       }),
     );
     expect(news.map(({ message }) => message)).toEqual([assigned[1]?.id]);
-    await group?.reading.state.showTopic({ topic: trip });
+    await group?.readTracker.state.showTopic({ topic: trip });
     expect(group?.snapshot().conversation).toMatchObject({
       topic: trip,
       rowCount: 1,
       rows: [{ rowIndex: 1, seq: 2 }],
     });
-    group?.reading.state.markRead({ seq: 4, topic: trip });
+    group?.readTracker.state.markRead({ seq: 4, topic: trip });
     await vi.waitFor(() => expect(group?.card().topics?.unread).toEqual({ [food]: 1 }));
     expect(group?.card().unread).toBe(0);
   });
@@ -857,12 +871,12 @@ describe('an open group', () => {
     const before = Date.now();
     const member = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };
     const cleo = { ...member, id: 3, key: keyOf(3), name: 'Cleo', heard: true } as const;
-    node.status = (commit) => {
+    fakePeer.status = (commit) => {
       const status = statusAt(commit);
       return { ...status, members: [...status.members, member, cleo] };
     };
     const ref = await openGroup();
-    node.finalise([entryAt(1, { author: keyOf(2), sentAt: 1 })]);
+    fakePeer.finalise([entryAt(1, { author: keyOf(2), sentAt: 1 })]);
     const { lastSeen } = manager.get(ref)?.snapshot().presence ?? {};
     for (const id of [2, 3]) {
       expect(lastSeen?.[keyOf(id)]?.aliveAt).toBeGreaterThanOrEqual(before);
@@ -872,7 +886,7 @@ describe('an open group', () => {
   test('flags messages that mention or reply to the user', async () => {
     const ref = await openGroup();
     const own = entryAt(1, { sentAt: Date.now() });
-    node.finalise([own]);
+    fakePeer.finalise([own]);
     await vi.waitFor(() => {
       expect(manager.get(ref)?.snapshot().conversation.rowCount).toBe(1);
     });
@@ -880,7 +894,7 @@ describe('an open group', () => {
       const { id } = entryAt(seq);
       const payload = { kind: 'text', text, ...part } as const;
       const message = { id, author: keyOf(2), payload, sentAt: Date.now(), provisionalSeq: 1 };
-      node.tell({ kind: 'pending', message });
+      fakePeer.emit({ kind: 'pending', message });
     };
     tell(2, 'named', { mentions: [{ name: 'Ada', who: own.author }] });
     tell(3, 'everybody', { mentions: [{ name: 'all', who: null }] });
@@ -895,7 +909,7 @@ describe('an open group', () => {
 
   test('keeps a text in the draft until the peer has accepted it', async () => {
     let settle: (outcome: SendOutcome) => void = () => undefined;
-    node.outcome = new Promise((resolve) => {
+    fakePeer.outcome = new Promise((resolve) => {
       settle = resolve;
     });
     const ref = await openGroup();
@@ -916,8 +930,8 @@ describe('an open group', () => {
 
   test("a fatal error ends it once, with the peer's message", async () => {
     await openGroup();
-    node.fail('DISK');
-    node.tell({ kind: 'closed' });
+    fakePeer.fail('DISK');
+    fakePeer.emit({ kind: 'closed' });
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'DISK' } });
     expect(phases().filter((kind) => kind === 'ended')).toHaveLength(1);
   });
@@ -925,10 +939,10 @@ describe('an open group', () => {
   test('can listen on all interfaces, and keeps doing so', async () => {
     const ref = await openGroup();
     const opening = manager.get(ref)?.opener.reopen({ host: '0.0.0.0' });
-    await vi.waitFor(() => expect(node.opened).toHaveLength(2));
-    node.tell({ ...ready, host: '0.0.0.0' });
+    await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
+    fakePeer.emit({ ...ready, host: '0.0.0.0' });
     expect(await opening).toEqual(ok(null));
-    expect(node.options).toMatchObject({ host: '0.0.0.0', id: 7 });
+    expect(fakePeer.options).toMatchObject({ host: '0.0.0.0', id: 7 });
     await untilShown({ self: { host: '0.0.0.0' } });
     expect(store.groups()).toMatchObject([{ host: '0.0.0.0' }]);
     expect(phases()).not.toContain('opening');
@@ -942,33 +956,33 @@ describe('an open group', () => {
       ['here', { host: '0.0.0.0', anywhere: null }],
       ['elsewhere', { host: '0.0.0.0', anywhere: true }],
     ] as const) {
-      const before = node.opened.length;
+      const before = fakePeer.opened.length;
       const placed = rowIndex(friends);
-      await vi.waitFor(() => expect(node.opened).toHaveLength(before + 1));
-      node.tell({ ...ready, host: '0.0.0.0' });
+      await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(before + 1));
+      fakePeer.emit({ ...ready, host: '0.0.0.0' });
       expect(await placed).toEqual(ok(null));
       await untilShown({ self: { host: '0.0.0.0' } });
-      expect(node.options).toMatchObject(options);
+      expect(fakePeer.options).toMatchObject(options);
       expect(manager.get(ref)?.card().reach).toBe(friends);
     }
     // They can already connect.
     await rowIndex('here');
-    expect(node.opened).toHaveLength(3);
+    expect(fakePeer.opened).toHaveLength(3);
     expect(store.groups()).toMatchObject([{ inviteReach: 'here' }]);
   });
 
   test('ignores markRead from the stale view while it is reopened', async () => {
     know({ readTo: 1 });
-    node.stored = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));
-    node.early = [{ ...ready, commit: 3 }];
+    fakePeer.stored = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));
+    fakePeer.early = [{ ...ready, commit: 3 }];
     await showFirst();
     const group = manager.get('known');
     await vi.waitFor(() => expect(group?.snapshot().unread?.count).toBe(2));
     const starting = gate();
-    node.started = starting.passed;
+    fakePeer.started = starting.passed;
     const opening = group?.opener.reopen();
-    await vi.waitFor(() => expect(node.opened).toHaveLength(2));
-    group?.reading.state.markRead({ seq: 3 });
+    await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
+    group?.readTracker.state.markRead({ seq: 3 });
     starting.open();
     await opening;
     await vi.waitFor(() => expect(group?.snapshot().conversation.rowCount).toBe(3));
@@ -977,7 +991,7 @@ describe('an open group', () => {
 
   test('reports a failure to reopen', async () => {
     const ref = await openGroup();
-    node.refusal = 'PORT_IN_USE';
+    fakePeer.refusal = 'PORT_IN_USE';
     expect((await manager.get(ref)?.opener.reopen())?.ok).toBe(false);
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'PORT_IN_USE' } });
     expect(existsSync(store.folderOf(ref))).toBe(true);
@@ -1003,7 +1017,7 @@ describe('an open group', () => {
     for (const poll of polls) poll();
     await windowSession.getSnapshot({ group: ref });
     expect(told()).toEqual([]);
-    node.stored = [entryAt(1)];
+    fakePeer.stored = [entryAt(1)];
     for (const poll of polls) poll();
     expect((await windowSession.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
     expect(told()).toEqual([{ kind: 'status-changed', group: ref, payload: statusAt(1) }]);
@@ -1019,7 +1033,7 @@ describe('an open group', () => {
     const leaving = gate();
     await openGroup();
     await openGroup();
-    node.left = leaving.passed;
+    fakePeer.stopped = leaving.passed;
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     let left = false;
     const leave = manager.shutDown().then(() => {
@@ -1036,7 +1050,7 @@ describe('an open group', () => {
   test('quitting waits for a leave in progress', async () => {
     const ref = await openGroup();
     const gone = gate();
-    node.left = gone.passed;
+    fakePeer.stopped = gone.passed;
     const order: string[] = [];
     const parting = windowSession.leaveGroup({ group: ref });
     const leaving = manager.shutDown().then(() => order.push('may end'));
@@ -1050,11 +1064,11 @@ describe('an open group', () => {
 
   test('a diverged group stays marked as such, and offers an invite to rejoin', async () => {
     const ref = await openGroup();
-    node.tell({ kind: 'status', status: { ...statusAt(1), diverged: true } });
+    fakePeer.emit({ kind: 'status', status: { ...statusAt(1), diverged: true } });
     expect(store.group(ref)).toMatchObject({ diverged: true });
     windowSession.startScreen.joinAgain({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
-    node.tell({ kind: 'status', status: statusAt(1) });
+    fakePeer.emit({ kind: 'status', status: statusAt(1) });
     expect(windowSession.view().groups).toMatchObject([{ trouble: 'Its history differs' }]);
   });
 });

@@ -22,7 +22,7 @@ const ada = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
 
 let root: string;
 let store: SettingsStore;
-let node: FakePeer;
+let fakePeer: FakePeer;
 let manager: GroupManager;
 let windowSession: WindowSession;
 /** The clipboard's text, and how often the app has read it. */
@@ -32,7 +32,7 @@ let timesRead: number;
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-first-step-'));
   store = openSettingsStore(root, logger);
-  node = new FakePeer();
+  fakePeer = new FakePeer();
   copied = '';
   timesRead = 0;
 });
@@ -66,19 +66,19 @@ async function start(...words: string[]): Promise<void> {
     timesRead += 1;
     return Promise.resolve(copied);
   };
-  ({ manager, windowSession } = createGroupFixture(node.open, store, {
+  ({ manager, windowSession } = createGroupFixture(fakePeer.open, store, {
     prefill: prefillFrom(line),
   }));
   await runStartupAction({ manager, windowSession, store, readClipboard }, line);
 }
 
 test('a default port is replaced if another app takes it first', async () => {
-  node.taken = await nextFreePort('0.0.0.0', FIRST_PROPOSED_PORT + 1);
+  fakePeer.taken = await nextFreePort('0.0.0.0', FIRST_PROPOSED_PORT + 1);
   // This group has the first port.
   know({ id: 5, ref: 'other', at: 1 });
   await start('--id', '2', '--seed', '1:127.0.0.1:7001');
   expect(windowSession.view().start.error).toBeNull();
-  expect(node.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(node.taken);
+  expect(fakePeer.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(fakePeer.taken);
 });
 
 const asItWas = { ...ada, name: null, port: expect.any(Number), seeds: [], invite: null };
@@ -95,12 +95,12 @@ test.each<[string, object]>([
   ['--id 7 --start-group --name Zoe', { ...asItWas, name: 'Zoe' }],
 ])('the group that was on screen last is shown, and opens with “%s”', async (words, options) => {
   know({ id: 5, ref: 'bb', at: 1 }, { id: 7, ref: 'aa', at: 2 });
-  node.early = [ready];
+  fakePeer.early = [ready];
   await start(...words.split(' '));
   expect(windowSession.view().selected).toBe('aa');
-  expect(node.opened[0]).toMatchObject({ ...options, data: store.folderOf('aa') });
-  await vi.waitFor(() => expect(node.opened).toHaveLength(2));
-  expect(node.opened[1]).toMatchObject({ ...asItWas, id: 5, data: store.folderOf('bb') });
+  expect(fakePeer.opened[0]).toMatchObject({ ...options, data: store.folderOf('aa') });
+  await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
+  expect(fakePeer.opened[1]).toMatchObject({ ...asItWas, id: 5, data: store.folderOf('bb') });
 });
 
 test.each<[string, object]>([
@@ -111,8 +111,8 @@ test.each<[string, object]>([
 ])('a different id creates another member in its own folder with “%s”', async (words, options) => {
   know({ id: 7, ref: 'aa', at: 1 });
   await start('--id', '8', ...words.split(' '));
-  expect(node.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
-  expect(node.opened[0]?.data).not.toBe(store.folderOf('aa'));
+  expect(fakePeer.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
+  expect(fakePeer.opened[0]?.data).not.toBe(store.folderOf('aa'));
   expect(windowSession.view().groups).toHaveLength(2);
 });
 
@@ -133,11 +133,11 @@ test.each<[string, readonly string[], readonly number[], object]>([
     expect(windowSession.view()).toMatchObject({ selected: null, start: card }),
   );
   // The stored groups open anyway.
-  expect(node.opened).toHaveLength(known.length);
+  expect(fakePeer.opened).toHaveLength(known.length);
 });
 
 test('a group that fails to start leads to the start screen with the error', async () => {
-  node.refusal = 'PORT_IN_USE';
+  fakePeer.refusal = 'PORT_IN_USE';
   await start('--start-group');
   const { selected, start: card } = windowSession.view();
   expect([selected, card.error?.code]).toEqual([null, 'PORT_IN_USE']);
@@ -146,11 +146,11 @@ test('a group that fails to start leads to the start screen with the error', asy
 test('a group that the user has selected meanwhile stays selected', async () => {
   know({ id: 7, ref: 'aa', at: 1 });
   let begin = (): void => undefined;
-  node.started = new Promise((resolve) => {
+  fakePeer.started = new Promise((resolve) => {
     begin = resolve;
   });
   const first = start('--id', '8', '--start-group');
-  await vi.waitFor(() => expect(node.opened).toHaveLength(1));
+  await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(1));
   windowSession.select(null);
   begin();
   await first;

@@ -23,30 +23,30 @@ class FakePeer {
   refusal: PeerError | null = null;
   /** Resolves when the peer has opened. */
   opening: Promise<void> = Promise.resolve();
-  tell: (event: PeerEvent) => void = () => undefined;
-  onFinal = (entries: readonly Entry[]): void => this.tell({ kind: 'final', entries });
+  emit: (event: PeerEvent) => void = () => undefined;
+  onFinal = (entries: readonly Entry[]): void => this.emit({ kind: 'final', entries });
   unstoredCount = 0;
   stored: readonly Entry[] = [];
-  left = 0;
+  stopped = 0;
   /** Resolves when the peer has left. */
-  leaving: Promise<void> = Promise.resolve();
+  stopping: Promise<void> = Promise.resolve();
   abandoned = 0;
 
   async open(
     _: PeerOptions,
     onEvent: (event: PeerEvent) => void,
   ): Promise<Result<Peer, PeerError>> {
-    this.tell = onEvent;
+    this.emit = onEvent;
     await this.opening;
     return this.refusal === null ? ok(this as unknown as Peer) : err(this.refusal);
   }
 
   readonly mailbox = { finishUploads: () => Promise.resolve() };
 
-  async leave(): Promise<void> {
-    this.left += 1;
-    await this.leaving;
-    this.tell({ kind: 'closed' });
+  async stop(): Promise<void> {
+    this.stopped += 1;
+    await this.stopping;
+    this.emit({ kind: 'closed' });
   }
 
   abandon(): Promise<void> {
@@ -152,7 +152,7 @@ async function open(): Promise<{ readonly exit: Promise<number> }> {
 function accept(seq: number): void {
   const payload = { kind: 'text', text: 'hi' } as const;
   const message = { id: idOf(seq), author: keyOf(1), payload, sentAt: 0, provisionalSeq: null };
-  peer.tell({ kind: 'accepted', message, correlationId: null });
+  peer.emit({ kind: 'accepted', message, correlationId: null });
 }
 
 describe('the exit code', () => {
@@ -166,8 +166,8 @@ describe('the exit code', () => {
   });
 
   test.each<[string, () => void, number]>([
-    ['a fatal error', () => peer.tell({ kind: 'error', error: error('DISK') }), 1],
-    ['a warning', () => peer.tell({ kind: 'error', error: error('UNREACHABLE', false) }), 0],
+    ['a fatal error', () => peer.emit({ kind: 'error', error: error('DISK') }), 1],
+    ['a warning', () => peer.emit({ kind: 'error', error: error('UNREACHABLE', false) }), 0],
     ['nothing else', () => undefined, 0],
     ['its reader went', () => session.outputGone(true), 0],
     ['the disk of its reader was full', () => session.outputGone(false), 1],
@@ -176,7 +176,7 @@ describe('the exit code', () => {
     happen();
     session.quit();
     expect(await exit).toBe(code);
-    expect(peer.left).toBe(1);
+    expect(peer.stopped).toBe(1);
   });
 });
 
@@ -187,16 +187,16 @@ test('quitting during start-up leaves once the peer is open, and reads no input'
   });
   const exit = session.run(shows);
   session.quit();
-  expect(peer.left).toBe(0);
+  expect(peer.stopped).toBe(0);
   opened();
   expect(await exit).toBe(0);
-  expect([peer.left, input]).toEqual([1, null]);
+  expect([peer.stopped, input]).toEqual([1, null]);
 });
 
 test('a killed session does not leave the group', async () => {
   await open();
   await session.abandon();
-  expect([peer.abandoned, peer.left]).toEqual([1, 0]);
+  expect([peer.abandoned, peer.stopped]).toEqual([1, 0]);
 });
 
 describe('the end of input', () => {
@@ -208,16 +208,16 @@ describe('the end of input', () => {
     input?.end();
     // Anything that is not blocked finishes within one event loop turn.
     await turn();
-    lefts.push(peer.left);
+    lefts.push(peer.stopped);
     peer.unstoredCount = 0;
     accept(1);
     await turn();
-    lefts.push(peer.left);
+    lefts.push(peer.stopped);
     output.line(much);
     peer.stored = conversation.slice(0, 1);
     peer.onFinal(peer.stored);
     await turn();
-    lefts.push(peer.left);
+    lefts.push(peer.stopped);
     stream.resume();
     expect(await exit).toBe(0);
     expect([lefts, shown]).toEqual([
@@ -239,9 +239,9 @@ describe('the end of input', () => {
     // Progress resets the timeout.
     accept(2);
     await vi.advanceTimersByTimeAsync(9_999);
-    expect(peer.left).toBe(0);
+    expect(peer.stopped).toBe(0);
     await vi.advanceTimersByTimeAsync(1);
-    expect(peer.left).toBe(1);
+    expect(peer.stopped).toBe(1);
     expect(await exit).toBe(code);
   });
 });
@@ -285,9 +285,9 @@ describe('input', () => {
     expect(flow).toEqual(['pause']);
     input?.end();
     await turn();
-    expect(peer.left).toBe(0);
+    expect(peer.stopped).toBe(0);
     found();
-    await vi.waitFor(() => expect([flow, peer.left]).toEqual([['pause', 'resume'], 1]));
+    await vi.waitFor(() => expect([flow, peer.stopped]).toEqual([['pause', 'resume'], 1]));
   });
 
   test('reports an unreadable line', async () => {
@@ -328,7 +328,7 @@ describe('a slow reader', () => {
   test('does not get entries that were already final at the start', async () => {
     await open();
     peer.stored = conversation;
-    peer.tell({
+    peer.emit({
       kind: 'ready',
       id: 1,
       key: keyOf(1),
@@ -364,7 +364,7 @@ describe('a slow reader', () => {
   test('gets a grace period even after a leave that used up its timeout', async () => {
     const { exit } = await open();
     let hasLeft: () => void = () => undefined;
-    peer.leaving = new Promise((resolve) => {
+    peer.stopping = new Promise((resolve) => {
       hasLeft = resolve;
     });
     const isOver = quitUnread(exit);
@@ -388,10 +388,10 @@ describe('a slow reader', () => {
     });
     session.quit();
     await turn();
-    expect(peer.left).toBe(0);
+    expect(peer.stopped).toBe(0);
     goOn();
     expect(await exit).toBe(0);
-    expect(peer.left).toBe(1);
+    expect(peer.stopped).toBe(1);
   });
 
   test('is not waited for once it has read the remaining output, and no more entries are fetched', async () => {

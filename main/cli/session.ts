@@ -8,7 +8,7 @@ import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../peer/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../peer/replica-host/membership/fork.ts';
-import { type LeaveMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
+import { type StopMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
 import type { LineInput } from './input.ts';
 import type { CommandLine } from './options.ts';
@@ -100,7 +100,7 @@ export class HeadlessSession {
     this.#interface = shown;
     const error = await this.#open();
     if (error !== null) return this.#flushOutput(exitCodeOf(error));
-    if (this.#ending) void this.#peer?.leave();
+    if (this.#ending) void this.#peer?.stop();
     else if (this.#input !== null) this.#readInput(this.#input);
     return this.#flushOutput(await this.#finished);
   }
@@ -131,7 +131,7 @@ export class HeadlessSession {
     if (this.#ending || this.#pendingFork !== null || this.#peer === null) return true;
     this.#pendingFork = forkDecisionOf(how, this.#offeredFork);
     // Leave rather than close, so that submitted messages are persisted first.
-    if (this.#pendingFork !== null) void this.#peer.leave();
+    if (this.#pendingFork !== null) void this.#peer.stop();
     return this.#pendingFork !== null;
   }
 
@@ -142,7 +142,7 @@ export class HeadlessSession {
     this.#hasNewId = false;
     const error = await this.#open(fork);
     if (error !== null) this.#finish(exitCodeOf(error));
-    else if (this.#ending) void this.#peer?.leave();
+    else if (this.#ending) void this.#peer?.stop();
   }
 
   /** The output has failed: its reader closed, or its disk is full. */
@@ -152,17 +152,17 @@ export class HeadlessSession {
   }
 
   /** Leaves the group, temporarily or permanently, and ends the session. */
-  quit(how?: LeaveMode): void {
+  quit(mode?: StopMode): void {
     if (this.#ending) return;
     this.#ending = true;
     this.#endingSince = performance.now();
-    void this.#leave(how);
+    void this.#stop(mode);
   }
 
   /** Finishes long answers before the log closes, as long as the reader keeps reading. */
-  async #leave(how?: LeaveMode): Promise<void> {
+  async #stop(mode?: StopMode): Promise<void> {
     await this.#output.longLinesWritten(HISTORY_STALL_MS);
-    await this.#peer?.leave(how);
+    await this.#peer?.stop(mode);
   }
 
   /** Stops without notifying other peers, like a crash. Resolves once the process can exit. */

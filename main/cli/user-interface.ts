@@ -7,7 +7,7 @@ import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { ReportedTraceEvent } from '../../shared/trace/events.ts';
 import type { ForkRequest } from '../peer/replica-host/membership/fork.ts';
-import type { LeaveMode, Peer } from '../peer/assembly/peer.ts';
+import type { StopMode, Peer } from '../peer/assembly/peer.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
 export type ShownEvent = Exclude<PeerEvent, { kind: 'closed' | 'file-holders' | 'final' }>;
@@ -31,8 +31,8 @@ export interface HeadlessInterface {
 export interface SessionActions {
   /** Null until the peer is open. No input line arrives before that. */
   readonly peer: () => Peer | null;
-  /** Stops the peer with `Peer.leave`, and ends the process. */
-  readonly quit: (how?: LeaveMode) => void;
+  /** Stops the peer with `Peer.stop`, and ends the process. */
+  readonly quit: (mode?: StopMode) => void;
   /** Forks the group without its lost members, or joins another member's fork. False if there is no fork to join. */
   readonly fork: (how: ForkRequest['kind']) => boolean;
 }

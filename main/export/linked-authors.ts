@@ -22,8 +22,9 @@ export class LinkedAuthors {
    * returns the person who owns it. Otherwise returns null, because the verifiers of released versions don't know the `person` field.
    */
   apply(entry: Entry): PersonKey | null {
-    const isSigned = (message: Message): boolean => this.#signatures.isSignedByAuthor(message);
-    this.#roster ??= new Roster(entry.author, { isSigned, verify: verifySignature });
+    const hasValidSignature = (message: Message): boolean =>
+      this.#signatures.isSignedByAuthor(message);
+    this.#roster ??= new Roster(entry.author, { hasValidSignature, verify: verifySignature });
     const person = this.#roster.finalPersonOf(entry.author);
     const isLinked = person !== entry.author && this.#roster.isFinalMember(entry.author);
     if (entry.kind === 'message' && isControlRecord(entry.body)) this.#roster.applyFinal(entry);

@@ -18,7 +18,7 @@ import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { GroupProfile } from '../../shared/record/group-profile.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
-import { type Decisions, Roster } from '../../shared/record/roster.ts';
+import { type Verdicts, Roster } from '../../shared/record/roster.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { TopicDirectory } from '../../shared/record/topic-directory.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
@@ -80,7 +80,7 @@ export async function sourceOfLog({
       view.applyEntries(
         entries,
         { after: Infinity, at: 0, clocks: NO_CLOCKS },
-        people.decisionsFrom(entries[0]?.seq ?? 1),
+        people.verdictsFrom(entries[0]?.seq ?? 1),
       );
     }
   } catch (error) {
@@ -111,11 +111,11 @@ class MembersFromLog {
 
   constructor({ origin, roots }: GroupIdentity) {
     const signatures = new RecordVerifier(origin);
-    const isSigned = (message: Message): boolean => signatures.isSignedByAuthor(message);
-    this.#state = new GroupProfile(isSigned, () => this.#roster);
-    this.#topics = new TopicDirectory(isSigned);
-    this.#info = new GroupInfo(isSigned);
-    const checks = { isSigned, verify: verifySignature };
+    const hasValidSignature = (message: Message): boolean => signatures.isSignedByAuthor(message);
+    this.#state = new GroupProfile(hasValidSignature, () => this.#roster);
+    this.#topics = new TopicDirectory(hasValidSignature);
+    this.#info = new GroupInfo(hasValidSignature);
+    const checks = { hasValidSignature, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
   }
 
@@ -137,8 +137,8 @@ class MembersFromLog {
     }
   }
 
-  decisionsFrom(seq: Seq): Decisions {
-    return this.#roster.decisionsFrom(seq);
+  verdictsFrom(seq: Seq): Verdicts {
+    return this.#roster.verdictsFrom(seq);
   }
 
   /** Applies the member names and group info in the pending messages. Returns the messages in display order, with their topics. */

@@ -15,7 +15,7 @@ import {
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { deletionTargetOf } from '../record/device-deletion.ts';
-import { type IsSigned, type Payload, payloadOf } from '../record/payload.ts';
+import { type SignatureCheck, type Payload, payloadOf } from '../record/payload.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster.ts';
@@ -46,7 +46,7 @@ interface Step {
   readonly payload: Payload;
   readonly isAdmin: boolean;
   /** Verifies a deletion's signature lazily, only once a pin depends on it. The signatures of other steps are already verified. */
-  readonly isSigned: () => boolean;
+  readonly hasValidSignature: () => boolean;
 }
 
 type Rights = Pick<Roster, 'admins' | 'isFinalAdmin' | 'isFinalMember' | 'isMember' | 'personOf'>;
@@ -60,7 +60,7 @@ class InfoState {
   memberPictures = new Map<PersonKey, PictureRecord>();
   isRestricted = false;
   /** The latest deletions, keyed by target and author, each with its deferred signature check. */
-  #deletions = new Map<string, Step['isSigned']>();
+  #deletions = new Map<string, Step['hasValidSignature']>();
   #hidden = new Set<MessageId>();
 
   copy(): InfoState {
@@ -72,9 +72,9 @@ class InfoState {
     return copy;
   }
 
-  apply({ isAdmin, isSigned, record, payload }: Step): void {
+  apply({ isAdmin, hasValidSignature, record, payload }: Step): void {
     const { by } = record;
-    if (payload.kind === 'deletion') this.#delete(payload.message, by, isSigned);
+    if (payload.kind === 'deletion') this.#delete(payload.message, by, hasValidSignature);
     else if (payload.kind === 'hiding' && isAdmin) this.#hide(payload.message, payload.isHidden);
     else if (payload.kind === 'member-picture') {
       if (payload.picture === null) this.memberPictures.delete(by);
@@ -116,10 +116,10 @@ class InfoState {
     } else this.#hidden.delete(message);
   }
 
-  #delete(message: MessageId, by: PersonKey, isSigned: Step['isSigned']): void {
-    if (this.pins.get(message)?.author === by && isSigned()) this.pins.delete(message);
+  #delete(message: MessageId, by: PersonKey, hasValidSignature: Step['hasValidSignature']): void {
+    if (this.pins.get(message)?.author === by && hasValidSignature()) this.pins.delete(message);
     const key = `${message} ${by}`;
-    if (!this.#deletions.has(key)) this.#deletions.set(key, isSigned);
+    if (!this.#deletions.has(key)) this.#deletions.set(key, hasValidSignature);
     const [oldest] = this.#deletions.size > DELETIONS_KEPT ? this.#deletions.keys() : [];
     if (oldest !== undefined) this.#deletions.delete(oldest);
   }
@@ -130,7 +130,7 @@ class InfoState {
 }
 
 export class GroupInfo {
-  readonly #isSigned: IsSigned;
+  readonly #hasValidSignature: SignatureCheck;
   readonly #final = new InfoState();
   readonly #pending = new Map<MessageId, Step>();
   /** The state with the pending records applied; computed lazily. */
@@ -138,8 +138,8 @@ export class GroupInfo {
   /** Before the first pin, deletions and hidings cannot change the info. */
   #hasSeenPin = false;
 
-  constructor(isSigned: IsSigned) {
-    this.#isSigned = isSigned;
+  constructor(hasValidSignature: SignatureCheck) {
+    this.#hasValidSignature = hasValidSignature;
   }
 
   /** Applies a final message; call in log order, after the roster. Returns true if the info may have changed. */
@@ -173,7 +173,7 @@ export class GroupInfo {
       record,
       payload,
       isAdmin: rights.admins.has(device),
-      isSigned: () => true,
+      hasValidSignature: () => true,
     });
     this.#withPending = null;
   }
@@ -181,12 +181,18 @@ export class GroupInfo {
   #stepOf(message: Message, rights: Rights, isAdmin: () => boolean): Step | null {
     const { after, author, body, id, sentAt } = message;
     const isDeletion = deletionTargetOf(body) !== null;
-    if (!isDeletion && !(TYPES.has(recordTypeOf(body)) && this.#isSigned(message))) return null;
+    if (!isDeletion && !(TYPES.has(recordTypeOf(body)) && this.#hasValidSignature(message)))
+      return null;
     // An entry's body is a slice of a large buffer, which a retained record would keep alive.
     const copy = { id, author, after, sentAt, body: Uint8Array.from(body) };
     const record = { id, device: author, by: rights.personOf(author), at: sentAt };
-    const isSigned = (): boolean => this.#isSigned(copy);
-    return { record, payload: payloadOf(copy.body), isAdmin: !isDeletion && isAdmin(), isSigned };
+    const hasValidSignature = (): boolean => this.#hasValidSignature(copy);
+    return {
+      record,
+      payload: payloadOf(copy.body),
+      isAdmin: !isDeletion && isAdmin(),
+      hasValidSignature,
+    };
   }
 
   #mayChange({ payload }: Step): boolean {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
-import { EMPTY_VIEW, NOTHING_DECIDED, foldEntries } from '../view/fold.ts';
+import { EMPTY_VIEW, NO_VERDICTS, foldEntries } from '../view/fold.ts';
 import { rowAsText } from '../view/row-text.ts';
 import { story } from '../view/testing/log-builder.ts';
 import { type InfoChange, encodeInfoChange } from './records.ts';
@@ -27,7 +27,7 @@ test('a change gets a row only if it counts', () => {
     { ...messageOf(20, 2), body: unsigned(MEMBER_PICTURE, new Uint8Array(0)) },
   );
   const { changes } = foldEntries(EMPTY_VIEW, entries, () => true, {
-    ...NOTHING_DECIDED,
+    ...NO_VERDICTS,
     members: new Map([1, 2].map((id) => [keyOf(id), [0, Infinity]])),
     byAdmins: new Set(entries.filter(({ author }) => author === keyOf(1)).map(({ seq }) => seq)),
   });

@@ -2,7 +2,7 @@
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import type { BlobPointer, FileServerChoice } from '../record/file-servers.ts';
-import { type IsSigned, payloadOf } from '../record/payload.ts';
+import { type SignatureCheck, payloadOf } from '../record/payload.ts';
 import { BLOB_POINTER, FILE_SERVERS } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster.ts';
@@ -15,7 +15,7 @@ type Signed<Content> = Content & { readonly record: Message };
 type LazilyChecked = Signed<BlobPointer> & { isValid?: boolean };
 
 export class BlobDirectory {
-  readonly #isSigned: IsSigned;
+  readonly #hasValidSignature: SignatureCheck;
   #committed: Signed<FileServerChoice> | null = null;
   readonly #pending = new Map<MessageId, Signed<FileServerChoice>>();
   /**
@@ -24,8 +24,8 @@ export class BlobDirectory {
    */
   readonly #pointers = new Map<MessageId, Map<PeerKey, LazilyChecked>>();
 
-  constructor(isSigned: IsSigned) {
-    this.#isSigned = isSigned;
+  constructor(hasValidSignature: SignatureCheck) {
+    this.#hasValidSignature = hasValidSignature;
   }
 
   /** Call it in log order. */
@@ -46,11 +46,11 @@ export class BlobDirectory {
     const { author, body, id } = message;
     if (recordTypeOf(body) !== FILE_SERVERS && recordTypeOf(body) !== BLOB_POINTER) return false;
     const [payload, record] = [payloadOf(body), retainableCopy(message)];
-    if (payload.kind === 'file-servers' && this.#isSigned(message)) {
+    if (payload.kind === 'file-servers' && this.#hasValidSignature(message)) {
       this.#pending.set(id, { ...payload, record });
     } else if (payload.kind === 'blob-pointer') {
       const byAuthor = this.#pointers.get(payload.target) ?? new Map<PeerKey, LazilyChecked>();
-      if (byAuthor.has(author) && !this.#isSigned(message)) return false;
+      if (byAuthor.has(author) && !this.#hasValidSignature(message)) return false;
       this.#pointers.set(payload.target, byAuthor.set(author, { ...payload, record }));
     }
     return true;
@@ -69,7 +69,7 @@ export class BlobDirectory {
     return [...(this.#pointers.get(message)?.values() ?? [])]
       .reverse()
       .sort((a, b) => Number(b.record.author === first) - Number(a.record.author === first))
-      .filter((one) => (one.isValid ??= this.#isSigned(one.record)))
+      .filter((one) => (one.isValid ??= this.#hasValidSignature(one.record)))
       .slice(0, POINTERS_MAX);
   }
 }

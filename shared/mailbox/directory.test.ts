@@ -14,7 +14,7 @@ const rights = {
 };
 const directory = () =>
   new MailDirectory({
-    isSigned: () => true,
+    hasValidSignature: () => true,
     verify: (_key, _bytes, signature) => signature[0] === 1,
   });
 const record = (n: number, author: number, type: number, content: Uint8Array) => ({
@@ -24,8 +24,8 @@ const record = (n: number, author: number, type: number, content: Uint8Array) =>
 });
 const choice = (n: number, author: number, relays: string[]) =>
   record(n, author, MAILBOX, encodeRelayChoice({ relays }));
-const keys = (n: number, author: number, of: number | null, isSigned = true) => {
-  const signature = new Uint8Array(64).fill(Number(isSigned));
+const keys = (n: number, author: number, of: number | null, hasValidSignature = true) => {
+  const signature = new Uint8Array(64).fill(Number(hasValidSignature));
   const published =
     of === null
       ? null

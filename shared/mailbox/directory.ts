@@ -103,7 +103,7 @@ export class MailDirectory {
   #payloadOf(message: Message): Payload | null {
     const type = recordTypeOf(message.body);
     if (type !== MAILBOX && type !== MAILBOX_KEY) return null;
-    return this.#checks.isSigned(message) ? payloadOf(message.body) : null;
+    return this.#checks.hasValidSignature(message) ? payloadOf(message.body) : null;
   }
 
   /**

@@ -1,19 +1,19 @@
 /** The members' sealed push subscriptions, derived from the control records. Pending records count too. */
 import type { MessageId, PeerKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
-import type { IsSigned } from '../record/payload.ts';
+import type { SignatureCheck } from '../record/payload.ts';
 import { decodeSealedSubscription, type SealedSubscription } from '../record/push.ts';
 import { PUSH } from '../record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../record/record.ts';
 
 export class PushDirectory {
-  readonly #isSigned: IsSigned;
+  readonly #hasValidSignature: SignatureCheck;
   readonly #current = new Map<PeerKey, SealedSubscription>();
   /** Each author's newest pending record. Its older records must not undo it when they are committed. */
   readonly #pending = new Map<PeerKey, MessageId>();
 
-  constructor(isSigned: IsSigned) {
-    this.#isSigned = isSigned;
+  constructor(hasValidSignature: SignatureCheck) {
+    this.#hasValidSignature = hasValidSignature;
   }
 
   /** Each author's current subscription, including those of former members. */
@@ -37,7 +37,7 @@ export class PushDirectory {
   }
 
   #isPushRecord(message: Message): boolean {
-    return recordTypeOf(message.body) === PUSH && this.#isSigned(message);
+    return recordTypeOf(message.body) === PUSH && this.#hasValidSignature(message);
   }
 
   #apply({ author, body }: Message): void {

@@ -22,7 +22,7 @@ const retires = (author: string, who: string) => by(author, { kind: 'retire', wh
 
 /** Ada has founded the group, and has invited Ben. */
 function rosterWith(records, forks = []) {
-  const roster = new Roster(ada, { isSigned: () => true, verify }, forks);
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify }, forks);
   let seq = 1;
   for (const record of [admits(ada, ben, invite(ada, null)), ...records])
     roster.applyFinal({ ...record, seq: ++seq });

@@ -8,7 +8,7 @@ import type { MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.
 import type { Message } from '../protocol/types.ts';
 import { DEPARTURE, FEATURES } from './record-types.ts';
 import { isControlRecord, recordTypeOf } from './record.ts';
-import { type IsSigned, payloadOf } from './payload.ts';
+import { type SignatureCheck, payloadOf } from './payload.ts';
 import type { Roster } from './roster.ts';
 
 type Persons = Pick<
@@ -26,7 +26,7 @@ interface Naming {
 }
 
 export class GroupProfile {
-  readonly #isSigned: IsSigned;
+  readonly #hasValidSignature: SignatureCheck;
   readonly #final = new Map<PersonKey | null, Naming>();
   /** The newest pending name of each device, and of the group, in arrival order. */
   readonly #pending = new Map<PeerKey | null, Naming>();
@@ -39,10 +39,13 @@ export class GroupProfile {
   readonly #since = new Map<PeerKey, Seq>();
   readonly #joined = new Map<PeerKey, Seq>();
 
-  /** `isSigned` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
-  constructor(isSigned: IsSigned, persons: () => Persons | undefined = () => undefined) {
+  /** `hasValidSignature` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
+  constructor(
+    hasValidSignature: SignatureCheck,
+    persons: () => Persons | undefined = () => undefined,
+  ) {
     this.#persons = persons;
-    this.#isSigned = isSigned;
+    this.#hasValidSignature = hasValidSignature;
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
@@ -138,7 +141,7 @@ export class GroupProfile {
 
   #trackFeatures(message: Message): boolean {
     const payload = recordTypeOf(message.body) === FEATURES ? payloadOf(message.body) : null;
-    if (payload?.kind !== 'features' || !this.#isSigned(message)) return false;
+    if (payload?.kind !== 'features' || !this.#hasValidSignature(message)) return false;
     this.#features.set(message.author, payload.features);
     return true;
   }
@@ -146,7 +149,7 @@ export class GroupProfile {
   #trackDeparture(message: Message): boolean {
     if (recordTypeOf(message.body) !== DEPARTURE || payloadOf(message.body).kind !== 'departure')
       return false;
-    if (this.#departed.has(message.author) || !this.#isSigned(message)) return false;
+    if (this.#departed.has(message.author) || !this.#hasValidSignature(message)) return false;
     this.#departed.add(message.author);
     return true;
   }
@@ -160,7 +163,7 @@ export class GroupProfile {
     if (!isControlRecord(message.body)) return null;
     const payload = payloadOf(message.body);
     const isNaming = payload.kind === 'group-name' || payload.kind === 'member-name';
-    if (!isNaming || !this.#isSigned(message)) return null;
+    if (!isNaming || !this.#hasValidSignature(message)) return null;
     const whom = payload.kind === 'group-name' ? null : message.author;
     return { whom, name: payload.name, by: message.id };
   }

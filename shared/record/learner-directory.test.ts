@@ -10,7 +10,7 @@ const [ADMIN, ADMITTER, MIA, NOOR, OUTSIDER] = [1, 2, 3, 4, 5];
 const admission = messageOf(100, ADMITTER);
 let count = 0;
 
-function directory(isSigned = true): LearnerDirectory {
+function directory(hasValidSignature = true): LearnerDirectory {
   const isMember = (key: string): boolean => key !== keyOf(OUTSIDER);
   const rights = {
     admins: new Set([keyOf(ADMIN)]),
@@ -20,7 +20,7 @@ function directory(isSigned = true): LearnerDirectory {
     isMember,
   };
   return new LearnerDirectory(
-    () => isSigned,
+    () => hasValidSignature,
     () => rights,
   );
 }

@@ -3,7 +3,7 @@ import type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 import type { Learner } from '../protocol/ready.ts';
 import type { Member, Message } from '../protocol/types.ts';
 import type { BrowserPolicy, LearnerStatement } from './learner.ts';
-import { type IsSigned, type Payload, verifiedPayloadOf } from './payload.ts';
+import { type SignatureCheck, type Payload, verifiedPayloadOf } from './payload.ts';
 import { BROWSER_POLICY, LEARNER } from './record-types.ts';
 import { recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
@@ -21,7 +21,7 @@ type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
  * declare it too, but only in the record right after the admission, and the member's own record overrides that.
  */
 export class LearnerDirectory {
-  readonly #isSigned: IsSigned;
+  readonly #hasValidSignature: SignatureCheck;
   readonly #rights: () => Rights;
   readonly #final = new Map<PeerKey, LearnerStatement>();
   /** The first learner to be recorded with an id keeps it. */
@@ -32,8 +32,8 @@ export class LearnerDirectory {
   readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
 
   /** `rights` is the group's roster. */
-  constructor(isSigned: IsSigned, rights: () => Rights) {
-    this.#isSigned = isSigned;
+  constructor(hasValidSignature: SignatureCheck, rights: () => Rights) {
+    this.#hasValidSignature = hasValidSignature;
     this.#rights = rights;
   }
 
@@ -122,7 +122,7 @@ export class LearnerDirectory {
   #payloadOf(message: Message): Extract<Payload, { kind: 'learner' | 'browsers' }> | null {
     if (recordTypeOf(message.body) !== LEARNER && recordTypeOf(message.body) !== BROWSER_POLICY)
       return null;
-    const payload = verifiedPayloadOf(message, this.#isSigned);
+    const payload = verifiedPayloadOf(message, this.#hasValidSignature);
     return payload.kind === 'learner' || payload.kind === 'browsers' ? payload : null;
   }
 }

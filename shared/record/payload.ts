@@ -160,15 +160,16 @@ const UNKNOWN = { kind: 'unknown' } as const;
 const OPAQUE = { kind: 'opaque' } as const;
 
 /** Whether a message has its author's valid signature. */
-export type IsSigned = (message: Message) => boolean;
+export type SignatureCheck = (message: Message) => boolean;
 
 /**
  * Decodes a message and checks its signature. A forged deletion, rename or reaction becomes `opaque`. A forged text is
  * kept, and flagged as unsigned.
  */
-export function verifiedPayloadOf(message: Message, isSigned: IsSigned): Payload {
+export function verifiedPayloadOf(message: Message, hasValidSignature: SignatureCheck): Payload {
   const payload = payloadOf(message.body);
-  if (payload.kind === 'erased' || payload.kind === 'unknown' || isSigned(message)) return payload;
+  if (payload.kind === 'erased' || payload.kind === 'unknown' || hasValidSignature(message))
+    return payload;
   return payload.kind === 'text' ? { ...payload, isUnsigned: true } : OPAQUE;
 }
 
@@ -176,7 +177,7 @@ export function verifiedPayloadOf(message: Message, isSigned: IsSigned): Payload
 export function pendingMessageOf(
   message: Message,
   provisionalSeq: number | null,
-  hasEffect: IsSigned,
+  hasEffect: SignatureCheck,
   personOf: (device: PeerKey) => PersonKey = (device) => device,
 ): PendingMessage {
   const { after, author, id, sentAt } = message;

@@ -46,7 +46,7 @@ function removes(by: number, who: PeerKey): Message & { seq: number } {
 
 /** A group founded by Ada. */
 function rosterWith(...acts: readonly (Message & { seq: number })[]): Roster {
-  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const each of acts) roster.applyFinal(each);
   return roster;
 }
@@ -81,7 +81,10 @@ test.each<[string, (invite: Invite) => readonly (Message & { seq: number })[], P
 test('rejects an invite that its maker has not signed, and an admission without its private key', () => {
   for (const wrong of [1, 2]) {
     let asked = 0;
-    const roster = new Roster(ada, { isSigned: () => true, verify: () => ++asked !== wrong });
+    const roster = new Roster(ada, {
+      hasValidSignature: () => true,
+      verify: () => ++asked !== wrong,
+    });
     roster.applyFinal(admits(1, ben));
     expect(roster.isMember(ben)).toBe(false);
   }
@@ -112,7 +115,7 @@ test('every admission chain leads back to the founder, even through a removed me
 test('verifies each of many pending admissions at most twice', () => {
   let checks = 0;
   const verify = (): boolean => ++checks > 0;
-  const roster = new Roster(ada, { isSigned: () => true, verify });
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify });
   const invite = inviteBy(ada);
   const newcomers = Array.from({ length: 100 }, (_, i) => i.toString(16).padStart(64, 'e'));
   const admissions = newcomers.map((who) => admits(1, who, invite));

@@ -17,9 +17,9 @@ import {
   type InviteState,
   PENDING_SEQ,
 } from './roster-state.ts';
-import type { Decisions, DeviceSpan } from './decisions.ts';
+import type { Verdicts, DeviceSpan } from './verdicts.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from './membership.ts';
-import { type IsSigned, payloadOf } from './payload.ts';
+import { type SignatureCheck, payloadOf } from './payload.ts';
 import {
   APPOINTMENT,
   DEPARTURE,
@@ -32,13 +32,13 @@ import {
 import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from './record.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
-export type { Decisions } from './decisions.ts';
+export type { Verdicts } from './verdicts.ts';
 export { type Verify, verifyAdmission } from './membership.ts';
 
 /** Signature checks that the caller provides. */
 export interface RosterChecks {
   /** Whether a message has its author's valid signature. */
-  readonly isSigned: IsSigned;
+  readonly hasValidSignature: SignatureCheck;
   readonly verify: Verify;
 }
 
@@ -133,7 +133,7 @@ export class Roster {
     if (
       !isDepartureOrReturn ||
       payloadOf(body).kind === 'opaque' ||
-      !this.#checks.isSigned(message)
+      !this.#checks.hasValidSignature(message)
     )
       return;
     if (recordTypeOf(body) === MEMBER_NAME) {
@@ -157,7 +157,7 @@ export class Roster {
     const isAllowed = isServerChoice(body)
       ? this.mayFinallyChooseRelays(author, seq)
       : this.isFinalAdmin(author, seq);
-    if (!isAllowed || !this.#checks.isSigned(message)) return;
+    if (!isAllowed || !this.#checks.hasValidSignature(message)) return;
     this.#byAdmins.push(seq);
     const payload = payloadOf(body);
     if (payload.kind !== 'hiding') return;
@@ -201,10 +201,11 @@ export class Roster {
 
   #isMembershipRecord(message: Message): boolean {
     const type = recordTypeOf(message.body) ?? 0;
-    if (type === DIRECT) return this.#checks.isSigned(message);
+    if (type === DIRECT) return this.#checks.hasValidSignature(message);
     const isDeviceRecord = type >= DEVICE_INVITE && type <= RETIREMENT;
     return (
-      (isDeviceRecord || (type >= INVITE && type <= APPOINTMENT)) && this.#checks.isSigned(message)
+      (isDeviceRecord || (type >= INVITE && type <= APPOINTMENT)) &&
+      this.#checks.hasValidSignature(message)
     );
   }
 
@@ -218,7 +219,7 @@ export class Roster {
   }
 
   /** The roster's verdicts that the fold needs for the entries from `seq` on. */
-  decisionsFrom(seq: Seq): Decisions {
+  verdictsFrom(seq: Seq): Verdicts {
     const removals = [...this.#final.removed.values()]
       .filter(({ body }) => recordTypeOf(body) !== RETIREMENT)
       .map(({ id }) => id);
@@ -260,7 +261,7 @@ export class Roster {
     const state = before.length === 0 ? this.#final : new RosterState(this.#final);
     for (const voucher of before) this.#applyTo(state, voucher, null);
     if (!excludes(state, message)) return false;
-    if (!this.#checks.isSigned(message)) return false;
+    if (!this.#checks.hasValidSignature(message)) return false;
     const pending = [...this.#pending.values()].filter(({ id }) => id !== message.id);
     this.#pending.clear();
     for (const each of [...before, message, ...pending]) this.#pending.set(each.id, each);
@@ -421,7 +422,7 @@ export class Roster {
   isVoucherFor(who: PeerKey, message: Message): boolean {
     const payload = isAdmission(message.body) ? payloadOf(message.body) : null;
     if (payload?.kind !== 'admission' || payload.who !== who) return false;
-    return this.isMember(message.author) && this.#checks.isSigned(message);
+    return this.isMember(message.author) && this.#checks.hasValidSignature(message);
   }
 
   /** Like {@link problemWith}, by final messages alone. */

@@ -14,7 +14,7 @@ import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record-types.ts';
 import { recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
-import { type IsSigned, verifiedPayloadOf } from './payload.ts';
+import { type SignatureCheck, verifiedPayloadOf } from './payload.ts';
 import type { TopicAction } from './topic.ts';
 
 /** Topics per group, including closed ones. Every status report contains all of them. */
@@ -43,14 +43,14 @@ type Rights = Pick<
 >;
 
 export class TopicDirectory {
-  readonly #isSigned: IsSigned;
+  readonly #hasValidSignature: SignatureCheck;
   readonly #final = new Map<TopicId, TopicView>();
   readonly #pending = new Map<MessageId, TopicStep>();
   /** The topics with pending records applied; computed lazily. */
   #withPending: readonly TopicView[] | null = null;
 
-  constructor(isSigned: IsSigned) {
-    this.#isSigned = isSigned;
+  constructor(hasValidSignature: SignatureCheck) {
+    this.#hasValidSignature = hasValidSignature;
   }
 
   /** Applies a final message; call in log order. Returns true if the topics may have changed. */
@@ -81,7 +81,9 @@ export class TopicDirectory {
 
   #actIn(message: Message): TopicAction | null {
     const payload =
-      recordTypeOf(message.body) === TOPIC ? verifiedPayloadOf(message, this.#isSigned) : null;
+      recordTypeOf(message.body) === TOPIC
+        ? verifiedPayloadOf(message, this.#hasValidSignature)
+        : null;
     return payload?.kind === 'topic' ? payload : null;
   }
 

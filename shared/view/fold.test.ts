@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { type Content, idOf, keyOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { Roster } from '../record/roster.ts';
-import { EMPTY_VIEW, type FoldChange, foldEntries, NOTHING_DECIDED, viewAfter } from './fold.ts';
+import { EMPTY_VIEW, type FoldChange, foldEntries, NO_VERDICTS, viewAfter } from './fold.ts';
 import type { Row } from './row.ts';
 import {
   answers,
@@ -28,9 +28,9 @@ const [ada, ben, clara] = [keyOf(1), keyOf(2), keyOf(3)] as const;
 function rowsOf(
   entries: readonly Entry[],
   start = EMPTY_VIEW,
-  decided = NOTHING_DECIDED,
+  verdicts = NO_VERDICTS,
 ): readonly Partial<Row>[] {
-  const { changes } = foldEntries(start, entries, () => true, decided);
+  const { changes } = foldEntries(start, entries, () => true, verdicts);
   return changes.flatMap((change) => (change.kind === 'added' ? [change.row] : []));
 }
 
@@ -49,9 +49,9 @@ test('messages and first joins get consecutively numbered rows', () => {
 
 test('a new member who writes before becoming a voter gets one join row, above their message', () => {
   const log = story([1], lets(1, 1, 2), lets(2, 1, 2), says(3, 2, 'Hi'), [1, 2], lets(4, 3, 3));
-  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1))).toMatchObject([
+  expect(rowsOf(log, EMPTY_VIEW, roster.verdictsFrom(1))).toMatchObject([
     { kind: 'founded' },
     { seq: 2, kind: 'joined', people: [ben] },
     { seq: 4, kind: 'text', author: ben },
@@ -100,9 +100,9 @@ test('of several removals of one member, only the first valid one gets a row', (
     removes(5, 2, 3),
     removes(6, 1, 3),
   );
-  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(3)).toMatchObject([
+  expect(rowsOf(log, EMPTY_VIEW, roster.verdictsFrom(1)).slice(3)).toMatchObject([
     { kind: 'removal', author: ben, who: clara, id: idOf(5) },
   ]);
 });
@@ -116,9 +116,9 @@ test('switching the mailbox gets a row, but neither replacing relays nor a choic
     choosesRelays(4, 1, 'wss://b.example'),
     choosesRelays(5, 1),
   );
-  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  expect(rowsOf(log, EMPTY_VIEW, roster.decisionsFrom(1)).slice(2)).toMatchObject([
+  expect(rowsOf(log, EMPTY_VIEW, roster.verdictsFrom(1)).slice(2)).toMatchObject([
     { kind: 'mailbox', isOn: true, author: ada, id: idOf(3) },
     { kind: 'mailbox', isOn: false, author: ada, id: idOf(5) },
   ]);
@@ -136,15 +136,15 @@ test('a hiding counts only if its author is an admin at that seq', () => {
     hides(7, 2, 2, false),
     hides(8, 1, 2),
   );
-  const roster = new Roster(ada, { isSigned: () => true, verify: () => true });
+  const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
   for (const entry of log) if (entry.kind === 'message') roster.applyFinal(entry);
-  const { changes } = foldEntries(EMPTY_VIEW, log, () => true, roster.decisionsFrom(1));
+  const { changes } = foldEntries(EMPTY_VIEW, log, () => true, roster.verdictsFrom(1));
   expect(changes.slice(3)).toMatchObject([
     { kind: 'hiding', message: idOf(2), author: ben, isHidden: true, seq: 6 },
     { kind: 'hiding', message: idOf(2), author: ada, isHidden: true, seq: 9 },
   ]);
   expect(roster.hiderOf(idOf(2))).toBe(ben);
-  expect([...roster.decisionsFrom(7).byAdmins]).toEqual([9]);
+  expect([...roster.verdictsFrom(7).byAdmins]).toEqual([9]);
 });
 
 test('a change of a message has no row, and counts only if it is signed', () => {
@@ -171,8 +171,8 @@ test('a change of a message has no row, and counts only if it is signed', () => 
 test('a fork gets a row that names its author', () => {
   const log = story([1], [1, 2, 3], [2], [2, 3]);
   const byBen = log.map((entry) => (entry.seq === 3 ? { ...entry, author: ben } : entry));
-  const decided = { ...NOTHING_DECIDED, forks: [{ from: 3, by: ben }] };
-  expect(rowsOf(byBen, EMPTY_VIEW, decided).slice(2)).toMatchObject([
+  const verdicts = { ...NO_VERDICTS, forks: [{ from: 3, by: ben }] };
+  expect(rowsOf(byBen, EMPTY_VIEW, verdicts).slice(2)).toMatchObject([
     { seq: 3, kind: 'forked', author: ben, protocol: { away: [ada, clara] } },
   ]);
 });

@@ -7,10 +7,10 @@ import { isPermitted } from '../group-info/records.ts';
 import type { PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
-import { type Decisions, isRetiredAt, personAt } from '../record/decisions.ts';
+import { type Verdicts, isRetiredAt, personAt } from '../record/verdicts.ts';
 import {
   assignedTopicIn,
-  type IsSigned,
+  type SignatureCheck,
   type Payload,
   verifiedPayloadOf,
 } from '../record/payload.ts';
@@ -50,7 +50,7 @@ export interface KnownPerson {
   readonly isAdmitted?: true;
 }
 
-const NEVER_SIGNED: IsSigned = () => false;
+const NEVER_SIGNED: SignatureCheck = () => false;
 
 const UNKNOWN_PERSON: KnownPerson = { name: '', hasSaid: false, hasJoined: false };
 
@@ -90,7 +90,7 @@ interface Step {
   readonly change: FoldChange | null;
 }
 
-export const NOTHING_DECIDED: Decisions = {
+export const NO_VERDICTS: Verdicts = {
   forks: [],
   removals: [],
   byAdmins: new Set(),
@@ -99,12 +99,12 @@ export const NOTHING_DECIDED: Decisions = {
   deviceOnlyDepartures: new Set(),
 };
 
-/** Folds the entries that follow `before.seq`. The roster's `decisions` must cover all of them. */
+/** Folds the entries that follow `before.seq`. The roster's `verdicts` must cover all of them. */
 export function foldEntries(
   before: ViewState,
   entries: readonly Entry[],
-  isSigned: IsSigned,
-  decisions = NOTHING_DECIDED,
+  hasValidSignature: SignatureCheck,
+  verdicts = NO_VERDICTS,
 ): { readonly state: ViewState; readonly changes: readonly FoldChange[] } {
   const changes: FoldChange[] = [];
   // Copied per batch: a malicious member can add any number of people, and a copy per entry would take minutes.
@@ -114,7 +114,7 @@ export function foldEntries(
     topicAssignments: { ...before.topicAssignments },
   };
   for (const entry of entries) {
-    const step = foldEntry({ ...state, seq: entry.seq }, entry, isSigned, decisions);
+    const step = foldEntry({ ...state, seq: entry.seq }, entry, hasValidSignature, verdicts);
     state = step.state;
     if (step.change !== null) changes.push(step.change);
   }
@@ -124,17 +124,17 @@ export function foldEntries(
 function foldEntry(
   state: BatchState,
   entry: Entry,
-  isSigned: IsSigned,
-  decisions: Decisions,
+  hasValidSignature: SignatureCheck,
+  verdicts: Verdicts,
 ): Step {
   switch (entry.kind) {
     case 'message':
-      return foldMessage(state, entry, isSigned, decisions);
+      return foldMessage(state, entry, hasValidSignature, verdicts);
     case 'voters': {
-      const step = foldVoters(state, entry, decisions);
-      const isFork = decisions.forks.some(({ from }) => from === entry.seq);
+      const step = foldVoters(state, entry, verdicts);
+      const isFork = verdicts.forks.some(({ from }) => from === entry.seq);
       return isFork
-        ? withRow(step.state, withPersonAsAuthor(entry, decisions), { kind: 'forked' })
+        ? withRow(step.state, withPersonAsAuthor(entry, verdicts), { kind: 'forked' })
         : step;
     }
     case 'leader':
@@ -145,32 +145,32 @@ function foldEntry(
 }
 
 /** Whether the entry lies between its author's admission and removal. */
-function isMemberAt(members: Decisions['members'], { author, seq }: Entry): boolean {
+function isMemberAt(members: Verdicts['members'], { author, seq }: Entry): boolean {
   const [from, until] = members.get(author) ?? [Infinity, 0];
   return from <= seq && seq < until;
 }
 
 /** The entry with a person as its author, in place of a device. */
-function withPersonAsAuthor(entry: Entry, decisions: Decisions): Entry {
-  const author = personAt(decisions, entry.author, entry.seq);
+function withPersonAsAuthor(entry: Entry, verdicts: Verdicts): Entry {
+  const author = personAt(verdicts, entry.author, entry.seq);
   return author === entry.author ? entry : { ...entry, author };
 }
 
 function foldMessage(
   state: BatchState,
   signed: Entry,
-  isSigned: IsSigned,
-  decisions: Decisions,
+  hasValidSignature: SignatureCheck,
+  verdicts: Verdicts,
 ): Step {
-  const { byAdmins, members, deviceOnlyDepartures } = decisions;
-  const entry = withPersonAsAuthor(signed, decisions);
+  const { byAdmins, members, deviceOnlyDepartures } = verdicts;
+  const entry = withPersonAsAuthor(signed, verdicts);
   const assignedTopic = assignedTopicIn(entry.body);
   const topic = topicOf(state.topicAssignments, signed, assignedTopic);
   if (assignedTopic !== null || (needsAdmin(entry.body) && !byAdmins.has(entry.seq)))
     return { state, change: null };
   // A retired device's key may be stolen, so its records count as unsigned.
-  const isRetired = isRetiredAt(decisions, signed.author, signed.seq);
-  const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : isSigned);
+  const isRetired = isRetiredAt(verdicts, signed.author, signed.seq);
+  const payload = verifiedPayloadOf(signed, isRetired ? NEVER_SIGNED : hasValidSignature);
   switch (payload.kind) {
     case 'text':
     case 'erased':
@@ -204,7 +204,7 @@ function foldMessage(
       return foldName(state, entry, payload);
     case 'removal':
     case 'retirement':
-      return foldExclusion(state, entry, payload, decisions);
+      return foldExclusion(state, entry, payload, verdicts);
     case 'admission': {
       const { who } = payload;
       const isEffective = members.get(who)?.[0] === entry.seq;
@@ -236,13 +236,13 @@ function foldExclusion(
   state: BatchState,
   entry: Entry,
   payload: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
-  decisions: Decisions,
+  verdicts: Verdicts,
 ): Step {
-  const who = personAt(decisions, payload.who, entry.seq);
+  const who = personAt(verdicts, payload.who, entry.seq);
   const isShown =
     payload.kind === 'removal'
-      ? decisions.removals.includes(entry.id)
-      : decisions.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
+      ? verdicts.removals.includes(entry.id)
+      : verdicts.devices.get(payload.who)?.until === entry.seq && who !== entry.author;
   return isShown ? withRow(state, entry, { ...payload, who }) : { state, change: null };
 }
 
@@ -276,7 +276,7 @@ function foldInfo(
   state: BatchState,
   entry: Entry,
   payload: Extract<Payload, { readonly kind: 'group-info' }>,
-  members: Decisions['members'],
+  members: Verdicts['members'],
 ): Step {
   const { asAdmin, change } = payload;
   const isMember = isMemberAt(members, entry);
@@ -311,8 +311,8 @@ function foldName(
     : withRow(state, entry, { ...payload, was });
 }
 
-function foldVoters(before: BatchState, signed: Entry, decisions: Decisions): Step {
-  const entry = withPersonAsAuthor(signed, decisions);
+function foldVoters(before: BatchState, signed: Entry, verdicts: Verdicts): Step {
+  const entry = withPersonAsAuthor(signed, verdicts);
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;
@@ -334,7 +334,7 @@ function foldVoters(before: BatchState, signed: Entry, decisions: Decisions): St
   const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
   const end = hasOnlyJoins ? state.end : withVoters(state.end, entry.seq, { back, away });
   const needJoinRow = joined.filter(
-    (key) => personAt(decisions, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
+    (key) => personAt(verdicts, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
   );
   if (needJoinRow.length === 0) return { state: { ...state, end }, change: null };
   return withRow({ ...state, end }, entry, { kind: 'joined', people: needJoinRow });

@@ -9,7 +9,7 @@ import { BufferedStdout } from '../../../main/cli/output.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { joiningStatus } from '../../../main/peer/replica-host/runtime/status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { ok } from '../../../shared/result.ts';
 import { chain, epoch, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
@@ -110,7 +110,7 @@ function fakePeer(shown: JsonInterface): Peer {
       renameSelf: act,
       renameGroup: act,
     },
-    decisionsFrom: () => NOTHING_DECIDED,
+    verdictsFrom: () => NO_VERDICTS,
     history: {
       find: () => Promise.resolve({ author }),
       entries: (from: number, limit: number) =>

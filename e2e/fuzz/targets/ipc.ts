@@ -35,7 +35,7 @@ import type { Random } from '../../../shared/random.ts';
 import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
 import { err, ok } from '../../../shared/result.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { openedUrls, registeredHandlers } from '../electron.ts';
 import {
@@ -327,13 +327,13 @@ const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
     direct: NOT_DIRECT,
     mailbox: UNUSED_MAILBOX,
     greetings: { whenStored: async () => {} },
-    decisionsFrom: () => NOTHING_DECIDED,
+    verdictsFrom: () => NO_VERDICTS,
     clocks: NO_CLOCKS,
-    sendPresence: () => undefined,
+    sendEphemeral: () => undefined,
     status: () => status,
     diagnose: async () => [],
     setTraceListener: () => {},
-    leave: async () => undefined,
+    stop: async () => undefined,
     close: async () => undefined,
   };
   if (checked.value.seeds.length === 0) {

@@ -30,7 +30,7 @@ import type { Credentials } from '../../../main/peer/network/connection/credenti
 import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
 import type { RelaySegment } from '../../../main/peer/network/relayed-stream.ts';
 import { relayFrame, CircuitRelay } from '../../../main/peer/network/circuit-relay.ts';
-import { encodePresence } from '../../../shared/protocol/presence.ts';
+import { encodeEphemeral } from '../../../shared/protocol/ephemeral.ts';
 import type { Random } from '../../../shared/random.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { validFrames } from './messages.ts';
@@ -80,8 +80,8 @@ function helloOf(publicKey: string): Hello {
   };
 }
 
-/** One presence message of each kind. */
-const presences = (
+/** One ephemeral frame of each kind. */
+const ephemeralFrames = (
   [
     { kind: 'typing', isTyping: true },
     { kind: 'has-read', seq: 7 },
@@ -94,7 +94,7 @@ const presences = (
     { kind: 'trace-subscribe', isSubscribed: true },
     { kind: 'trace-events', at: 8, eventsJson: '[{"kind":"nothing"}]' },
   ] as const
-).map((presence) => encodePresence(presence));
+).map((ephemeral) => encodeEphemeral(ephemeral));
 
 /** A relayed connection, and a request to relay one. */
 const passed = [FRAME.passed, FRAME.pass].flatMap((kind) => {
@@ -124,7 +124,7 @@ export function sessions(): FuzzTarget {
 export function damagedFrames(): (random: Random) => FuzzInput {
   const refusal = refuseFrame({ code: 'ID_TAKEN', message: 'id 2 belongs to someone else' });
   const handshake = [knock, helloBytes, proof, shown, CONFIRM_FRAME];
-  const messages = [...presences, ...validFrames().flat()].map(framed);
+  const messages = [...ephemeralFrames, ...validFrames().flat()].map(framed);
   // A valid PROOF costs two signatures, so it is generated rarely.
   const valid: FuzzInput[] = [
     [knock, refusal],
@@ -210,9 +210,9 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
         assertInvariant(isSigned, 'a frame of a feature counts before the proof');
         return content.length > 0;
       },
-      presence: (_connection, presence) => {
-        told.push(presence);
-        assertInvariant(isSigned, 'a presence counts before the proof');
+      ephemeral: (_connection, ephemeral) => {
+        told.push(ephemeral);
+        assertInvariant(isSigned, 'an ephemeral frame counts before the proof');
       },
       relaySegment: (_connection, payload) => {
         told.push(Buffer.from(payload));

@@ -3,10 +3,10 @@ import { assertNever } from '../../../shared/assert.ts';
 import type { PeerError, PeerStatus, PendingMessage, Seq } from '../../../shared/model.ts';
 import { selfOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { type Decisions, isRetiredAt, personAt } from '../../../shared/record/decisions.ts';
+import { type Verdicts, isRetiredAt, personAt } from '../../../shared/record/verdicts.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
 import type { SessionActions, ShownEvent } from '../user-interface.ts';
@@ -55,12 +55,12 @@ export class JsonEventWriter {
 
   showFinal(entries: readonly Entry[]): void {
     const peer = this.session.peer();
-    const decided = peer?.decisionsFrom(entries[0]?.seq ?? 1) ?? NOTHING_DECIDED;
+    const verdicts = peer?.verdictsFrom(entries[0]?.seq ?? 1) ?? NO_VERDICTS;
     for (const entry of entries) {
-      const fields = finalFields(entry, decided, this.#topicAssignments);
+      const fields = finalFields(entry, verdicts, this.#topicAssignments);
       const signed =
         this.#verifies && peer !== null && entry.kind === 'message'
-          ? `,"signed":${peer.history.isSigned(entry)}`
+          ? `,"signed":${peer.history.hasValidSignature(entry)}`
           : '';
       this.#output.line(`{"event":"final",${fields}${signed}}`);
     }
@@ -89,11 +89,11 @@ export class JsonEventWriter {
   }
 }
 
-function finalFields(entry: Entry, decided: Decisions, topicAssignments: TopicAssignments): string {
+function finalFields(entry: Entry, verdicts: Verdicts, topicAssignments: TopicAssignments): string {
   const { author, seq } = entry;
   return (
-    entryFields(entry, personAt(decided, author, seq)) +
-    (isRetiredAt(decided, author, seq) ? ',"retired":true' : '') +
+    entryFields(entry, personAt(verdicts, author, seq)) +
+    (isRetiredAt(verdicts, author, seq) ? ',"retired":true' : '') +
     topicField(topicAssignments, entry)
   );
 }
@@ -107,12 +107,12 @@ async function* historyLine(
   const last = Math.min(from + limit - 1, peer.status().commit);
   yield '{"event":"history","entries":[';
   const topicAssignments: TopicAssignments = {};
-  const decided = peer.decisionsFrom(last);
+  const verdicts = peer.verdictsFrom(last);
   let next = from;
   while (next <= last) {
     const entries = await peer.history.entries(next, Math.min(HISTORY_CHUNK, last - next + 1));
     if (entries.length === 0) break;
-    const objects = entries.map((entry) => `{${finalFields(entry, decided, topicAssignments)}}`);
+    const objects = entries.map((entry) => `{${finalFields(entry, verdicts, topicAssignments)}}`);
     yield (next === from ? '' : ',') + objects.join(',');
     next += entries.length;
   }

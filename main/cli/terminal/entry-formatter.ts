@@ -66,13 +66,13 @@ export class EntryFormatter {
 
   #lineOfFinal(entry: Entry, peer: Peer): string {
     const { author, id, seq } = entry;
-    const payload = verifiedPayloadOf(entry, peer.history.isSigned);
+    const payload = verifiedPayloadOf(entry, peer.history.hasValidSignature);
     if (payload.kind === 'mailbox-key' && payload.keys !== null)
       this.#names.introduce(payload.keys.member);
     const hider = payload.kind === 'text' ? peer.history.hiderOf(id) : null;
     if (hider !== null)
       return `${this.#names.ofKey(author)}: (hidden by ${this.#names.ofKey(hider)})`;
-    const isVoid = needsAdmin(entry.body) && !peer.decisionsFrom(seq).byAdmins.has(seq);
+    const isVoid = needsAdmin(entry.body) && !peer.verdictsFrom(seq).byAdmins.has(seq);
     return this.messageLine({ author, payload: isVoid ? { kind: 'opaque' } : payload });
   }
 

@@ -63,7 +63,11 @@ async function lastEditOf({ history }: Peer, message: MessageId): Promise<string
   for await (const entries of history.all({ additionsBy: author }, Infinity)) {
     for (const entry of entries) {
       const payload = payloadOf(entry.body);
-      if (payload.kind === 'edit' && payload.message === message && history.isSigned(entry))
+      if (
+        payload.kind === 'edit' &&
+        payload.message === message &&
+        history.hasValidSignature(entry)
+      )
         ({ text } = payload);
     }
   }

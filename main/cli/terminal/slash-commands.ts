@@ -109,7 +109,7 @@ export class SlashCommands {
     const [name = ''] = line.split(/\s+/, 1);
     const argument = line.slice(name.length).trim();
     if (name === '/quit') return this.#session.quit();
-    if (name === '/leave') return this.#session.quit('permanent');
+    if (name === '/leave') return this.#session.quit('depart');
     const result =
       this.#commands[name]?.(peer, argument, name) ??
       this.#lists.runCommand(peer, name, argument) ??

@@ -14,7 +14,7 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { FILE, GROUP_NAME, MAILBOX_KEY, MEMBER_NAME } from '../../../shared/record/record-types.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import {
   answers,
   deletes,
@@ -106,7 +106,7 @@ beforeEach(() => {
   log = stored;
   const peer = {
     status: () => status,
-    decisionsFrom: () => ({ ...NOTHING_DECIDED, byAdmins: new Set([8]) }),
+    verdictsFrom: () => ({ ...NO_VERDICTS, byAdmins: new Set([8]) }),
     messages: {
       enqueueText: ({ text }: { readonly text: string }) => sent.push(text),
       deleteMessage: ({ message }: { readonly message: string }) => act(`delete ${message}`),
@@ -118,7 +118,7 @@ beforeEach(() => {
     },
     history: {
       hiderOf: (message: MessageId) => (message === idOf(77) ? keyOf(1) : null),
-      isSigned: (message: Message) => signatures?.isSignedByAuthor(message) !== false,
+      hasValidSignature: (message: Message) => signatures?.isSignedByAuthor(message) !== false,
       entries: (from: number, limit: number) => {
         asked.push([from, limit]);
         return Promise.resolve(log.slice(from - 1, from - 1 + limit));

@@ -37,8 +37,8 @@ import { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
 import { ForkOffers } from '../replica-host/membership/fork-offers.ts';
 import { GroupState } from '../replica-host/membership/group-state.ts';
 import { InviteCredentials } from '../replica-host/membership/invite-credentials.ts';
-import { Learners } from '../replica-host/membership/learners.ts';
-import { Members } from '../replica-host/membership/members.ts';
+import { LearnerEnforcer } from '../replica-host/membership/learner-enforcer.ts';
+import { MemberDescriber } from '../replica-host/membership/member-describer.ts';
 import type { CheckedOptions, PeerOptions } from '../replica-host/peer-options.ts';
 import { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
 import { RecentExchange } from '../replica-host/recent/recent-exchange.ts';
@@ -52,7 +52,7 @@ import { routeIncoming } from './incoming.ts';
 import { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import { PeerNetwork } from '../replica-host/runtime/network.ts';
 import { OnlinePeers } from '../replica-host/runtime/online-peers.ts';
-import { Refusals } from '../replica-host/runtime/refusals.ts';
+import { RefusalHandler } from '../replica-host/runtime/refusal-handler.ts';
 import { Shutdown } from './shutdown.ts';
 import { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import { Startup } from './startup.ts';
@@ -145,12 +145,12 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const { features = OWN_FEATURES } = options;
   const directories = new Directories(group);
   const online = new OnlinePeers(network);
-  const members = new Members({ directories, features, group, online, outbox });
+  const memberDescriber = new MemberDescriber({ directories, features, group, online, outbox });
   const status: StatusReporter = new StatusReporter({
     ...base,
     directories,
     group,
-    members,
+    memberDescriber,
     network,
     mailbox: () => mailbox.status,
     withInfo: (plain) => infoDirectory.extend(plain),
@@ -161,15 +161,18 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     directories,
     group,
     history,
-    members,
+    memberDescriber,
     network,
     online,
     status,
   };
 
   // What reacts to the log and the connections
-  const learners = new Learners({ ...groupParts, isLearner: options.learner === true });
-  const access = new AccessEnforcer({ ...groupParts, learners });
+  const learnerEnforcer = new LearnerEnforcer({
+    ...groupParts,
+    isLearner: options.learner === true,
+  });
+  const access = new AccessEnforcer({ ...groupParts, learnerEnforcer });
   const recentSource = new RecentSource(groupParts);
   const recent = new RecentExchange({ ...groupParts, source: recentSource });
   const files: FileSharing = new FileSharing({
@@ -178,8 +181,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     connections: () => network.connections,
     emit: lifecycle.emit,
     isStopping: () => lifecycle.isClosingOrFailed,
-    isSigned: group.isSigned,
-    isLearner: (key) => members.isLearner(key),
+    hasValidSignature: group.hasValidSignature,
+    isLearner: (key) => memberDescriber.isLearner(key),
     isOwnDevice: (key) => group.isSelf(key),
     isTrusted: (key) => core.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
@@ -193,7 +196,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     clockMonitor: new ClockMonitor(groupParts),
     diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
     forkOffers: new ForkOffers(groupParts),
-    refusals: new Refusals({ ...groupParts, invite }),
+    refusalHandler: new RefusalHandler({ ...groupParts, invite }),
   };
 
   // The user's commands and the features

@@ -2,7 +2,7 @@
 import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
 import { messagesIn, type ProtocolMessage } from '../../../shared/protocol/messages.ts';
-import type { Presence } from '../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
@@ -31,7 +31,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       const seq = deps.options.presence?.readTo() ?? 0;
       const pending = deps.options.presence?.pendingReads?.();
       if (seq > 0 || pending !== undefined)
-        network.sendPresence({ kind: 'has-read', seq, ...(pending && { pending }) }, peer.id);
+        network.sendEphemeral({ kind: 'has-read', seq, ...(pending && { pending }) }, peer.id);
     },
     disconnected: (peer, refused) => {
       const key = online.onDisconnected(peer);
@@ -46,7 +46,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     unreached: (peer) => core.input({ kind: 'unreached', peer }),
     bytes: (from) => core.input({ kind: 'bytes', from }),
     message: (from, message, key) => onMessage(deps, from, key, message),
-    presence: (from, presence) => onPresence(deps, from, presence),
+    ephemeral: (from, frame) => onEphemeral(deps, from, frame),
     refused: (refused) => onRefused(deps, refused),
     frames: new Map<number, FeatureFrameHandler>([
       [FEATURE.files, files.handleFrame],
@@ -109,20 +109,20 @@ function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: Protoco
   return (network.connections?.queuedBytes(from) ?? 0) > QUEUED_REPLY_BYTES_MAX;
 }
 
-function onPresence(deps: IncomingDeps, from: PeerKey, presence: Presence): void {
-  if (presence.kind === 'has-read') deps.push.onReadReceipt(from, presence.seq);
-  if (presence.kind === 'clock') deps.clockMonitor.receiveTime(from, presence.at);
-  else if (!deps.diagnostics.handlePresence(from, presence))
-    deps.options.presence?.onPresence(from, presence);
+function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): void {
+  if (frame.kind === 'has-read') deps.push.onReadReceipt(from, frame.seq);
+  if (frame.kind === 'clock') deps.clockMonitor.receiveTime(from, frame.at);
+  else if (!deps.diagnostics.handleEphemeral(from, frame))
+    deps.options.presence?.onEphemeral(from, frame);
 }
 
 function onRefused(
-  { access, forkOffers, refusals }: IncomingDeps,
+  { access, forkOffers, refusalHandler }: IncomingDeps,
   refused: ConnectionRefused,
 ): void {
   const { code, evidence } = refused;
   if (evidence !== undefined && code === 'GONE_ON') forkOffers.receive(evidence);
   else if (evidence === undefined || code !== 'REMOVED' || !access.applyRemovalEvidence(evidence)) {
-    refusals.handle(refused);
+    refusalHandler.handle(refused);
   }
 }

@@ -253,7 +253,7 @@ test('the group and its members keep their newest names across a restart', async
     ok: false,
     error: { code: 'BAD_COMMAND' },
   });
-  await ada.leave();
+  await ada.stop();
   // Nothing becomes final with one of two.
   void ben.info.renameGroup({ name: 'Lake weekend' });
   await until(ben, ['Lake weekend', 'Ada', 'peer_2']);
@@ -297,7 +297,7 @@ test('a peer that has left for good reopens only in the app, and an empty text i
   if (!opened.ok) throw new Error(opened.error.message);
   const { messages: speech } = opened.value;
   expect(await speech.sendText({ text: '' })).toMatchObject({ error: { code: 'BAD_COMMAND' } });
-  await opened.value.leave('permanent');
+  await opened.value.stop('depart');
   const again = await openPeer(optionsOn({ folder }), () => undefined);
   expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
   const inApp = await openPeer({ ...optionsOn({ folder }), staysReadable: true }, () => undefined);
@@ -327,7 +327,7 @@ test('a removed peer stays readable, and can send nothing', async () => {
   });
   expect(await eve.value.messages.sendText({ text: 'Why?' })).toMatchObject({ ok: false });
   expect(await eve.value.history.entries(1, 1)).toHaveLength(1);
-  await eve.value.leave();
+  await eve.value.stop();
   await ada.value.close();
   // It remembers the removal while no member is online.
   const again = await openPeer(options, () => {});
@@ -390,7 +390,7 @@ test('a member’s features are known to the others, also while it is offline', 
   let ben = await open({ ...later, invite: await inviteBy(ada) }, bens);
   await expect.poll(told).toEqual([polls]);
   expect(bensInStatus()).toBe(polls);
-  await ben.leave();
+  await ben.stop();
   await ada.close();
   ada = await open({ id: 9, ...old }, adas);
   expect(bensInStatus()).toBe(polls);
@@ -398,7 +398,7 @@ test('a member’s features are known to the others, also while it is offline', 
   ben = await open({ id: 2, ...old }, bens);
   await expect.poll(told).toEqual([polls, 0]);
   expect(bensInStatus()).toBeUndefined();
-  await ben.leave();
+  await ben.stop();
   ben = await open({ id: 2, ...old }, bens);
   await expect.poll(() => ben.status().established).toBe(true);
   const { commit } = ada.status();
@@ -406,7 +406,7 @@ test('a member’s features are known to the others, also while it is offline', 
   await expect.poll(() => ada.status().commit).toBeGreaterThan(commit);
   // The features are unchanged, so no record is written.
   expect(await told()).toEqual([polls, 0]);
-  await ben.leave();
+  await ben.stop();
   await ada.close();
 });
 
@@ -426,7 +426,7 @@ test('an invite link names other members’ addresses, also of offline ones', as
   const joiner = await openPeer({ ...optionsOn({}), id: 2, invite }, () => {});
   if (!joiner.ok) throw new Error(joiner.error.message);
   await until(2);
-  await joiner.value.leave();
+  await joiner.value.stop();
   await until(1);
   expect(founder.value.membership.invites().at(-1)?.link).toMatch(/&seed=1:.*&seed=2:/);
   await founder.value.close();

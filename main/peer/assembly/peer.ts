@@ -5,8 +5,8 @@
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
 import type { PeerError, PeerStatus, PeerId, Seq } from '../../../shared/model.ts';
 import type { PeerEvent } from '../peer-event.ts';
-import type { Presence } from '../../../shared/protocol/presence.ts';
-import type { Decisions } from '../../../shared/record/roster.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import type { Verdicts } from '../../../shared/record/roster.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
@@ -16,11 +16,11 @@ import type { Greetings } from '../replica-host/commands/greetings.ts';
 import { effectiveId, metadataFor } from '../replica-host/folder-metadata.ts';
 import { forkGroup } from '../replica-host/membership/fork.ts';
 import { checkOptions, type PeerOptions } from '../replica-host/peer-options.ts';
-import type { LeaveMode } from './shutdown.ts';
+import type { StopMode } from './shutdown.ts';
 import { type PeerTraceListener, Tracer } from '../replica-host/runtime/tracer.ts';
 import { staleWarning } from './stale-folder.ts';
 
-export type { LeaveMode } from './shutdown.ts';
+export type { StopMode } from './shutdown.ts';
 export type { PeerOptions } from '../replica-host/peer-options.ts';
 
 /**
@@ -97,10 +97,10 @@ function publicApiOf(parts: AssembledPeer) {
     direct: parts.direct,
     files: parts.files,
 
-    /** Sends a typing indicator or read receipt to one connected peer, or to all. Presence is never stored. */
-    sendPresence(presence: Presence, to?: PeerId): void {
-      parts.network.sendPresence(presence, to);
-      if (presence.kind === 'has-read') parts.mailbox.trackReadMark();
+    /** Sends a frame that is never stored, such as a typing indicator, to one connected peer or to all. */
+    sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {
+      parts.network.sendEphemeral(frame, to);
+      if (frame.kind === 'has-read') parts.mailbox.trackReadMark();
     },
 
     /** Tests connectivity to and from the other members. It takes a few seconds. */
@@ -121,8 +121,8 @@ function publicApiOf(parts: AssembledPeer) {
     },
 
     /** The roster's verdicts on the committed records from `seq` on. */
-    decisionsFrom(seq: Seq): Decisions {
-      return parts.group.roster.decisionsFrom(seq);
+    verdictsFrom(seq: Seq): Verdicts {
+      return parts.group.roster.verdictsFrom(seq);
     },
 
     /** The measured clock offsets of the members. */
@@ -135,11 +135,11 @@ function publicApiOf(parts: AssembledPeer) {
     },
 
     /**
-     * Graceful leave: gives up this peer's vote and closes, within three seconds. Idempotent. The peer stays a member, unless
-     * `how` is `permanent`: that also writes a departure record, which reaches the members that are online.
+     * Stops gracefully: gives up this peer's vote and closes, within three seconds. Idempotent. The peer stays a member, unless
+     * `mode` is `depart`: that also writes a departure record, which reaches the members that are online.
      */
-    leave(how: LeaveMode = 'temporary'): Promise<void> {
-      return parts.shutdown.leave(how);
+    stop(mode: StopMode = 'graceful'): Promise<void> {
+      return parts.shutdown.stop(mode);
     },
 
     /**

@@ -3,7 +3,7 @@ import { assertNever } from '../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { uncommittedOnDisk } from '../replica-host/history.ts';
-import { fatalError } from '../replica-host/runtime/refusals.ts';
+import { fatalError } from '../replica-host/runtime/refusal-handler.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
 
@@ -16,12 +16,12 @@ type Source = 'live' | 'replay';
 export class ReadyDispatcher {
   readonly #deps: ReadyDispatcherDeps;
   /** The parts that react to a turn's records and status, in order, before the host hears of them. */
-  readonly #settling: readonly { readonly afterTurn: (ready: Ready) => void }[];
+  readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
 
   constructor(deps: ReadyDispatcherDeps) {
-    const { access, detached, forkOffers, members, online } = deps;
+    const { access, detached, forkOffers, memberDescriber, online } = deps;
     this.#deps = deps;
-    this.#settling = [detached, access, online, members, forkOffers];
+    this.#afterTurnListeners = [detached, access, online, memberDescriber, forkOffers];
   }
 
   /** Applies one `Ready`, the replica's output for one batch of inputs, and reports the result to the peer's host. */
@@ -32,7 +32,7 @@ export class ReadyDispatcher {
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
     for (const entry of committed) this.#applyFinal(entry, 'live');
-    for (const part of this.#settling) part.afterTurn(ready);
+    for (const part of this.#afterTurnListeners) part.afterTurn(ready);
     if (status.isDirty) infoDirectory.refresh();
     if (committed.length > 0 && !lifecycle.isClosingOrFailed)
       lifecycle.emit({ kind: 'final', entries: committed });
@@ -139,7 +139,7 @@ export class ReadyDispatcher {
         detached.trackArrival(event.message.id);
         additions.apply(event.message);
         const provisionalSeq = event.kind === 'mailed' ? null : event.n;
-        const message = history.describe(event.message, provisionalSeq);
+        const message = history.toPendingMessage(event.message, provisionalSeq);
         lifecycle.emit({ kind: 'pending', message });
         return;
       }

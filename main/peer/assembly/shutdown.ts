@@ -1,4 +1,4 @@
-/** The ways in which a peer shuts down: graceful leave, close, store failure, removal by an admin, and a crash-like abort. */
+/** The ways in which a peer shuts down: graceful stop, close, store failure, removal by an admin, and a crash-like abort. */
 import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
@@ -18,13 +18,13 @@ const OUTCOME_UNKNOWN: PeerError = {
 };
 
 /** Whether the peer will come back. */
-export type LeaveMode = 'temporary' | 'permanent';
+export type StopMode = 'graceful' | 'depart';
 
 export class Shutdown {
   readonly #deps: FeatureParts;
   #hasStarted = false;
   #onLeft: (() => void) | null = null;
-  #leaving: Promise<void> | null = null;
+  #stopping: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
 
   constructor(deps: FeatureParts) {
@@ -82,16 +82,16 @@ export class Shutdown {
     lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
-  /** See `Peer.leave`. */
-  leave(how: LeaveMode): Promise<void> {
+  /** See `Peer.stop`. */
+  stop(mode: StopMode): Promise<void> {
     const { lifecycle, outbox } = this.#deps;
-    if (how === 'permanent') void outbox.send(DEPARTURE, new Uint8Array(0));
-    this.#leaving ??= lifecycle.isReadOnly ? this.close() : this.#leave();
-    lifecycle.enter('leaving');
-    return this.#leaving;
+    if (mode === 'depart') void outbox.send(DEPARTURE, new Uint8Array(0));
+    this.#stopping ??= lifecycle.isReadOnly ? this.close() : this.#stop();
+    lifecycle.enter('stopping');
+    return this.#stopping;
   }
 
-  async #leave(): Promise<void> {
+  async #stop(): Promise<void> {
     this.#deps.core.drain();
     this.#deps.outbox.rejectQueued(CLOSED_BEFORE_STORED);
     await withTimeout(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);

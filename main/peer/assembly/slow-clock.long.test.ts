@@ -29,7 +29,7 @@ test('one member whose clock has passed the end of an invite is enough for a war
     maker.membership.makeInvite({ uses: 1, until: days && Date.now() + days * DAY });
   await invite(1);
   expect(errorsIn(events, 'CLOCK')).toEqual([]);
-  other.sendPresence({ kind: 'clock', at: Date.now() + 3 * DAY });
+  other.sendEphemeral({ kind: 'clock', at: Date.now() + 3 * DAY });
   await until(() => expect(errorsIn(events, 'CLOCK')).toHaveLength(1));
   const { name } = maker.status().members.find(({ id }) => id === 1) ?? {};
   const message = expect.stringContaining(`72 hours behind that of ${name}`);

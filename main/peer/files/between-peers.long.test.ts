@@ -66,7 +66,7 @@ function filesOf(id: number, quota?: DiskQuota, life = { isStopping: false }): F
     isLearner: (key: string) => key === keyOf(LEARNER),
     isOwnDevice: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     self: keyOf(id),
-    isSigned: () => ++signaturesChecked > 0,
+    hasValidSignature: () => ++signaturesChecked > 0,
     options: { data, quota, logger: { warn: () => undefined } },
     emit: () => undefined,
   } as never);

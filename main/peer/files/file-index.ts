@@ -7,7 +7,7 @@ import { DAY_MS } from '../../../shared/durations.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
+import { type SignatureCheck, payloadOf } from '../../../shared/record/payload.ts';
 import { FILE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
@@ -42,11 +42,11 @@ export class FileIndex {
   readonly #files = new Map<string, KnownFile>();
   /** The records of the current pictures of the group and its members, each with its author. */
   readonly #pictures = new Map<MessageId, PeerKey>();
-  readonly #isSigned: IsSigned;
+  readonly #hasValidSignature: SignatureCheck;
   readonly #keepsAll: boolean;
 
-  constructor(isSigned: IsSigned, keepsAll: boolean) {
-    this.#isSigned = isSigned;
+  constructor(hasValidSignature: SignatureCheck, keepsAll: boolean) {
+    this.#hasValidSignature = hasValidSignature;
     this.#keepsAll = keepsAll;
   }
 
@@ -137,7 +137,7 @@ export class FileIndex {
 
   /** Has no effect if the record was deleted meanwhile, or its signature is invalid. */
   enableAutoDownload({ known, message, size }: IndexedRecord): void {
-    if (!this.#digests.has(message.id) || !this.#isSigned(message)) return;
+    if (!this.#digests.has(message.id) || !this.#hasValidSignature(message)) return;
     known.track(message.id, { author: message.author, size, isAutoDownload: true });
   }
 }

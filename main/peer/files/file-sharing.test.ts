@@ -52,7 +52,7 @@ function sends(n: number, author: number, file: Attachment): Message {
 }
 
 interface Group {
-  readonly isSigned?: boolean;
+  readonly hasValidSignature?: boolean;
   readonly areNewcomers?: boolean;
   readonly quota?: DiskQuota;
   readonly emit?: (event: PeerEvent) => void;
@@ -64,7 +64,7 @@ let found: string[] = [];
 /** File sharing for one peer. Every connected peer claims to have every file. */
 function filesIn({
   areNewcomers = false,
-  isSigned = true,
+  hasValidSignature = true,
   quota,
   emit = () => {},
 }: Group): FileSharing {
@@ -83,7 +83,7 @@ function filesIn({
     connections: () => links,
     isStopping: () => false,
     self: keyOf(self),
-    isSigned: () => isSigned,
+    hasValidSignature: () => hasValidSignature,
     options: { data, quota },
     emit,
   } as unknown as ConstructorParameters<typeof FileSharing>[0]);
@@ -109,8 +109,8 @@ test.each([
   ['its author has signed that', 1, true, true],
   ['somebody says so in the name of its author', 1, false, false],
   ['another member says so', 2, true, false],
-])('a file is deleted if %s', async (_, author, isSigned, isGone) => {
-  const files = filesIn({ isSigned });
+])('a file is deleted if %s', async (_, author, hasValidSignature, isGone) => {
+  const files = filesIn({ hasValidSignature });
   await files.load([]);
   files.apply(sends(1, 1, film));
   files.apply(says(2, author, DELETION, encodeDeletion(idOf(1))));

@@ -12,7 +12,7 @@ import type { FileState, MessageId, PeerId, PeerKey } from '../../../shared/mode
 import type { PeerEvent } from '../peer-event.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { IsSigned } from '../../../shared/record/payload.ts';
+import type { SignatureCheck } from '../../../shared/record/payload.ts';
 import { FILE } from '../../../shared/record/record-types.ts';
 import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { wallNow } from '../clock.ts';
@@ -61,7 +61,7 @@ export interface FileSharingDeps {
   readonly emit: (event: PeerEvent) => void;
   /** Whether the peer is closing, or its store has failed. */
   readonly isStopping: () => boolean;
-  readonly isSigned: IsSigned;
+  readonly hasValidSignature: SignatureCheck;
   /**
    * A learner (a non-voting member, such as a browser) may serve a file, but never counts as a replica, because its storage can vanish.
    * By default no peer is a learner.
@@ -118,7 +118,7 @@ export class FileSharing implements QuotaTenant {
   constructor(deps: FileSharingDeps) {
     this.#deps = deps;
     const { keepFiles = null, quota } = deps.options;
-    this.#index = new FileIndex(deps.isSigned, keepFiles !== null);
+    this.#index = new FileIndex(deps.hasValidSignature, keepFiles !== null);
     this.#quota = quota ?? new DiskQuota(() => keepFiles ?? DEFAULT_QUOTA_BYTES);
     this.loaded = new Promise((resolve) => {
       this.#endLoad = resolve;
@@ -301,7 +301,7 @@ export class FileSharing implements QuotaTenant {
   /** Returns null unless the message is a file record that is not indexed yet. */
   #applyRecord(message: Message): IndexedRecord | null {
     const deleted = deletedIdIn(message.body);
-    if (deleted !== null && this.#deps.isSigned(message))
+    if (deleted !== null && this.#deps.hasValidSignature(message))
       this.#applyDeletion(deleted, message.author);
     return this.#index.add(message);
   }

@@ -19,7 +19,7 @@ export class InfoDirectory {
 
   constructor(deps: InfoDirectoryDeps) {
     this.#deps = deps;
-    this.info = new GroupInfo(deps.group.isSigned);
+    this.info = new GroupInfo(deps.group.hasValidSignature);
   }
 
   /**
@@ -57,7 +57,7 @@ export class InfoDirectory {
     const { description, isRestricted, picture, pins } = this.info;
     return {
       ...status,
-      members: status.members.map((member) => this.#describe(member)),
+      members: status.members.map((member) => this.#withColourAndPicture(member)),
       ...(pins.length > 0 && { pins }),
       ...(description !== null && { description }),
       ...(picture !== null && { picture: this.#viewOf(picture) }),
@@ -65,7 +65,7 @@ export class InfoDirectory {
     };
   }
 
-  #describe(member: MemberDevice): MemberDevice {
+  #withColourAndPicture(member: MemberDevice): MemberDevice {
     const { roster } = this.#deps.group;
     const who = roster.personOf(member.key);
     if (this.#colours?.has(who) !== true && roster.admittedDevices.has(member.key))

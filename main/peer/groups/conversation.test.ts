@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
@@ -27,7 +27,7 @@ function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...op
     views: localViews,
     read: async (from) => ({
       packed: packEntries(log.slice(from - 1, final())),
-      decided: NOTHING_DECIDED,
+      verdicts: NO_VERDICTS,
       clocks: NO_CLOCKS,
     }),
     clocks: () => NO_CLOCKS,
@@ -120,7 +120,7 @@ test('the earlier rows stay when the log is read in several parts', async () => 
   const log = story([1], [1, 2], ...['a', 'b', 'c'].map((text, i) => says(i + 7, 2, text)));
   const read = async (from) => ({
     packed: packEntries(log.slice(from - 1, from + 1)),
-    decided: NOTHING_DECIDED,
+    verdicts: NO_VERDICTS,
     clocks: NO_CLOCKS,
   });
   const conversation = open(log, () => 0, { commit: 3, read });

@@ -7,7 +7,7 @@ import type { FormError, GroupEvent, GroupRef } from '../../../shared/ipc/contra
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { isLoopbackHost } from '../addresses.ts';
-import type { LeaveMode } from '../assembly/peer.ts';
+import type { StopMode } from '../assembly/peer.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
@@ -187,12 +187,12 @@ export class GroupManager {
   }
 
   /** Takes a group out of the list and leaves it. */
-  async drop(group: GroupSession, how?: LeaveMode): Promise<void> {
+  async drop(group: GroupSession, mode?: StopMode): Promise<void> {
     this.#deps.store.forgetJoin(group.ref);
     this.#listed.delete(group.ref);
     this.#unlisted.add(group);
     for (const listener of this.#listeners) listener.onRemoved(group.ref);
-    await group.opener.stopPeer(how);
+    await group.opener.stopPeer(mode);
     this.#unlisted.delete(group);
   }
 
@@ -200,7 +200,7 @@ export class GroupManager {
   async leavePermanently(group: GroupSession): Promise<void> {
     const { forgetInvite, store, logger } = this.#deps;
     const { ref } = group;
-    await this.drop(group, 'permanent');
+    await this.drop(group, 'depart');
     const id = store.group(ref)?.group;
     const aside = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
@@ -212,8 +212,8 @@ export class GroupManager {
 
   /** Applies changed settings: the language of the cards, presence and trace sharing. */
   applySettings(): void {
-    for (const { presences, traceSharing } of this.#listed.values()) {
-      presences.applySettings();
+    for (const { presence, traceSharing } of this.#listed.values()) {
+      presence.applySettings();
       traceSharing.applySettings();
     }
     this.changed();

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { packEntries } from '../storage/write-codec.ts';
@@ -65,7 +65,7 @@ test.each<[string, Story, number | undefined]>([
     clocks,
     read: async (from) => ({
       packed: packEntries(log.slice(from - 1, final)),
-      decided: NOTHING_DECIDED,
+      verdicts: NO_VERDICTS,
       clocks: clocks(),
     }),
     topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),

@@ -235,7 +235,7 @@ export class Notifier {
     if (batch.size === 1) this.#shown.set(about, newest);
     else this.#shown.delete(about);
     const groups = new Set(all.map(({ group }) => group));
-    const words = this.#describe(newest, batch.size, groups.size);
+    const words = this.#titleAndBodyOf(newest, batch.size, groups.size);
     const message = batch.size === 1 ? newest.message : null;
     this.#deps.show({ ...words, group: newest.group, message, isSummary: about === null });
   }
@@ -245,7 +245,7 @@ export class Notifier {
     this.#deps.hide(about);
   }
 
-  #describe(
+  #titleAndBodyOf(
     { author, text, title }: NotifiableMessage,
     count: number,
     groups: number,

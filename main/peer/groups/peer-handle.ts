@@ -6,7 +6,7 @@ import type { openPeer, Peer } from '../assembly/peer.ts';
 /** A stable handle to a peer that is closed while the computer sleeps and reopened as a new instance. */
 export interface PeerHandle extends Pick<
   Peer,
-  'sendPresence' | 'status' | 'setTraceListener' | 'leave' | 'close'
+  'sendEphemeral' | 'status' | 'setTraceListener' | 'stop' | 'close'
 > {
   /** The running instance, or the last one while suspended. */
   readonly latestInstance: Peer;

@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import type { FatalCode, PeerError, PeerStatus, SendOutcome } from '../../../shared/model.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { Peer, PeerOptions } from '../assembly/peer.ts';
@@ -110,13 +110,13 @@ async function openPeerHandle(
     notes: NO_NOTES,
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
-    decisionsFrom: () => NOTHING_DECIDED,
+    verdictsFrom: () => NO_VERDICTS,
     clocks: NO_CLOCKS,
-    sendPresence: ({ kind }, to) => story.push(`${number} sends ${kind} to ${to ?? 'all'}`),
+    sendEphemeral: ({ kind }, to) => story.push(`${number} sends ${kind} to ${to ?? 'all'}`),
     status: () => status,
     diagnose: () => Promise.resolve([]),
     setTraceListener: () => {},
-    leave: end,
+    stop: end,
     close: end,
   });
 }
@@ -173,7 +173,7 @@ test('leaves before sleep and reopens after it, without events to the group', as
   expect(peer.status()).toEqual(status);
   // The stored port, or a free one.
   expect(ports).toEqual([6001, 0]);
-  await peer.leave();
+  await peer.stop();
   expect(story.slice(2)).toEqual(['2 has left', 'heard closed']);
 });
 
@@ -256,7 +256,7 @@ test('all groups are left before the sleep, and each is back after it', async ()
   expect(story.toSorted()).toEqual(['1 has left', '2 has left']);
   await suspendable.resume();
   expect(story.slice(2).toSorted()).toEqual(['3 opens', '4 opens']);
-  if (other.ok) await other.value.leave();
+  if (other.ok) await other.value.stop();
   story.length = 0;
   await suspendable.suspend();
   expect(story).toHaveLength(1);
@@ -268,7 +268,7 @@ test('quitting during a resume also closes the new peer', async () => {
   opening = opened.passed;
   void suspendable.resume();
   await turn();
-  const closing = peer.leave();
+  const closing = peer.stop();
   opened.open();
   await closing;
   expect(story).toEqual(['1 has left', '2 opens', 'heard ready', '2 has left', 'heard closed']);
@@ -281,7 +281,7 @@ test('quitting during a suspend does not reopen the peer', async () => {
   await turn();
   void suspendable.resume();
   const sending = say('a');
-  const closing = peer.leave();
+  const closing = peer.stop();
   left.open();
   await closing;
   expect(await sending).toEqual(err(notSent));
@@ -290,6 +290,6 @@ test('quitting during a suspend does not reopen the peer', async () => {
 });
 
 test('presence for one peer is not broadcast', () => {
-  peer.sendPresence({ kind: 'has-read', seq: 1 }, 9);
+  peer.sendEphemeral({ kind: 'has-read', seq: 1 }, 9);
   expect(story).toEqual(['1 sends has-read to 9']);
 });

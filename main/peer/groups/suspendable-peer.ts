@@ -5,10 +5,10 @@
  */
 import type { PeerError, PeerId, PeerStatus } from '../../../shared/model.ts';
 import type { PeerEvent } from '../peer-event.ts';
-import type { Presence } from '../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { LeaveMode, Peer } from '../assembly/peer.ts';
+import type { StopMode, Peer } from '../assembly/peer.ts';
 import type { PeerTraceListener } from '../replica-host/runtime/tracer.ts';
 import { disconnectedStatus } from '../replica-host/runtime/status.ts';
 import { endsGroup } from './opening/form-errors.ts';
@@ -113,8 +113,8 @@ class SuspendablePeer implements PeerHandle {
   }
 
   /** Not queued while suspended: there are no connections, and presence would be stale after the resume. */
-  sendPresence(presence: Presence, to?: PeerId): void {
-    this.#peer.sendPresence(presence, to);
+  sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {
+    this.#peer.sendEphemeral(frame, to);
   }
 
   /**
@@ -135,9 +135,9 @@ class SuspendablePeer implements PeerHandle {
     this.#peer.setTraceListener(listener);
   }
 
-  async leave(how?: LeaveMode): Promise<void> {
+  async stop(mode?: StopMode): Promise<void> {
     await this.#markClosed();
-    await this.#peer.leave(how);
+    await this.#peer.stop(mode);
   }
 
   async close(): Promise<void> {
@@ -163,7 +163,7 @@ class SuspendablePeer implements PeerHandle {
       end = resolve;
     });
     this.#suspension = { over, end };
-    await this.#peer.leave();
+    await this.#peer.stop();
   }
 
   /** Retries, because right after waking the network, and with it the listen address, may be missing. */

@@ -25,9 +25,12 @@ function act(author: string, type: number, content: Uint8Array): Message {
   return { ...messageOf(1, 1), author, body: unsigned(type, content) };
 }
 
-function verifies(proof: Partial<InvalidInviteProof>, isSigned = (): boolean => true): boolean {
+function verifies(
+  proof: Partial<InvalidInviteProof>,
+  hasValidSignature = (): boolean => true,
+): boolean {
   const whole = { roots: testGroup.roots, records: [], uses: [], ...proof };
-  return verifyInvalidInviteProof(held, encodeInvalidInviteProof(whole), isSigned);
+  return verifyInvalidInviteProof(held, encodeInvalidInviteProof(whole), hasValidSignature);
 }
 
 const revocationBy = (author: string) => act(author, REVOCATION, encodeKey(ticket.invite.key));

@@ -68,17 +68,17 @@ function decodeInvalidInviteProof(bytes: Uint8Array): InvalidInviteProof | null 
 }
 
 /** Whether `message` is signed by its author, in the group with this origin id. */
-export type IsSignedInGroup = (origin: Uint8Array, message: Message) => boolean;
+export type GroupSignatureCheck = (origin: Uint8Array, message: Message) => boolean;
 
 /** Whether `evidence`, an encoded {@link InvalidInviteProof}, proves that the held invite is no longer valid. */
 export function verifyInvalidInviteProof(
   held: HeldInvite,
   evidence: Uint8Array,
-  isSigned: IsSignedInGroup,
+  hasValidSignature: GroupSignatureCheck,
 ): boolean {
   const proof = decodeInvalidInviteProof(evidence);
   if (proof === null) return false;
-  return isUsedUp(held, proof.uses) || isInvalidatedByRecords(held, proof, isSigned);
+  return isUsedUp(held, proof.uses) || isInvalidatedByRecords(held, proof, hasValidSignature);
 }
 
 function isUsedUp({ invite }: HeldInvite, uses: readonly InviteUse[]): boolean {
@@ -91,11 +91,11 @@ function isUsedUp({ invite }: HeldInvite, uses: readonly InviteUse[]): boolean {
 function isInvalidatedByRecords(
   { groupId, invite }: HeldInvite,
   { records, roots }: InvalidInviteProof,
-  isSigned: IsSignedInGroup,
+  hasValidSignature: GroupSignatureCheck,
 ) {
   const { id, origin } = groupOf(roots);
   const isItsGroup = groupId !== null && (bytesEqual(groupId, id) || bytesEqual(groupId, origin));
-  if (!isItsGroup || !records.every((record) => isSigned(origin, record))) return false;
+  if (!isItsGroup || !records.every((record) => hasValidSignature(origin, record))) return false;
   const admins = new Set<PersonKey>([roots.founder]);
   const owners = new Map<PeerKey, PersonKey>();
   const personOf = (device: PeerKey): PersonKey => owners.get(device) ?? device;

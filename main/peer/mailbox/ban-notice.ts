@@ -7,13 +7,13 @@ import { TICK_MS } from '../../../shared/mailbox/cursors.ts';
 import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { BROWSERS_FORBIDDEN } from '../replica-host/runtime/refusals.ts';
+import { BROWSERS_FORBIDDEN } from '../replica-host/runtime/refusal-handler.ts';
 import { monotonicNow, wallNow } from '../clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import { banTagOf } from './joining/join-request.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import type { NoticePoster } from './notice-poster.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';
@@ -38,7 +38,7 @@ export interface BanNoticesDeps {
   readonly isLearner: boolean;
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
   readonly notices: Pick<NoticePoster, 'post'>;
-  readonly roster: MailRoster;
+  readonly topology: MailTopology;
   readonly state: MailStore;
 }
 
@@ -64,9 +64,9 @@ export class BanNotices {
   receive(item: RelayItem): boolean {
     const { author, tag } = item;
     if (tag === null || !this.tags().includes(tag)) return false;
-    const { group, roster } = this.#deps;
+    const { group, topology } = this.#deps;
     // A joining peer knows no member's keys.
-    if (group.known === null || roster.others.some(({ nostr }) => nostr === author))
+    if (group.known === null || topology.others.some(({ nostr }) => nostr === author))
       this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(item));
     return true;
   }
@@ -89,9 +89,9 @@ export class BanNotices {
 
   /** Posts a notice if a ban has just shut members out. */
   trackBan(): void {
-    const { group, roster } = this.#deps;
+    const { group, topology } = this.#deps;
     const { areForbidden } = group.learners;
-    if (areForbidden && !this.#wasForbidden && roster.hasForbiddenBrowsers && roster.isPoster)
+    if (areForbidden && !this.#wasForbidden && topology.hasForbiddenBrowsers && topology.isPoster)
       this.post();
     if (!areForbidden) this.#postedAt = -Infinity;
     this.#wasForbidden = areForbidden;

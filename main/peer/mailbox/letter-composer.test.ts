@@ -26,11 +26,11 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
       devicesErasedBy: () => [],
       known: { id: GROUP },
       forks: [],
-      isSigned: (one) => verifier.isSignedByAuthor(one),
+      hasValidSignature: (one) => verifier.isSignedByAuthor(one),
     },
     network: {},
     readTo: () => 0,
-    roster: { devices: [] },
+    topology: { devices: [] },
     state: { data: { seen: 500, checkpoint: null } },
   });
 }

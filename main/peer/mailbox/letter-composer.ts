@@ -27,7 +27,7 @@ import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { HostParts } from '../replica-host/host-parts.ts';
 import { envelopeCapacity } from './envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
 
@@ -43,7 +43,7 @@ export interface LetterComposerDeps extends Pick<
   /** The user's read mark; 0 if it is private. */
   readonly readTo: () => Seq;
   readonly pendingReads?: () => PendingReads | undefined;
-  readonly roster: MailRoster;
+  readonly topology: MailTopology;
   readonly state: MailStore;
 }
 
@@ -65,7 +65,7 @@ export class LetterComposer {
 
   /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
   async snapshot(): Promise<ReplicaSnapshot | null> {
-    const { core, detached, group, network, readTo, roster, state } = this.#deps;
+    const { core, detached, group, network, readTo, topology, state } = this.#deps;
     const [log, current] = [core.replica?.inspect(), group.known];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
@@ -87,7 +87,7 @@ export class LetterComposer {
       sender: network.member,
       sentAt: wallNow(),
       receipt,
-      recipients: roster.devices.map(({ member }) => recipientOf(member.key)),
+      recipients: topology.devices.map(({ member }) => recipientOf(member.key)),
       checkpoints: this.checkpointsAt(
         current.id,
         hash === undefined ? null : { seq: commit, hash },
@@ -125,10 +125,10 @@ export class LetterComposer {
 
   /** The evidence of this group's fork. Letters carry it until every other device has posted a letter under the fork's id. */
   #forkEvidence(): Uint8Array {
-    const { group, roster, state } = this.#deps;
+    const { group, topology, state } = this.#deps;
     const isUnheard = ({ member }: MailDevice): boolean =>
       (state.data.members[member.key]?.letterAt ?? 0) === 0;
-    const isNeeded = group.forks.length > 0 && roster.others.some(isUnheard);
+    const isNeeded = group.forks.length > 0 && topology.others.some(isUnheard);
     return (
       (isNeeded ? group.known?.admissionControl.forkEvidence() : undefined) ?? new Uint8Array(0)
     );
@@ -139,8 +139,8 @@ export class LetterComposer {
     { blank, commit, pending }: ReplicaSnapshot,
     given: Pick<Situation, 'hasBlobNews' | 'isFlushing' | 'relays' | 'ringDuty'>,
   ): Promise<Decision> {
-    const { detached, roster, state, store } = this.#deps;
-    const heads = (pending.length === 0 && state.data.returnedAt === 0 ? [] : roster.absent)
+    const { detached, topology, state, store } = this.#deps;
+    const heads = (pending.length === 0 && state.data.returnedAt === 0 ? [] : topology.absent)
       .flatMap(({ member }) => state.data.members[member.key]?.heads ?? [])
       .flatMap(({ first, last }) => [last, first ?? last]);
     const committed = new Set(heads.length === 0 ? [] : await store.findIds([...new Set(heads)]));
@@ -149,11 +149,11 @@ export class LetterComposer {
       encodeLetter(blank).length +
       RUN_OVERHEAD +
       (blank.pendingReads === undefined ? 0 : pendingReadsBytes(blank.pendingReads)) +
-      (roster.fileServers.length > 0 ? BLOB_SECTION_BYTES : EMPTY_BLOB_SECTION_BYTES) +
+      (topology.fileServers.length > 0 ? BLOB_SECTION_BYTES : EMPTY_BLOB_SECTION_BYTES) +
       PUSH_BYTES_EACH * blank.recipients.length;
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
-    const { hasQuorum, isPoster, view } = roster;
+    const { hasQuorum, isPoster, view } = topology;
     state.machine.group = { ...view, commit };
     const planning = state.machine.plan({
       ...given,
@@ -216,10 +216,10 @@ const BLOB_SECTION_BYTES = EMPTY_BLOB_SECTION_BYTES + 4 * (HAS_MAX + WANTS_MAX);
 function withoutDeletedContent(
   messages: readonly Message[],
   detached: readonly Message[],
-  { devicesErasedBy, isSigned }: Pick<GroupState, 'devicesErasedBy' | 'isSigned'>,
+  { devicesErasedBy, hasValidSignature }: Pick<GroupState, 'devicesErasedBy' | 'hasValidSignature'>,
 ): readonly Message[] {
   const authorsOf = (deletion: Message): readonly PeerKey[] =>
-    deletedIdIn(deletion.body) !== null && isSigned(deletion)
+    deletedIdIn(deletion.body) !== null && hasValidSignature(deletion)
       ? [deletion.author]
       : devicesErasedBy(deletion);
   const deletions = new Map(

@@ -20,7 +20,7 @@ test('a post is not cancelled for want of the token that it has taken itself', a
       },
     },
     ringing: { duty: async () => 'none' },
-    roster: { relays: ['a'] },
+    topology: { relays: ['a'] },
     state: {
       machine: {
         relays: ['a'],

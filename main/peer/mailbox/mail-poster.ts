@@ -16,7 +16,7 @@ import { fragmentsOf } from './fragments.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
 import type { MailIdentity } from './mail-identity.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
 import type { OutgoingItem, PostPriority, Relays } from '../network/nostr-relays.ts';
@@ -42,7 +42,7 @@ export interface MailPosterDeps {
   readonly keys: MailIdentity;
   readonly relays: Relays;
   readonly ringing: Ringing;
-  readonly roster: MailRoster;
+  readonly topology: MailTopology;
   readonly sealer: Sealer;
   readonly state: MailStore;
   readonly viewOf: (relay: string) => RelayView;
@@ -106,9 +106,9 @@ export class MailPoster {
    * post would hold up all later ones.
    */
   get #isMisdirected(): boolean {
-    const { roster, viewOf } = this.#deps;
+    const { topology, viewOf } = this.#deps;
     if (this.#currentPost === null) return false;
-    const [{ chosen, relays }, current] = [this.#currentPost, roster.relays];
+    const [{ chosen, relays }, current] = [this.#currentPost, topology.relays];
     const isUsable = (url: string): boolean =>
       (current.includes(url) || !chosen.includes(url)) && viewOf(url).state !== 'out';
     return !relays.some(isUsable) && current.some((url) => !relays.includes(url));
@@ -171,9 +171,9 @@ export class MailPoster {
 
   /** A post is planned again once it has taken its tokens. These still count as available, as in its `first` plan. */
   async #plan(first?: Planned): Promise<Planned | null> {
-    const { composer, ringing, roster, state, viewOf } = this.#deps;
+    const { composer, ringing, topology, state, viewOf } = this.#deps;
     const ringDuty = await ringing.duty();
-    const snapshot = roster.relays.length === 0 ? null : await composer.snapshot();
+    const snapshot = topology.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
     const relays = state.machine.relays.map(viewOf).map((view) => ({
       ...view,
@@ -194,11 +194,11 @@ export class MailPoster {
   /** Waits for the relays' rate limit, then posts what is due. Resolves with whether every one of its envelopes is on a relay. */
   async #post(planned: Planned): Promise<boolean> {
     const { task, relays } = planned.job;
-    const { onStored, roster, state } = this.#deps;
+    const { onStored, topology, state } = this.#deps;
     const built: { outgoing: Outgoing | null } = { outgoing: null };
     const events: PostedEvent[] = [];
     const abort = new AbortController();
-    this.#currentPost = { relays, chosen: roster.relays, abort };
+    this.#currentPost = { relays, chosen: topology.relays, abort };
     do {
       const event = await postStamped(this.#deps, {
         relays,
@@ -231,7 +231,7 @@ export class MailPoster {
   }
 
   async #prepare(first: Planned): Promise<Outgoing | null> {
-    const { keys, ringing, roster, state } = this.#deps;
+    const { keys, ringing, topology, state } = this.#deps;
     const planned = await this.#plan(first);
     if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
@@ -252,9 +252,9 @@ export class MailPoster {
       { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } },
       job.task !== 'welcome' && job.task !== 'copy',
     );
-    const addressed = roster.others.filter((one) => isAddressed(letter, one));
+    const addressed = topology.others.filter((one) => isAddressed(letter, one));
     // The other members open a welcome too, and so know what its recipient has.
-    const devices = job.kind === 'welcome' ? roster.others : addressed;
+    const devices = job.kind === 'welcome' ? topology.others : addressed;
     const box = job.kind === 'welcome' ? addressed[0]?.box : null;
     if (box === undefined) return null;
     const tag = box === null ? null : welcomeTagOf(letter.group, box);
@@ -271,10 +271,10 @@ export class MailPoster {
   }
 
   #seal({ devices, fragments, letter, tag }: Outgoing, index: number): OutgoingItem | null {
-    const { keys, roster, sealer } = this.#deps;
-    const members = new Set(roster.devices.map(({ member }) => member.key));
+    const { keys, topology, sealer } = this.#deps;
+    const members = new Set(topology.devices.map(({ member }) => member.key));
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);
-    if (boxes.length === 0 || roster.relays.length === 0) return null;
+    if (boxes.length === 0 || topology.relays.length === 0) return null;
     const ccRecipients = new Set(
       devices.filter((one) => !isAddressed(letter, one)).map(({ box }) => box),
     );

@@ -78,7 +78,7 @@ test.each([
     detached: { flush: nothing },
     onLetter: () => undefined,
     onReceipt: nothing,
-    roster: { view: state.machine.group },
+    topology: { view: state.machine.group },
     state,
   } as unknown as MailReaderDeps);
   await reader.apply([historyBy(signer, welcome)]);

@@ -32,7 +32,7 @@ import { chainHash } from '../record/verification.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
 
 /** Rate limit for a sender that has never been a voter, bytes. The burst is room for an honest backlog. */
@@ -47,7 +47,7 @@ export interface MailReaderDeps {
   readonly forkOffers: Pick<ForkOffers, 'receive'>;
   readonly group: GroupState;
   readonly directories: Pick<Directories, 'mail'>;
-  readonly roster: Pick<MailRoster, 'view'>;
+  readonly topology: Pick<MailTopology, 'view'>;
   readonly state: MailStore;
   readonly store: Pick<LogStore, 'findIds'>;
   /**
@@ -95,7 +95,7 @@ export class MailReader {
     this.#applyRecords(letters);
     // The state machine learns of the letters before the next await. A plan that saw the records without their deposits would post them
     // again.
-    this.#deps.state.machine.group = this.#deps.roster.view;
+    this.#deps.state.machine.group = this.#deps.topology.view;
     for (const one of kept) this.#trackLetter(one);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);
@@ -198,7 +198,7 @@ export class MailReader {
     const { group } = this.#deps;
     return records.flatMap((record) => {
       const payload =
-        recordTypeOf(record.body) === CHECKPOINT && group.isSigned(record)
+        recordTypeOf(record.body) === CHECKPOINT && group.hasValidSignature(record)
           ? payloadOf(record.body)
           : null;
       // A record's signature is bound to the history and not to one fork, so a CHECKPOINT record counts only for seqs before its own.
@@ -259,7 +259,7 @@ export class MailReader {
     const { detached, group } = this.#deps;
     const commit = this.#commit;
     const isOpen = (one: Message | Entry): boolean =>
-      (!('seq' in one) || one.seq > commit) && group.isSigned(one);
+      (!('seq' in one) || one.seq > commit) && group.hasValidSignature(one);
     const [partial, whole] = [true, false].map((isPartial) =>
       letters
         .filter(({ welcome }) => (welcome?.hasHistory === false) === isPartial)

@@ -28,7 +28,7 @@ import { type MailIdentity, mailIdentityOf, signedMailKeys } from './mail-identi
 import { groupOfWelcome, type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
 import { MailPoster } from './mail-poster.ts';
 import { MailReader } from './mail-reader.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import { MailSubscription } from './mail-subscription.ts';
 import { NoticePoster } from './notice-poster.ts';
@@ -62,7 +62,7 @@ export interface MailServiceDeps
 
 export interface MailServiceOwner {
   readonly relays: Relays;
-  readonly roster: MailRoster;
+  readonly topology: MailTopology;
   readonly state: MailStore;
   readonly ringing: Ringing;
   /** This device's push subscription: null if it has none, and undefined until the page has reported which is the case. */
@@ -110,16 +110,16 @@ export class MailService {
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
     const { forkOffers, group, identity, network, presence } = deps;
-    const { onChange, relays, ringing, roster, state } = owner;
+    const { onChange, relays, ringing, topology, state } = owner;
     [this.#deps, this.#owner] = [deps, owner];
-    this.#welcomes = new WelcomeSightings({ group, machine: state.machine, roster });
+    this.#welcomes = new WelcomeSightings({ group, machine: state.machine, topology });
     this.#pushSubscriptions = new SubscriptionStore({ ...deps, state });
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
     const readTo = (): Seq => presence?.readTo() ?? 0;
     const pendingReads = (): PendingReads | undefined => presence?.pendingReads?.();
     this.#pendingReads = JSON.stringify(pendingReads());
-    const composer = new LetterComposer({ ...deps, pendingReads, readTo, roster, state });
+    const composer = new LetterComposer({ ...deps, pendingReads, readTo, topology, state });
     this.#relaySubscription = new MailSubscription({
       machine: state.machine,
       relays,
@@ -129,7 +129,7 @@ export class MailService {
     });
     this.#reader = new MailReader({
       ...deps,
-      roster,
+      topology,
       state,
       onLetter: (letter, isNewest, postedAt) => this.#onLetter(letter, isNewest, postedAt),
     });
@@ -137,7 +137,7 @@ export class MailService {
       ...deps,
       composer,
       reader: this.#reader,
-      roster,
+      topology,
       state,
       onChange: () => this.wake(),
     });
@@ -147,7 +147,7 @@ export class MailService {
       keys,
       relays,
       ringing,
-      roster,
+      topology,
       sealer,
       state,
       composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
@@ -155,21 +155,21 @@ export class MailService {
       onStored: () => this.#signalling?.trackActivity(),
       onChange,
     });
-    const notices = new NoticePoster({ keys, relays, roster, state });
+    const notices = new NoticePoster({ keys, relays, topology, state });
     this.#notices = notices;
     this.#bans = new BanNotices({
       group,
       notices,
-      roster,
+      topology,
       state,
       groupId: () => group.id,
       isLearner: network.isLearner,
       lifecycle: deps.lifecycle,
     });
-    this.#refusals = new RefusalNotices({ group, notices, roster });
+    this.#refusals = new RefusalNotices({ group, notices, topology });
     this.#admitter = new MailAdmitter({
       ...deps,
-      roster,
+      topology,
       sealer,
       state,
       onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
@@ -183,9 +183,9 @@ export class MailService {
       },
     });
     const { joinPushes } = ringing;
-    this.#previewPoster = new InvitePreviewPoster({ ...deps, joinPushes, relays, roster, state });
+    this.#previewPoster = new InvitePreviewPoster({ ...deps, joinPushes, relays, topology, state });
     this.#signalling = this.#startSignalling();
-    const stage = roster.relays.length === 0 ? joinStageOf(deps) : null;
+    const stage = topology.relays.length === 0 ? joinStageOf(deps) : null;
     this.#joiner = stage && new MailJoiner({ ...deps, ...owner, joinPushes, keys, stage });
     if (state.data.fork !== '') forkOffers.receive(bytesOfHex(state.data.fork));
     this.#subscribe();
@@ -200,7 +200,11 @@ export class MailService {
     const hasReadMark = seq > 0 || pending !== undefined;
     if (isNewest) this.#deps.presence?.onLetter?.(from, postedAt, hasReadMark);
     if (isNewest && hasReadMark)
-      this.#deps.presence?.onPresence(from, { kind: 'has-read', seq, ...(pending && { pending }) });
+      this.#deps.presence?.onEphemeral(from, {
+        kind: 'has-read',
+        seq,
+        ...(pending && { pending }),
+      });
     this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
     this.#owner.ringing.onLetter(letter);
     this.blobs.onLetter(letter, isNewest);
@@ -215,8 +219,8 @@ export class MailService {
   #startSignalling(): MailSignalling | null {
     const { webRtc } = this.#deps.network;
     if (webRtc === null) return null;
-    const { relays, roster } = this.#owner;
-    const directory = directoryOf({ ...this.#deps, roster });
+    const { relays, topology } = this.#owner;
+    const directory = directoryOf({ ...this.#deps, topology });
     const deps = { directory, keys: this.#keys, relays, sealer: this.#sealer };
     const signalling = new MailSignalling(deps, webRtc.role);
     webRtc.slot.plug(signalling);
@@ -242,9 +246,9 @@ export class MailService {
    * gets a seq, and the state machine makes the receipt due.
    */
   trackReadMark(): void {
-    const { roster, state } = this.#owner;
+    const { topology, state } = this.#owner;
     const reads = JSON.stringify(this.#deps.presence?.pendingReads?.());
-    if (reads !== this.#pendingReads && !roster.hasQuorum) state.requireReceipt('due');
+    if (reads !== this.#pendingReads && !topology.hasQuorum) state.requireReceipt('due');
     this.#pendingReads = reads;
     this.wake();
   }
@@ -299,13 +303,13 @@ export class MailService {
   }
 
   #subscribe(): void {
-    const { roster, state } = this.#owner;
+    const { topology, state } = this.#owner;
     const welcomeTag = this.#welcomeTag;
     const wasSynced = this.#relaySubscription.isSynced;
-    state.machine.group = roster.view;
+    state.machine.group = topology.view;
     this.#relaySubscription.update({
       relays: [...new Set([...state.machine.relays, ...(state.data.joining?.relays ?? [])])],
-      authors: [...new Set(roster.devices.map(({ nostr }) => nostr))],
+      authors: [...new Set(topology.devices.map(({ nostr }) => nostr))],
       tags: [
         ...this.#admitter.tags(),
         ...this.#bans.tags(),
@@ -355,8 +359,8 @@ export class MailService {
 
   /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
   #onUnreadable({ author, createdAt }: RelayItem): void {
-    const { roster, state } = this.#owner;
-    const sender = roster.others.find(({ nostr }) => nostr === author);
+    const { topology, state } = this.#owner;
+    const sender = topology.others.find(({ nostr }) => nostr === author);
     const own = this.#deps.directories.mail.deviceOf(this.#deps.group.self);
     if (sender !== undefined && own !== null && createdAt > own.publishedAt)
       state.trackUnreadableEnvelope(createdAt);
@@ -395,7 +399,7 @@ export class MailService {
     this.#welcomes.report(this.#relaySubscription.isSynced);
     this.#hasUnapplied = this.#inbox.length > 0;
     if (!this.#hasUnapplied) this.#bans.report();
-    if (this.#owner.roster.relays.length > 0) {
+    if (this.#owner.topology.relays.length > 0) {
       this.#joiner?.close();
       this.#joiner = null;
     }
@@ -458,7 +462,7 @@ export class MailService {
       (one) =>
         one.letter.welcome === null &&
         this.#reader.isFromMember(one) &&
-        !this.#owner.roster.isForbiddenBrowser(one.letter.sender.key),
+        !this.#owner.topology.isForbiddenBrowser(one.letter.sender.key),
     );
     await this.#reader.apply([...welcomes.map(({ one }) => one), ...letters]);
   }
@@ -466,10 +470,10 @@ export class MailService {
   /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
   #syncWithGroup(): void {
     const { core, directories, group, network, outbox, status } = this.#deps;
-    const { roster, state } = this.#owner;
+    const { topology, state } = this.#owner;
     const { peers, progress } = status.current();
     const own = directories.mail.deviceOf(group.self);
-    if (roster.relays.length === 0) return;
+    if (topology.relays.length === 0) return;
     this.#pushSubscriptions.prune();
     // A letter may have brought back a version of this device's own push subscription that it had lost, which the current one must
     // supersede.
@@ -483,12 +487,12 @@ export class MailService {
       );
     }
     if (group.known?.roots.fork?.by === group.self) state.announceForkOnce();
-    const strangers = roster.others
+    const unknownMembers = topology.others
       .map(({ member }) => member)
       .filter(({ key }) => !core.known.has(key) && !this.#introduced.has(key));
-    for (const { key } of strangers) this.#introduced.add(key);
-    if (strangers.length > 0)
-      core.input({ kind: 'mail', mail: { kind: 'members', members: strangers } });
+    for (const { key } of unknownMembers) this.#introduced.add(key);
+    if (unknownMembers.length > 0)
+      core.input({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
     for (const { commit, key } of peers) {
       if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
       this.#heartbeats.set(key, commit);

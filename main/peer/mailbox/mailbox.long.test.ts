@@ -19,7 +19,7 @@ test('a pair that never meets joins, talks, and sees the same final numbers', as
       deliveredTo: [],
     }),
   );
-  await ben.leave();
+  await ben.stop();
 
   const ada = await people[0].start();
   await until(async () => expect(await numberedTexts(ada)).toHaveLength(2));

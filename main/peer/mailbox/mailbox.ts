@@ -29,7 +29,7 @@ import { wallNow } from '../clock.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import { votersIn } from '../replica-host/runtime/status.ts';
 import { withTimeout } from '../with-timeout.ts';
-import { MailRoster } from './mail-roster.ts';
+import { MailTopology } from './mail-topology.ts';
 import type { MailService, MailServiceDeps } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 import type { OpenRinging } from './ringing.ts';
@@ -45,7 +45,7 @@ export interface MailboxDeps extends MailServiceDeps {
 export class Mailbox {
   readonly servers: ServerCommands;
   readonly #deps: MailboxDeps;
-  readonly #roster: MailRoster;
+  readonly #topology: MailTopology;
   #state: MailStore | null = null;
   #service: MailService | null = null;
   #switching: Promise<void> = Promise.resolve();
@@ -64,8 +64,8 @@ export class Mailbox {
 
   constructor(deps: MailboxDeps) {
     this.#deps = deps;
-    this.#roster = new MailRoster(deps);
-    this.servers = new ServerCommands(deps, this.#roster);
+    this.#topology = new MailTopology(deps);
+    this.servers = new ServerCommands(deps, this.#topology);
   }
 
   /** Null while the group does not use the mailbox. */
@@ -75,7 +75,7 @@ export class Mailbox {
 
   /** Whether the group uses the mailbox, whether or not this peer takes part. */
   get isOn(): boolean {
-    return !this.#deps.directories.mail.isEmpty && this.#roster.relays.length > 0;
+    return !this.#deps.directories.mail.isEmpty && this.#topology.relays.length > 0;
   }
 
   /** See `BlobService.reachesAllDevices`. */
@@ -112,7 +112,7 @@ export class Mailbox {
 
   /** Like {@link probe}, for the group's file servers. */
   async probeFileServers(): Promise<readonly RelayProbe[]> {
-    const urls = this.#service === null ? [] : this.#roster.fileServers;
+    const urls = this.#service === null ? [] : this.#topology.fileServers;
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
     const allowed = this.#deps.options?.fileServers?.allowed ?? [];
@@ -126,7 +126,7 @@ export class Mailbox {
   #deliveryReport(): DeliveryReport {
     const machine = this.#state?.machine;
     if (machine === undefined) return { deliveries: [], unposted: 0 };
-    machine.group = this.#roster.view;
+    machine.group = this.#topology.view;
     return machine.deliveryReport(wallNow());
   }
 
@@ -174,7 +174,7 @@ export class Mailbox {
 
   /** Resolves once each upload that is due has succeeded or failed. */
   async finishUploads(): Promise<void> {
-    if (this.#roster.fileServers.length === 0) return;
+    if (this.#topology.fileServers.length === 0) return;
     await this.flush();
     await this.#service?.blobs.flush();
   }
@@ -354,13 +354,17 @@ export class Mailbox {
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
-      this.#deps.openRinging({ roster: this.#roster, state, wake: () => this.#service?.wake() }),
+      this.#deps.openRinging({
+        topology: this.#topology,
+        state,
+        wake: () => this.#service?.wake(),
+      }),
     ]);
     if (this.#isClosed) return;
     const owner = {
       relays,
       ringing,
-      roster: this.#roster,
+      topology: this.#topology,
       state,
       subscription: () => this.#pushSubscription,
       onChange: () => this.#report(),
@@ -421,17 +425,17 @@ export class Mailbox {
     const [data, service] = [this.#state?.data, this.#service];
     if (data === undefined || !(this.isOn || this.#shouldRun)) return null;
     const { joining, withoutQuorumSince } = data;
-    const urls = this.isOn ? this.#roster.relays : (joining?.relays ?? []);
+    const urls = this.isOn ? this.#topology.relays : (joining?.relays ?? []);
     const markReplaced = (relay: RelayStatus): RelayStatus =>
       urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
-    const [blobs, choice] = [service?.blobs.status, this.#roster.fileServerChoice];
+    const [blobs, choice] = [service?.blobs.status, this.#topology.fileServerChoice];
     const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
     const relays = this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [];
     const mayAnswer = relays.some(({ state }) => state === 'connecting' || state === 'ok');
     return {
       state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
       relays,
-      unreachable: this.#roster.unreachable,
+      unreachable: this.#topology.unreachable,
       ...blobs,
       unposted: this.#takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
       ...(choice !== null && { fileServers: choice.servers }),

@@ -1,11 +1,11 @@
 /** Tells refused peers why they are refused, in unencrypted Nostr events. These are queued at the lowest priority. */
 import type { MailIdentity } from './mail-identity.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import { postStamped, type StampedPostDeps } from './stamped-post.ts';
 
 export interface NoticePosterDeps extends StampedPostDeps {
   readonly keys: Pick<MailIdentity, 'signer'>;
-  readonly roster: Pick<MailRoster, 'relays'>;
+  readonly topology: Pick<MailTopology, 'relays'>;
 }
 
 export class NoticePoster {
@@ -18,9 +18,9 @@ export class NoticePoster {
   }
 
   post(tag: string, content: Uint8Array): void {
-    const { keys, roster } = this.#deps;
+    const { keys, topology } = this.#deps;
     const posting = postStamped(this.#deps, {
-      relays: roster.relays,
+      relays: topology.relays,
       priority: () => 'receipt',
       signal: this.#abort.signal,
       build: () => Promise.resolve({ signer: keys.signer, tag, content }),

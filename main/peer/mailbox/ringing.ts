@@ -6,7 +6,7 @@ import type { JoinPush } from '../../../shared/push/join-push.ts';
 import type { RingDuty } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 
 export interface PendingClaim {
@@ -41,7 +41,7 @@ export interface Ringing {
 }
 
 export interface RingingHost {
-  readonly roster: MailRoster;
+  readonly topology: MailTopology;
   readonly state: MailStore;
   /** The duty may have changed. */
   readonly wake: () => void;

@@ -14,7 +14,7 @@ import {
 } from '../../../shared/record/mailbox.ts';
 import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record-types.ts';
 import { badCommandAsync, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import type { MailServiceDeps } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 
@@ -22,11 +22,11 @@ type ServerCommandsDeps = Pick<MailServiceDeps, 'group' | 'options' | 'outbox'>;
 
 export class ServerCommands {
   readonly #deps: ServerCommandsDeps;
-  readonly #roster: MailRoster;
+  readonly #topology: MailTopology;
 
-  constructor(deps: ServerCommandsDeps, roster: MailRoster) {
+  constructor(deps: ServerCommandsDeps, topology: MailTopology) {
     this.#deps = deps;
-    this.#roster = roster;
+    this.#topology = topology;
   }
 
   /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
@@ -40,7 +40,7 @@ export class ServerCommands {
     if (!unique.every(isRelayUrl))
       return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
     // The consent to the file servers ends with the mailbox.
-    if (unique.length === 0 && this.#roster.fileServers.length > 0)
+    if (unique.length === 0 && this.#topology.fileServers.length > 0)
       void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
     return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), correlationId);
   }
@@ -72,11 +72,11 @@ export class ServerCommands {
       return true;
     };
     const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];
-    if (storeIfChanged('chosen', relays) && this.#roster.relays.join() !== relays.join())
+    if (storeIfChanged('chosen', relays) && this.#topology.relays.join() !== relays.join())
       void outbox.trySendAutomatic(MAILBOX, encodeRelayChoice({ relays }));
     if (
       storeIfChanged('chosenServers', servers) &&
-      this.#roster.fileServers.join() !== servers.join()
+      this.#topology.fileServers.join() !== servers.join()
     )
       void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers }));
   }

@@ -7,9 +7,9 @@ import type { InvitePreviewPin } from '../../../shared/mailbox/invite-preview.ts
 import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { Text } from '../../../shared/record/contents.ts';
-import type { Decisions } from '../../../shared/record/decisions.ts';
+import type { Verdicts } from '../../../shared/record/verdicts.ts';
 import type { List } from '../../../shared/record/list.ts';
-import { assignedTopicIn, type IsSigned, payloadOf } from '../../../shared/record/payload.ts';
+import { assignedTopicIn, type SignatureCheck, payloadOf } from '../../../shared/record/payload.ts';
 import { LIST, PICK } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import {
@@ -131,7 +131,7 @@ function isEntry(record: Message): record is Entry {
 class RecordIndex {
   readonly #deps: HighlightDeps;
   readonly #scope: LogScope;
-  readonly #decided: Decisions;
+  readonly #verdicts: Verdicts;
   readonly #info: { readonly change: InfoChange; readonly record: Message }[] = [];
   readonly #lists: Message[] = [];
   readonly #leavers: Step[] = [];
@@ -140,7 +140,7 @@ class RecordIndex {
   constructor(deps: HighlightDeps, scope: LogScope) {
     this.#deps = deps;
     this.#scope = scope;
-    this.#decided = deps.group.roster.decisionsFrom(1);
+    this.#verdicts = deps.group.roster.verdictsFrom(1);
   }
 
   async load(): Promise<void> {
@@ -177,11 +177,11 @@ class RecordIndex {
    * empty list if that record is newer than the scope.
    */
   lastInfo(matches: (change: InfoChange) => boolean, made?: Attribution): readonly Message[] {
-    const { isSigned, personOf } = this.#deps.group;
+    const { hasValidSignature, personOf } = this.#deps.group;
     const isMade = ({ author, sentAt }: Message): boolean =>
       made === undefined || (made.at === sentAt && made.by === personOf(author));
     const found = this.#info.findLast(
-      ({ change, record }) => matches(change) && isMade(record) && isSigned(record),
+      ({ change, record }) => matches(change) && isMade(record) && hasValidSignature(record),
     );
     return found === undefined ? [] : [found.record];
   }
@@ -202,7 +202,7 @@ class RecordIndex {
     const { group, history } = this.#deps;
     // Signature checks take most of the time, so the size is estimated without them.
     if (bytesOf(this.#recordsOf(message, () => true)) > room) return [];
-    const records = this.#recordsOf(message, history.isSigned);
+    const records = this.#recordsOf(message, history.hasValidSignature);
     if (records.length === 0) return [];
     const counts = (one: Message): boolean =>
       group.roster.isMember(one.author) && history.hasEffect(one);
@@ -215,19 +215,22 @@ class RecordIndex {
 
   /** Null if the message is deleted or hidden. */
   currentContentOf(message: Message): Content | null {
-    return this.#contentOf(message, this.#allStepsOf(message, this.#deps.history.isSigned));
+    return this.#contentOf(
+      message,
+      this.#allStepsOf(message, this.#deps.history.hasValidSignature),
+    );
   }
 
-  #allStepsOf(message: Message, isSigned: IsSigned): readonly Step[] {
+  #allStepsOf(message: Message, hasValidSignature: SignatureCheck): readonly Step[] {
     return [
-      ...this.#stepsOf(message, (one) => !this.#isDeleted(one), isSigned),
+      ...this.#stepsOf(message, (one) => !this.#isDeleted(one), hasValidSignature),
       ...this.#leavers,
     ].sort((a, b) => byLogOrder(a.record, b.record));
   }
 
-  #recordsOf(message: Message, isSigned: IsSigned): readonly Message[] {
+  #recordsOf(message: Message, hasValidSignature: SignatureCheck): readonly Message[] {
     const owner = this.#deps.group.personOf(message.author);
-    const steps = this.#allStepsOf(message, isSigned);
+    const steps = this.#allStepsOf(message, hasValidSignature);
     const content = this.#contentOf(message, steps);
     if (content === null) return [];
     const needed = [
@@ -255,21 +258,29 @@ class RecordIndex {
   #stepsOf(
     { id }: Message,
     isWanted: (record: Message) => boolean,
-    isSigned?: IsSigned,
+    hasValidSignature?: SignatureCheck,
   ): readonly Step[] {
     return (this.#byTarget.get(id) ?? [])
       .filter(isWanted)
-      .flatMap((one) => this.#stepsIn(one, isSigned));
+      .flatMap((one) => this.#stepsIn(one, hasValidSignature));
   }
 
   /** Folds one record as the view does. */
-  #stepsIn(record: Message, isSigned: IsSigned = this.#deps.history.isSigned): readonly Step[] {
+  #stepsIn(
+    record: Message,
+    hasValidSignature: SignatureCheck = this.#deps.history.hasValidSignature,
+  ): readonly Step[] {
     const { history } = this.#deps;
     if (!isEntry(record)) {
-      const { changes } = foldPending([history.describe(record, null)]);
+      const { changes } = foldPending([history.toPendingMessage(record, null)]);
       return [...changes.values()].flat().map((change) => ({ ...change, record }));
     }
-    const { changes } = foldEntries(viewAfter(record.seq - 1), [record], isSigned, this.#decided);
+    const { changes } = foldEntries(
+      viewAfter(record.seq - 1),
+      [record],
+      hasValidSignature,
+      this.#verdicts,
+    );
     return changes.flatMap((change): readonly Step[] => {
       if (change.kind !== 'added') return [{ ...change, record }];
       const author = leaverIn(change.row);

@@ -8,7 +8,7 @@ import type { GroupState } from '../replica-host/membership/group-state.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
-import type { MailRoster } from './mail-roster.ts';
+import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';
 
@@ -18,7 +18,7 @@ const WAITING_MAX = 256;
 export interface WelcomeSightingsDeps {
   readonly group: Pick<GroupState, 'known'>;
   readonly machine: MailMachine;
-  readonly roster: Pick<MailRoster, 'others'>;
+  readonly topology: Pick<MailTopology, 'others'>;
 }
 
 interface Sighting extends Pick<RelayItem, 'id' | 'tag'> {
@@ -41,11 +41,11 @@ export class WelcomeSightings {
 
   /** Call after the mail is applied. `isComplete` means that all mail was read, so no further recipient will turn up. */
   report(isComplete: boolean): void {
-    const { group, machine, roster } = this.#deps;
+    const { group, machine, topology } = this.#deps;
     const id = group.known?.id;
     if (id === undefined || this.#waiting.length === 0) return;
     const keys = new Map(
-      roster.others.map(({ box, member }) => [welcomeTagOf(id, box), member.key]),
+      topology.others.map(({ box, member }) => [welcomeTagOf(id, box), member.key]),
     );
     for (const { id: event, received, tag } of this.#waiting) {
       const key = keys.get(tag ?? '');

@@ -9,7 +9,7 @@ import { type IndirectConnection, NAME_BYTES_MAX, type PeerError } from '../../.
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from './compact-entries.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
-import { encodePresence, type Presence } from '../../../shared/protocol/presence.ts';
+import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import {
   bytesEqual,
@@ -126,8 +126,8 @@ export class ConnectionManager {
       message: ({ hello }, message) => {
         if (hello !== null) options.handlers.message(hello.id, message, hello.key);
       },
-      presence: ({ hello }, presence) => {
-        if (hello !== null) options.handlers.presence(hello.key, presence);
+      ephemeral: ({ hello }, ephemeral) => {
+        if (hello !== null) options.handlers.ephemeral(hello.key, ephemeral);
       },
       relaySegment: ({ hello }, payload) =>
         hello !== null && this.#relay.receive(hello.id, payload),
@@ -204,9 +204,9 @@ export class ConnectionManager {
     return (await this.#established.get(to)?.connection.probe(FAR_PROBE_MS)) ?? null;
   }
 
-  /** Sends a presence update to one connected peer, or to all. */
-  sendPresence(presence: Presence, to?: PeerId): void {
-    const frame = sealFrame(encodePresence(presence, HEADER_BYTES));
+  /** Sends an ephemeral frame to one connected peer, or to all. */
+  sendEphemeral(ephemeral: EphemeralFrame, to?: PeerId): void {
+    const frame = sealFrame(encodeEphemeral(ephemeral, HEADER_BYTES));
     for (const [id, { connection }] of this.#established) {
       if (to === undefined || id === to) connection.send(frame);
     }

@@ -9,7 +9,7 @@ import { OWN_FEATURES } from '../../../shared/features.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import type { Presence } from '../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { createGroup, type GroupIdentity } from '../keys/group-id.ts';
@@ -30,7 +30,7 @@ export type RecordedConnectionEvent =
   | { readonly kind: 'down'; readonly peer: PeerId; readonly refused: boolean }
   | { readonly kind: 'bytes'; readonly from: PeerId }
   | { readonly kind: 'message'; readonly from: PeerId; readonly message: ProtocolMessage }
-  | { readonly kind: 'presence'; readonly from: PeerKey; readonly presence: Presence }
+  | { readonly kind: 'ephemeral'; readonly from: PeerKey; readonly ephemeral: EphemeralFrame }
   | { readonly kind: 'refused'; readonly refused: ConnectionRefused }
   | { readonly kind: 'unreachable'; readonly address: string };
 
@@ -101,7 +101,7 @@ export class TestPeer {
         disconnected: (peer, refused) => note({ kind: 'down', peer, refused }),
         bytes: (from) => note({ kind: 'bytes', from }),
         message: (from, message) => note({ kind: 'message', from, message }),
-        presence: (from, presence) => note({ kind: 'presence', from, presence }),
+        ephemeral: (from, ephemeral) => note({ kind: 'ephemeral', from, ephemeral }),
         refused: (refused) => note({ kind: 'refused', refused }),
         unreached: () => undefined,
         seedUnreachable: (address) => note({ kind: 'unreachable', address }),

@@ -8,7 +8,7 @@
 import type { Features } from '../../../shared/features.ts';
 import type { JoinFailureCause } from '../../../shared/model.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
-import type { Presence } from '../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Logger } from '../logger.ts';
@@ -120,8 +120,8 @@ export interface ConnectionHandlers {
   readonly bytes: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */
   readonly message: (from: PeerId, message: ProtocolMessage, key: PeerKey) => void;
-  /** A presence update, such as a typing indicator; rate-limited to a few a second. */
-  readonly presence: (from: PeerKey, presence: Presence) => void;
+  /** An ephemeral frame, such as a typing indicator; rate-limited to a few a second. */
+  readonly ephemeral: (from: PeerKey, ephemeral: EphemeralFrame) => void;
   /**
    * A connection was refused, by either side; dialling continues. Not reported are DUPLICATE, SELF and JOINING, and this peer's
    * own refusals of inbound handshakes, except those for a version mismatch.

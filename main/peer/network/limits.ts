@@ -167,10 +167,10 @@ export const FRAMES_AT_ONCE = 64;
 export const SENT_BYTE_WEIGHT = 1 / 32;
 
 /**
- * Presence frames a second on one connection. An honest peer sends two or three; the excess is dropped, so that no peer
+ * Ephemeral frames a second on one connection. An honest peer sends two or three; the excess is dropped, so that no peer
  * can keep other users' screens busy.
  */
-export const PRESENCES_A_SECOND = 10;
+export const EPHEMERAL_FRAMES_A_SECOND = 10;
 
 /** The shortest read pause, milliseconds: a few frames more or less are not worth a timer. */
 export const READ_PAUSE_MS_MIN = 20;

@@ -44,7 +44,7 @@ test('a note reaches its recipient live, after a catch-up and after a restart, a
   await until(() => expect(live.at(-1)?.seq).toBeGreaterThan(0));
   expect(live.at(-1)?.author).toBe(keyOf(ada.peer));
 
-  await cleo.peer.leave();
+  await cleo.peer.stop();
   await finalAt(ben.peer, ada.peer.notes.write('direct', encodeUtf8('two'), recipients));
   await ada.peer.notes.write('devices', encodeUtf8('another channel'), recipients);
   const back = await startPeer(1, { data: cleo.data });

@@ -173,7 +173,7 @@ export class Notes {
       const { author, body, id, sentAt } = message;
       const record = decodeRecord(body);
       const opened = record && (await sealer()).open(author, record.content);
-      if (opened?.channel !== CHANNELS[channel] || !this.#deps.history.isSigned(message))
+      if (opened?.channel !== CHANNELS[channel] || !this.#deps.history.hasValidSignature(message))
         return null;
       return { id, author, sentAt, seq, content: opened.content };
     };

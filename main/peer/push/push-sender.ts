@@ -71,7 +71,7 @@ export class PushSender implements Ringing {
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, { roster, state, wake }: RingingHost) {
+  constructor(deps: PushSenderDeps, { topology, state, wake }: RingingHost) {
     const { data: mail, machine } = state;
     const { identity, lifecycle, logger, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
@@ -81,7 +81,13 @@ export class PushSender implements Ringing {
     this.#wakeMailbox = wake;
     this.#client = transport && new WebPushClient(transport, logger);
     this.#records = new PushRecordTracker(deps);
-    this.#subscribers = new Subscribers({ ...deps, mail, records: this.#records, roster, sealer });
+    this.#subscribers = new Subscribers({
+      ...deps,
+      mail,
+      records: this.#records,
+      topology,
+      sealer,
+    });
     this.joinPushes = createJoinPushes({
       ...deps,
       client: this.#client,
@@ -89,7 +95,7 @@ export class PushSender implements Ringing {
       subscribers: this.#subscribers,
     });
     const takesPart = (): boolean =>
-      !mail.isOut && !lifecycle.isReadOnly && roster.relays.length > 0;
+      !mail.isOut && !lifecycle.isReadOnly && topology.relays.length > 0;
     this.#ringer = new Ringer(mail.ring, () =>
       this.canRing && takesPart() ? this.#subscribers.all() : [],
     );

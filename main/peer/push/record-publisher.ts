@@ -13,14 +13,14 @@ import { concatBytes, hexOf } from '../bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
-import { MailRoster, type MailRosterDeps } from '../mailbox/mail-roster.ts';
+import { MailTopology, type MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Outbox } from '../replica-host/commands/outbox.ts';
 
 /** The subscription is sealed for this many computers at most, the oldest members first. */
 const RECIPIENTS_MAX = 32;
 
-export interface PushRecordPublisherDeps extends MailRosterDeps {
+export interface PushRecordPublisherDeps extends MailTopologyDeps {
   readonly identity: Identity;
   readonly mailbox: Pick<Mailbox, 'readsSubscriptions'>;
   readonly outbox: Pick<Outbox, 'trySendAutomatic'>;
@@ -29,14 +29,14 @@ export interface PushRecordPublisherDeps extends MailRosterDeps {
 
 export class PushRecordPublisher {
   readonly #deps: PushRecordPublisherDeps;
-  readonly #roster: MailRoster;
+  readonly #topology: MailTopology;
   /** The encoded subscription to publish; null if there is none. */
   #wanted: Uint8Array | null = null;
   #isWriting = false;
 
   constructor(deps: PushRecordPublisherDeps) {
     this.#deps = deps;
-    this.#roster = new MailRoster(deps);
+    this.#topology = new MailTopology(deps);
   }
 
   want(subscription: Subscription | null): void {
@@ -46,16 +46,17 @@ export class PushRecordPublisher {
 
   /** Writes a record unless the newest one is up to date. */
   reconcile(): void {
-    const { directories, group, identity, mailbox, members, status, transport } = this.#deps;
+    const { directories, group, identity, mailbox, memberDescriber, status, transport } =
+      this.#deps;
     const [wanted, published] = [this.#wanted, directories.push.all.get(group.self)];
     if (this.#isWriting || !group.roster.isMember(group.self)) return;
     const older = new Set(
       membersWithout(FEATURE.ringing, status.current().members).map(({ key }) => key),
     );
-    const computers = this.#roster.others
+    const computers = this.#topology.others
       .filter(
         ({ member: { key } }) =>
-          !members.isLearner(key) &&
+          !memberDescriber.isLearner(key) &&
           (transport === null || (older.has(key) && !mailbox.readsSubscriptions(key))),
       )
       .slice(0, RECIPIENTS_MAX);

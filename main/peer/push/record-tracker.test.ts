@@ -6,10 +6,10 @@ import { PushRecordTracker } from './record-tracker.ts';
 const [ADMIN, BEN, CLEO] = [1, 2, 3];
 
 /** Mia has written every message that is answered. */
-function tracker(isSigned = true) {
+function tracker(hasValidSignature = true) {
   return new PushRecordTracker({
     group: { roster: { isMember: () => true }, personOf: (key) => key },
-    history: { find: async () => ({ author: 'mia' }), hasEffect: () => isSigned },
+    history: { find: async () => ({ author: 'mia' }), hasEffect: () => hasValidSignature },
   });
 }
 

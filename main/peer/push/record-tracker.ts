@@ -111,7 +111,7 @@ export class PushRecordTracker {
   #alertOf(record: Message, { mentions = [], re, text }: Text, facts: Facts): TextAlert {
     const { group, history } = this.#deps;
     const { after, author, id, sentAt } = record;
-    let isSigned: boolean | undefined;
+    let hasValidSignature: boolean | undefined;
     const alert: TextAlert = {
       kind: 'text',
       id,
@@ -124,7 +124,7 @@ export class PushRecordTracker {
         facts.isHidden !== true &&
         facts.deleters?.includes(group.personOf(author)) !== true &&
         group.roster.isMember(author) &&
-        (isSigned ??= history.hasEffect(record)),
+        (hasValidSignature ??= history.hasEffect(record)),
     };
     if (re !== undefined)
       this.#replies = [...this.#replies, [alert, re] as const].slice(-RECORDS_MAX);

@@ -18,7 +18,7 @@ test('one relay stalls, and the sender leaves', async () => {
   await peer.mailbox.flush();
   world.relays[1].faults.stall = true;
   await peer.messages.sendText({ text: 'Cancelled' });
-  await peer.leave();
+  await peer.stop();
   await until(() => expect(mia.rings()).toEqual(['Ben: Cancelled']));
 });
 
@@ -74,7 +74,7 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
       expect(ben.rings()).toEqual(['Somebody is waiting']);
     });
     await until(() => expect(guest.status().mailbox.notified).toEqual(['Ben']));
-    await guest.leave();
+    await guest.stop();
   };
   await ask();
   await ask();
@@ -95,7 +95,7 @@ test('for an inviter without a phone, a member who wants every notification is r
     guest.mailbox.setHidden(true);
     expect(ben.rings()).toEqual(['Somebody is waiting']);
   });
-  await guest.leave();
+  await guest.stop();
   const admitter = await ben.open({}, 4);
   expect(cleo.rings()).toEqual([]);
 
@@ -134,6 +134,6 @@ test('a used-up invite rings nobody', async () => {
   await quit(admitter);
   const late = await world.person(9, 'Zoe').startAndRead(asGuest);
   await until(() => expect(late.status().mailbox?.isRequestPosted).toBe(true));
-  await late.leave();
+  await late.stop();
   expect(ben.rings()).toEqual([]);
 });

@@ -7,15 +7,18 @@ import type { SignedSubscription } from '../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { SealedSubscription } from '../../../shared/record/push.ts';
 import type { Sealer } from '../mailbox/envelope.ts';
-import type { MailRoster, MailRosterDeps } from '../mailbox/mail-roster.ts';
+import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { PushRecordTracker } from './record-tracker.ts';
 
-export interface SubscribersDeps extends Pick<MailRosterDeps, 'directories' | 'group' | 'status'> {
+export interface SubscribersDeps extends Pick<
+  MailTopologyDeps,
+  'directories' | 'group' | 'status'
+> {
   readonly mail: MailState;
   /** How far a device's user has read, as far as this peer knows. */
   readonly readBy: (device: PeerKey) => Seq;
   readonly records: PushRecordTracker;
-  readonly roster: Pick<MailRoster, 'isForbiddenBrowser'>;
+  readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
   readonly sealer: Pick<Sealer, 'open'>;
 }
 
@@ -44,7 +47,7 @@ export class Subscribers {
         const subscription = this.#subscriptionOf(key);
         return subscription === null || this.ended.has(subscription)
           ? []
-          : this.#describe(key, subscription);
+          : this.#toPushSubscriber(key, subscription);
       });
   }
 
@@ -55,9 +58,9 @@ export class Subscribers {
 
   /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
-    const { directories, group, mail, roster } = this.#deps;
+    const { directories, group, mail, topology } = this.#deps;
     const isMember = group.roster.isMember(key) && !directories.profile.departed.has(key);
-    if (!isMember || roster.isForbiddenBrowser(key)) return null;
+    if (!isMember || topology.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? directories.push.all.get(key);
     if (source === undefined) return this.requested.get(key) ?? null;
     if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));
@@ -70,7 +73,7 @@ export class Subscribers {
     return opened.ok ? decodeSubscription(opened.value.content, key) : null;
   }
 
-  #describe(key: PeerKey, subscription: Subscription): PushSubscriber {
+  #toPushSubscriber(key: PeerKey, subscription: Subscription): PushSubscriber {
     const { group, mail, readBy, records, status } = this.#deps;
     const person = group.personOf(key);
     const siblings = group

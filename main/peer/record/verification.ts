@@ -206,10 +206,10 @@ export class RecordVerifier {
   #cached(name: string, verify: () => boolean): boolean {
     const known = this.#known.get(name);
     if (known !== undefined) return known;
-    const isSigned = verify();
+    const isValid = verify();
     if (this.#known.size >= ROOTS_KEPT) this.#known.clear();
-    this.#known.set(name, isSigned);
-    return isSigned;
+    this.#known.set(name, isValid);
+    return isValid;
   }
 }
 

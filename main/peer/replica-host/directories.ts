@@ -33,12 +33,12 @@ export class Directories {
   readonly #all: readonly Directory[];
 
   constructor(group: GroupState) {
-    const { isSigned } = (this.#group = group);
-    this.profile = new GroupProfile(isSigned, () => group.roster);
-    this.topics = new TopicDirectory(isSigned);
-    this.mail = new MailDirectory({ isSigned, verify: verifySignature });
-    this.blobs = new BlobDirectory(isSigned);
-    this.push = new PushDirectory(isSigned);
+    const { hasValidSignature } = (this.#group = group);
+    this.profile = new GroupProfile(hasValidSignature, () => group.roster);
+    this.topics = new TopicDirectory(hasValidSignature);
+    this.mail = new MailDirectory({ hasValidSignature, verify: verifySignature });
+    this.blobs = new BlobDirectory(hasValidSignature);
+    this.push = new PushDirectory(hasValidSignature);
     const { aliases, blobs, mail, profile, push, topics } = this;
     this.#all = [aliases, blobs, group.learners, mail, profile, push, topics];
   }

@@ -3,7 +3,7 @@ import type { BaseParts } from './base-parts.ts';
 import type { Directories } from './directories.ts';
 import type { History } from './history.ts';
 import type { GroupState } from './membership/group-state.ts';
-import type { Members } from './membership/members.ts';
+import type { MemberDescriber } from './membership/member-describer.ts';
 import type { DetachedMessages } from './recent/detached-messages.ts';
 import type { PeerNetwork } from './runtime/network.ts';
 import type { OnlinePeers } from './runtime/online-peers.ts';
@@ -15,7 +15,7 @@ export interface GroupParts extends BaseParts {
   readonly directories: Directories;
   readonly group: GroupState;
   readonly history: History;
-  readonly members: Members;
+  readonly memberDescriber: MemberDescriber;
   readonly network: PeerNetwork;
   readonly online: OnlinePeers;
   readonly status: StatusReporter;

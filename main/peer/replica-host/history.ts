@@ -42,11 +42,12 @@ export class History {
   }
 
   /** Verifies the author's signature. */
-  readonly isSigned = (message: Message): boolean => this.#deps.group.isSigned(message);
+  readonly hasValidSignature = (message: Message): boolean =>
+    this.#deps.group.hasValidSignature(message);
 
   /** Whether a pending message already takes effect. Some records need an admin, and a pick needs a member. */
   readonly hasEffect = (message: Message): boolean => {
-    if (!this.isSigned(message)) return false;
+    if (!this.hasValidSignature(message)) return false;
     const { author, body } = message;
     const roster = this.#deps.group.roster;
     if (roster.isRetired(author)) return false;
@@ -139,18 +140,18 @@ export class History {
     const attached = new Set(found.map(({ id }) => id));
     const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
     return [
-      ...found.map((each) => this.describe(each, inspection.pendingPlace(each.id))),
+      ...found.map((each) => this.toPendingMessage(each, inspection.pendingPlace(each.id))),
       ...detached.map((each) => this.describeDetached(each)),
     ];
   }
 
   /** A pending message as the peer reports it; `provisionalSeq` is its provisional position. */
-  describe(message: Message, provisionalSeq: number | null): PendingMessage {
+  toPendingMessage(message: Message, provisionalSeq: number | null): PendingMessage {
     return pendingMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
   }
 
   describeDetached(message: Message): PendingMessage {
-    return { ...this.describe(message, null), isDetached: true };
+    return { ...this.toPendingMessage(message, null), isDetached: true };
   }
 
   get #commitIndex(): Seq {

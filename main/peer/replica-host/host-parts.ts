@@ -7,7 +7,7 @@ import type { RecentExchange } from './recent/recent-exchange.ts';
 import type { RecentSource } from './recent/recent-source.ts';
 import type { ClockMonitor } from './runtime/clock-monitor.ts';
 import type { Diagnostics } from './runtime/diagnostics.ts';
-import type { Refusals } from './runtime/refusals.ts';
+import type { RefusalHandler } from './runtime/refusal-handler.ts';
 
 /** Adds access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface HostParts extends GroupParts {
@@ -18,5 +18,5 @@ export interface HostParts extends GroupParts {
   readonly forkOffers: ForkOffers;
   readonly recent: RecentExchange;
   readonly recentSource: RecentSource;
-  readonly refusals: Refusals;
+  readonly refusalHandler: RefusalHandler;
 }

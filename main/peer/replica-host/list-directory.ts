@@ -101,7 +101,9 @@ export class ListDirectory {
     }
     const records = [...(this.#records.get(message)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(records.filter(isFinal), list) : [];
-    const uncommitted = records.flatMap((one) => (isFinal(one) ? [] : history.describe(one, null)));
+    const uncommitted = records.flatMap((one) =>
+      isFinal(one) ? [] : history.toPendingMessage(one, null),
+    );
     const pending = foldPending(uncommitted).changes.get(message) ?? [];
     return this.#resultAfter(list, [...final, ...pending], status.current().commit);
   }
@@ -123,7 +125,7 @@ export class ListDirectory {
   ): ListResult | null {
     const [author, payload] = [
       this.#deps.group.personOf(list.author),
-      verifiedPayloadOf(list, this.#deps.history.isSigned),
+      verifiedPayloadOf(list, this.#deps.history.hasValidSignature),
     ];
     const now = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
     if (now?.kind !== 'text' || now.list === undefined) return null;
@@ -156,12 +158,12 @@ export class ListDirectory {
   /** Folds these entries into changes of the list, as the view does. */
   #changesIn(records: readonly Entry[], list: Entry): readonly (MessageChange | MemberGoneStep)[] {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
-    const decided = this.#deps.group.roster.decisionsFrom(list.seq);
+    const verdicts = this.#deps.group.roster.verdictsFrom(list.seq);
     const { changes } = foldEntries(
       viewAfter(list.seq),
       entries,
-      this.#deps.history.isSigned,
-      decided,
+      this.#deps.history.hasValidSignature,
+      verdicts,
     );
     return changes.flatMap((change): readonly (MessageChange | MemberGoneStep)[] => {
       if (change.kind !== 'added') return [change];

@@ -21,7 +21,7 @@ import {
   validateConfig,
 } from '../../../shared/protocol/config.ts';
 import type { PendingReads } from '../../../shared/protocol/pending-reads.ts';
-import type { Presence } from '../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { DiskQuota } from '../files/disk-quota.ts';
@@ -130,8 +130,8 @@ export interface PeerOptions {
     readonly pendingReads?: () => PendingReads | undefined;
     /** The user's read position, also if it is not shared. */
     readonly localReadMark?: () => Seq;
-    /** Receives another member's presence. */
-    readonly onPresence: (who: PeerKey, presence: Presence) => void;
+    /** Receives another member's presence and trace frames. */
+    readonly onEphemeral: (who: PeerKey, frame: EphemeralFrame) => void;
     /** Another member has posted a letter at this time, by that member's clock. */
     readonly onLetter?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
   };

@@ -31,11 +31,11 @@ test('a linked device writes and edits as its person until an admin retires it, 
     phone.write(EDIT, encodeEdit({ message: text.id, text: 'stolen' })),
     phone.write(TEXT, Buffer.from('send money')),
   ]);
-  const roster = new Roster(ada.key, { isSigned: () => true, verify: verifySignature });
+  const roster = new Roster(ada.key, { hasValidSignature: () => true, verify: verifySignature });
   for (const entry of log) roster.applyFinal(entry);
   const view = ViewDatabase.temporary(group);
   onTestFinished(() => view.abandon());
-  view.applyEntries(log, { after: Infinity, at: 0, clocks: NO_CLOCKS }, roster.decisionsFrom(1));
+  view.applyEntries(log, { after: Infinity, at: 0, clocks: NO_CLOCKS }, roster.verdictsFrom(1));
   const rows = view.rows(2, 10);
   expect(rows).toMatchObject([
     { kind: 'joined', people: [ben.key] },

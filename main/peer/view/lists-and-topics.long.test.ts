@@ -9,9 +9,9 @@ import { erase } from '../../../shared/record/erasure.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
 import * as types from '../../../shared/record/record-types.ts';
 import { encodeDeletion, textIn } from '../../../shared/record/record.ts';
-import type { Decisions } from '../../../shared/record/roster.ts';
+import type { Verdicts } from '../../../shared/record/roster.ts';
 import { encodeTopicAssignment, encodeMove } from '../../../shared/record/topic.ts';
-import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { EMPTY_VIEW, NO_VERDICTS } from '../../../shared/view/fold.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { story } from '../../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
@@ -87,14 +87,14 @@ class Author {
 
 const [ann, ben, cleo, stranger] = [new Author(), new Author(), new Author(), new Author()];
 const members = new Map([ann, ben, cleo].map(({ key }) => [key, [1, Infinity] as const]));
-const DECIDED: Decisions = { ...NOTHING_DECIDED, members };
+const VERDICTS: Verdicts = { ...NO_VERDICTS, members };
 
 /** A view of these messages, built in batches of `piece` entries. */
-function viewOf(messages: readonly Message[], decided = DECIDED, piece = Infinity): ViewDatabase {
+function viewOf(messages: readonly Message[], verdicts = VERDICTS, piece = Infinity): ViewDatabase {
   const view = ViewDatabase.inMemory(GROUP, EMPTY_VIEW);
   const log = story([1], ...messages);
   for (let from = 0; from < log.length; from += piece) {
-    view.applyEntries(log.slice(from, from + piece), SEEN, decided);
+    view.applyEntries(log.slice(from, from + piece), SEEN, verdicts);
     view.index(Infinity);
   }
   return view;
@@ -128,18 +128,18 @@ test('a removed member loses their seat and cannot pick again, and the next in l
   const list = ann.lists('Who drives?');
   const before = [list, ben.picks(list), cleo.picks(list)];
   const removal = ann.writes(types.REMOVAL, encodeKey(ben.key));
-  const decided = {
-    ...DECIDED,
+  const verdicts = {
+    ...VERDICTS,
     removals: [removal.id],
     members: new Map([...members, [ben.key, [1, 5] as const]]),
   };
-  const view = viewOf(before, decided);
+  const view = viewOf(before, verdicts);
   const log = story([1], ...before, removal, ben.picks(list, 2));
-  expect(view.applyEntries(log.slice(4, 5), SEEN, decided)).toEqual([2]);
+  expect(view.applyEntries(log.slice(4, 5), SEEN, verdicts)).toEqual([2]);
   expect(view.listNoticesFor(cleo.key, [2], 4)).toEqual([
     { message: list.id, seq: 2, question: 'Who drives?', event: { kind: 'seated', label: 'Car' } },
   ]);
-  view.applyEntries(log.slice(5), SEEN, decided);
+  view.applyEntries(log.slice(5), SEEN, verdicts);
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[cleo.key], []]);
 });
 
@@ -148,7 +148,7 @@ test("only an admin can close another member's list, and open lists exclude clos
   const closes = ({ id }: Message): Message =>
     ben.writes(types.ADMIN_CLOSING, encodeClosing({ message: id }));
   const view = viewOf([first, second, closes(first), closes(second)], {
-    ...DECIDED,
+    ...VERDICTS,
     byAdmins: new Set([5]),
   });
   expect(textsOf(view.openLists(10))).toEqual(['2 First']);
@@ -164,8 +164,8 @@ test('search finds a list by its options, and deleting the list leaves nothing o
     ['train', 'bicycle', 'has:list'].map(
       (query) => view.search({ query, before: null, limit: 9 }).hits.length,
     );
-  expect(found(viewOf([list, added], DECIDED, 1))).toEqual([1, 1, 1]);
-  const deleted = viewOf([list, added, ben.picks(list), ann.deletes(list)], DECIDED, 1);
+  expect(found(viewOf([list, added], VERDICTS, 1))).toEqual([1, 1, 1]);
+  const deleted = viewOf([list, added, ben.picks(list), ann.deletes(list)], VERDICTS, 1);
   expect([found(deleted), peopleOn(deleted.rows(2, 1)[0])]).toEqual([[0, 0, 0], 'erased']);
 });
 
@@ -240,7 +240,7 @@ test('deleting a pick or the closing does not change a closed result', () => {
   ];
   const view = viewOf(
     [list, pick, closing, ben.deletes(pick), ann.deletes(closing), cleo.picks(list)],
-    DECIDED,
+    VERDICTS,
     1,
   );
   expect(peopleOn(view.rows(2, 1)[0])).toEqual([[ben.key], []]);
@@ -258,7 +258,7 @@ test('the shown topic reports its new rows, and that a move has shifted the old 
   const after = (entries: readonly Entry[]) => {
     const { isFresh, isShifted, rows } = lens.changeOf(
       view,
-      view.applyEntries(entries, SEEN, DECIDED) as number[],
+      view.applyEntries(entries, SEEN, VERDICTS) as number[],
     );
     return { isFresh, isShifted, rows: textsOf(rows) };
   };
@@ -312,8 +312,8 @@ test('an incrementally built view has the same rows as one rebuilt from the log 
       });
       // Ben is an admin. The first entry is the voter set.
       const byAdmins = new Set(log.flatMap(({ author }, i) => (author === ben.key ? [i + 2] : [])));
-      const decided = { ...DECIDED, byAdmins };
-      const [live, afresh] = [viewOf(log, decided, piece), viewOf(left, decided)];
+      const verdicts = { ...VERDICTS, byAdmins };
+      const [live, afresh] = [viewOf(log, verdicts, piece), viewOf(left, verdicts)];
       expect(afresh.rows(1, 99)).toEqual(live.rows(1, 99));
       for (const topic of [TRIP, FOOD])
         expect(afresh.rowsIn(topic, 1, 99)).toEqual(live.rowsIn(topic, 1, 99));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { encodeEdit } from '../../../shared/record/contents.ts';
 import { EDIT, TEXT } from '../../../shared/record/record-types.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { temporaryFolder } from '../replica-host/testing/peers.ts';
@@ -39,7 +39,7 @@ test.each([0, 1, 2, 3])(
         follower.commitTo(entry.seq);
         follower.applyChunk({
           packed: packEntries([entry]),
-          decided: NOTHING_DECIDED,
+          verdicts: NO_VERDICTS,
           clocks: NO_CLOCKS,
         });
       }

@@ -4,10 +4,10 @@
  */
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { personAt } from '../../../shared/record/decisions.ts';
+import { personAt } from '../../../shared/record/verdicts.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
-import { NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 
 export class PendingDeletions {
   readonly #byTarget = new Map<string, Deletion>();
@@ -16,21 +16,21 @@ export class PendingDeletions {
     for (const one of deletions) this.#byTarget.set(targetOf(one.message, one.author), one);
   }
 
-  targeting(entries: readonly Entry[], decided = NOTHING_DECIDED): readonly Deletion[] {
+  targeting(entries: readonly Entry[], verdicts = NO_VERDICTS): readonly Deletion[] {
     if (this.#byTarget.size === 0) return [];
     return entries.flatMap(
       ({ author, id, seq }) =>
-        this.#byTarget.get(targetOf(id, personAt(decided, author, seq))) ?? [],
+        this.#byTarget.get(targetOf(id, personAt(verdicts, author, seq))) ?? [],
     );
   }
 
   /** Drops the deletions that are among these final entries. */
-  forgetFinal(entries: readonly Entry[], decided = NOTHING_DECIDED): void {
+  forgetFinal(entries: readonly Entry[], verdicts = NO_VERDICTS): void {
     if (this.#byTarget.size === 0) return;
     for (const { author, body, seq } of entries) {
       const message = deletionTargetOf(body);
       if (message !== null)
-        this.#byTarget.delete(targetOf(message, personAt(decided, author, seq)));
+        this.#byTarget.delete(targetOf(message, personAt(verdicts, author, seq)));
     }
   }
 }

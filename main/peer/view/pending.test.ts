@@ -12,7 +12,7 @@ import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { RecordVerifier } from '../record/verification.ts';
 
 const signatures = new RecordVerifier(new Uint8Array(16));
-const isSigned = signatures.isSignedByAuthor.bind(signatures);
+const hasValidSignature = signatures.isSignedByAuthor.bind(signatures);
 const nothing = new Uint8Array(32);
 const edit = encodeEdit({ message: messageOf(9, 2).id, text: 'Mine!' });
 
@@ -26,9 +26,9 @@ test.each([
   ['an act that only a newer version knows', 127, nothing, []],
 ])('%s', (_, type, content, kinds) => {
   const message = { ...messageOf(1, 2), body: unsigned(type, content) };
-  const waiting = foldPending([pendingMessageOf(message, null, isSigned)]);
+  const waiting = foldPending([pendingMessageOf(message, null, hasValidSignature)]);
   expect(waiting.rows.map(({ kind }) => kind)).toEqual(kinds);
-  const { changes } = foldEntries(EMPTY_VIEW, story([1], message), isSigned);
+  const { changes } = foldEntries(EMPTY_VIEW, story([1], message), hasValidSignature);
   // The first row is the founding of the group.
   const rows = changes.flatMap((change) => (change.kind === 'added' ? [change.row] : [])).slice(1);
   expect(rows.map(({ kind }) => kind)).toEqual(kinds);

@@ -38,7 +38,7 @@ import {
   TEXT,
 } from '../../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../../shared/record/record.ts';
-import { EMPTY_VIEW, NOTHING_DECIDED } from '../../../shared/view/fold.ts';
+import { EMPTY_VIEW, NO_VERDICTS } from '../../../shared/view/fold.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { FINDS, partsOf } from '../../../shared/view/testing/search-cases.ts';
@@ -74,7 +74,7 @@ class Reader {
     folder: string,
     log: () => readonly Entry[],
     clocks = NO_CLOCKS,
-    decided = NOTHING_DECIDED,
+    verdicts = NO_VERDICTS,
   ) {
     this.follower = new Projector(
       { folder, group: GROUP, self: keyOf(2) },
@@ -85,7 +85,7 @@ class Reader {
           this.#underWay += 1;
           setImmediate(() => {
             this.#underWay -= 1;
-            this.follower.applyChunk({ packed: packEntries(entries), decided, clocks });
+            this.follower.applyChunk({ packed: packEntries(entries), verdicts, clocks });
           });
         },
         changed: (change) => void this.changes.push(change),
@@ -349,9 +349,9 @@ test('a hidden message is absent from rows and search until it is unhidden, even
     ben.edits(rude, 'Sorry'),
     ben.deletes(rude),
   );
-  const decided = { ...NOTHING_DECIDED, byAdmins: new Set([2, 5, 6, 7]) };
+  const verdicts = { ...NO_VERDICTS, byAdmins: new Set([2, 5, 6, 7]) };
   let length = 6;
-  const reader = new Reader(newFolder(), () => told.slice(0, length), NO_CLOCKS, decided);
+  const reader = new Reader(newFolder(), () => told.slice(0, length), NO_CLOCKS, verdicts);
   await reader.read(length);
   const hidden = { kind: 'hidden', by: ada.key };
   expect(reader.rows().slice(1)).toMatchObject([hidden, hidden]);

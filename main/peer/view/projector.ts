@@ -119,7 +119,7 @@ export class Projector {
   }
 
   /** Applies the chunk of the log that the projector has requested. */
-  applyChunk({ arrivals, clocks, decided, packed, readTo = 0 }: LogChunk): void {
+  applyChunk({ arrivals, clocks, verdicts, packed, readTo = 0 }: LogChunk): void {
     this.#readTo = readTo;
     this.#runOrRebuild(() => {
       const view = this.#reading;
@@ -128,15 +128,15 @@ export class Projector {
       const before = view.seq;
       const timing = { after: this.#commitIndexAtStart, at: wallNow(), clocks, arrivals };
       const entries = unpackEntries(packed);
-      const modified = view.applyEntries(entries, timing, decided);
+      const modified = view.applyEntries(entries, timing, verdicts);
       if (modified === 'diverged') {
         this.#rebuild('it was built from another history');
         return;
       }
-      const deletions = this.#deletions.targeting(entries, decided);
+      const deletions = this.#deletions.targeting(entries, verdicts);
       const changed =
         deletions.length === 0 ? modified : [...new Set([...modified, ...view.erase(deletions)])];
-      if (view === this.#onDisk) this.#deletions.forgetFinal(entries, decided);
+      if (view === this.#onDisk) this.#deletions.forgetFinal(entries, verdicts);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
       const listNotices =

@@ -30,7 +30,7 @@ export type StoredRow = [
   /** Only for texts: see {@link bodyOf}. */
   body: Uint8Array | null,
   /** 1 if the author's signature is valid, 0 if not; null until it is verified (proofs-table.ts). */
-  isSigned: number | null,
+  hasValidSignature: number | null,
   /** The rest of the row as JSON; null for most. */
   more: string | null,
   topic: TopicId | null,

@@ -16,12 +16,7 @@ import { isMentioned } from '../../../shared/mute.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../../shared/record/record.ts';
 import { type Deletion, rowAfter, rowHiddenBy } from '../../../shared/view/changes.ts';
-import {
-  EMPTY_VIEW,
-  foldEntries,
-  NOTHING_DECIDED,
-  type ViewState,
-} from '../../../shared/view/fold.ts';
+import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type ViewState } from '../../../shared/view/fold.ts';
 import {
   type RowIndex,
   type ProtocolSummary,
@@ -150,7 +145,7 @@ export class ViewDatabase {
   applyEntries(
     entries: readonly Entry[],
     timing: CommitTiming,
-    decided = NOTHING_DECIDED,
+    verdicts = NO_VERDICTS,
   ): readonly RowIndex[] | 'diverged' {
     const { hash, view } = this.#state;
     const [first] = entries;
@@ -159,10 +154,10 @@ export class ViewDatabase {
     const last = added.at(-1);
     if (last === undefined) return [];
     // The signature of a text is verified later (proofs-table.ts).
-    const isSigned = (message: Message): boolean =>
+    const hasValidSignature = (message: Message): boolean =>
       !(isControlRecord(message.body) || isAmendment(message.body)) ||
       this.#signatures.isSignedByAuthor(message);
-    const { changes, state } = foldEntries(view, added, isSigned, decided);
+    const { changes, state } = foldEntries(view, added, hasValidSignature, verdicts);
     this.#begin();
     const changed = this.#writer.apply(
       changes,
@@ -396,8 +391,9 @@ export class ViewDatabase {
     const [rowIndex, , , , , , , known] = stored;
     if (row.kind !== 'text') return row;
     if (known === null) this.#begin();
-    const isSigned = known === null ? this.#proofs.verify(rowIndex, rowIndex) : known === 1;
-    return isSigned ? row : { ...row, isUnsigned: true };
+    const hasValidSignature =
+      known === null ? this.#proofs.verify(rowIndex, rowIndex) : known === 1;
+    return hasValidSignature ? row : { ...row, isUnsigned: true };
   }
 
   /** Whether a message mentions `self` or replies to one of their messages. */

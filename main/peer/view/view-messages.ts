@@ -14,7 +14,7 @@ import type {
   TopicId,
   TopicView,
 } from '../../../shared/model.ts';
-import type { Decisions } from '../../../shared/record/roster.ts';
+import type { Verdicts } from '../../../shared/record/roster.ts';
 import type { ArrivalContext } from '../../../shared/view/late-arrival.ts';
 import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../../shared/view/row.ts';
@@ -35,7 +35,7 @@ export interface ViewSource {
 export interface LogChunk {
   /** Packed entries (storage/write-codec.ts); empty if the log is closed. */
   readonly packed: Uint8Array;
-  readonly decided: Decisions;
+  readonly verdicts: Verdicts;
   /** Clock offsets of their authors. */
   readonly clocks: Clocks;
   /** If omitted, no message counts as late. */

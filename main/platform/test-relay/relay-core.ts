@@ -174,7 +174,7 @@ export class RelayCore {
       event.kind === 22_242 &&
       tagValue(event, 'challenge') === client.challenge &&
       tagValue(event, 'relay') !== undefined &&
-      isSigned(event);
+      hasValidSignature(event);
     const isTimely = Math.abs(event.created_at - this.#nowS) <= 600;
     if (isValid && isTimely) {
       client.keys.add(event.pubkey);
@@ -216,7 +216,7 @@ export class RelayCore {
   #invalidity(event: NostrEvent): string | null {
     const age = this.#nowS - event.created_at;
     if (JSON.stringify(event).length > EVENT_BYTES_MAX) return 'invalid: event too large';
-    if (!isSigned(event)) return 'invalid: bad signature';
+    if (!hasValidSignature(event)) return 'invalid: bad signature';
     if (-age > AHEAD_S_MAX) return 'invalid: created_at too late';
     if (isEphemeral(event) && age > EPHEMERAL_AGE_S_MAX) return 'invalid: ephemeral event expired';
     return this.#isExpired(event) ? 'invalid: event expired' : null;
@@ -327,7 +327,7 @@ function idOf({ content, created_at, kind, pubkey, tags }: Omit<NostrEvent, 'id'
 /** The relays of one process get the same events, and share the work of checking them. */
 const verified = new Set<string>();
 
-export function isSigned(event: NostrEvent): boolean {
+export function hasValidSignature(event: NostrEvent): boolean {
   const bytes = (hex: string): Uint8Array => Buffer.from(hex, 'hex');
   if (idOf(event) !== event.id) return false;
   const key = event.id + event.sig;

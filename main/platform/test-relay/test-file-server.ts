@@ -9,7 +9,7 @@ import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isSigned, tagValue } from './relay-core.ts';
+import { hasValidSignature, tagValue } from './relay-core.ts';
 
 const HOST = '127.0.0.1';
 const TOKEN_KIND = 24_242;
@@ -60,7 +60,7 @@ interface Reply {
   readonly body?: Iterable<Uint8Array>;
 }
 
-type Token = Parameters<typeof isSigned>[0];
+type Token = Parameters<typeof hasValidSignature>[0];
 
 /** The port is a free one by default. */
 export async function startTestFileServer({
@@ -215,7 +215,9 @@ function parseToken(header: string): Token | null {
   const encoded = /^Nostr ((?:[A-Za-z\d]{4})+)$/.exec(header)?.[1] ?? '';
   try {
     const token = JSON.parse(Buffer.from(encoded, 'base64').toString()) as Token;
-    return token.kind === TOKEN_KIND && Number.isInteger(token.created_at) && isSigned(token)
+    return token.kind === TOKEN_KIND &&
+      Number.isInteger(token.created_at) &&
+      hasValidSignature(token)
       ? token
       : null;
   } catch {

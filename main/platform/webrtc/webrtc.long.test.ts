@@ -45,7 +45,7 @@ const signalling: Signalling = {
   canOffer: true,
   demand: 0,
   setAnswerer: (given) => void (answerer = given),
-  async exchange({ describe: offer }) {
+  async exchange({ createSdp: offer }) {
     // Without the offer's candidates, DTLS cannot begin before the offering libdatachannel has stored the answer.
     const sdp =
       (await offer())?.replaceAll(/^a=(?:candidate:|end-of-candidates).*\r\n/gm, '') ?? null;

@@ -99,11 +99,11 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'retired-device-edits': {
     file: '../view/fold.ts',
-    find: 'isRetired ? NEVER_SIGNED : isSigned',
-    replace: 'isSigned',
+    find: 'isRetired ? NEVER_SIGNED : hasValidSignature',
+    replace: 'hasValidSignature',
   },
   'person-depends-on-later-entries': {
-    file: '../record/decisions.ts',
+    file: '../record/verdicts.ts',
     find: 'span !== undefined && span.from <= seq',
     replace: 'span !== undefined',
   },

@@ -22,7 +22,7 @@ export class Observer {
   readonly #rows = new Map<MessageId, { row: Row; changes: (MessageChange | MemberGoneStep)[] }>();
 
   constructor(founder: PeerKey) {
-    this.roster = new Roster(founder, { isSigned: SIGNED, verify });
+    this.roster = new Roster(founder, { hasValidSignature: SIGNED, verify });
     this.profile = new GroupProfile(SIGNED, () => this.roster);
   }
 
@@ -48,8 +48,8 @@ export class Observer {
   project(log: readonly Entry[], count: number): void {
     const from = this.#view.seq - 1;
     const entries = log.slice(from, Math.min(this.applied, from + count));
-    const decided = this.roster.decisionsFrom(this.#view.seq + 1);
-    const { changes, state } = foldEntries(this.#view, entries, SIGNED, decided);
+    const verdicts = this.roster.verdictsFrom(this.#view.seq + 1);
+    const { changes, state } = foldEntries(this.#view, entries, SIGNED, verdicts);
     this.#view = state;
     for (const change of changes) {
       if (change.kind !== 'added') {

@@ -31,7 +31,7 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
       ({ from, limit }, { events, peer, correlationId }) =>
         events.history(peer, from, limit, correlationId),
     ),
-    leave: fieldlessCommand(({ session }) => session.quit('permanent')),
+    leave: fieldlessCommand(({ session }) => session.quit('depart')),
     quit: fieldlessCommand(({ session }) => session.quit()),
   };
 }

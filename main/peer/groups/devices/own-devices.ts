@@ -167,7 +167,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   scheduleReconcile(): void {
-    const hasSibling = ({ reading }: GroupSession): boolean => reading.sync.hasOtherDevice;
+    const hasSibling = ({ readTracker }: GroupSession): boolean => readTracker.sync.hasOtherDevice;
     if (this.linked !== null) this.linked.sync.scheduleReconcile();
     else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
   }

@@ -67,7 +67,7 @@ export class Pairing {
     return (this.#queue = this.#queue.then(async () => {
       const peer = this.#peer;
       this.#peer = null;
-      await peer?.leave();
+      await peer?.stop();
       await removeFolder(this.#deps.store.folderOf(PAIRING_REF), this.#deps.logger);
     }));
   }

@@ -150,7 +150,7 @@ function rewindFalseMarks({ group, own, stored, status }: Membership): void {
   )
     return;
   const highest = Math.max(stored.readTo ?? 0, ...Object.values(stored.readIn ?? {}));
-  if (highest > status.commit + MARK_AHEAD_MAX) group.reading.state.rewindTo(status.commit);
+  if (highest > status.commit + MARK_AHEAD_MAX) group.readTracker.state.rewindTo(status.commit);
 }
 
 async function revokeLinks({ peer }: Membership): Promise<void> {

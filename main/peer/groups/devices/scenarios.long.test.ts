@@ -151,7 +151,7 @@ describe('staying in step', () => {
       await app.say('Choir', `From the ${app.name}`);
       await group.open?.run(({ info }) => info.renameSelf({ name: `Ada ${app.name}` }));
       group.setNotificationLevel({ notificationLevel });
-      await group.reading.state.muteTopic({
+      await group.readTracker.state.muteTopic({
         topic: (notificationLevel === 'off' ? 'a' : 'b').repeat(16),
         isMuted: true,
       });

@@ -48,7 +48,7 @@ export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): bo
   const areAllInSync =
     status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
   if (
-    (areAllInSync || group.reading.sync.wasLastReadElsewhere) &&
+    (areAllInSync || group.readTracker.sync.wasLastReadElsewhere) &&
     group.conversation?.unread.isAllRead === true
   )
     state.told = { ...state.told, marks, activeAt: stored.activeAt };
@@ -124,7 +124,7 @@ export function adoptMarksAndChoices(
 ): void {
   const { group, ref, state } = membership;
   const { store } = deps;
-  if (marks !== undefined) group.reading.sync.adopt(marks);
+  if (marks !== undefined) group.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
   const before = marksAndChoicesIn(deps, membership).choices;
   state.choices = mergeChoices(before, choices);

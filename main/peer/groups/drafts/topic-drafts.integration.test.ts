@@ -19,7 +19,7 @@ const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];
 const reply = { kind: 'reply', message: '01890a5d-ac96-774b-bcce-b302099a8057' } as const;
 
 let root: string;
-let node: FakePeer;
+let fakePeer: FakePeer;
 let store: SettingsStore;
 let manager: GroupManager;
 let windowSession: WindowSession;
@@ -68,11 +68,11 @@ function writeReleased(topic: string | undefined, draft: object = {}): void {
 
 async function start(ids = [TRIP, FOOD]): Promise<void> {
   const topics = ids.map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
-  node = new FakePeer();
-  node.early = [ready];
-  node.status = (commit) => ({ ...statusAt(commit), topics });
+  fakePeer = new FakePeer();
+  fakePeer.early = [ready];
+  fakePeer.status = (commit) => ({ ...statusAt(commit), topics });
   store = openSettingsStore(root, logger);
-  ({ manager, windowSession } = createGroupFixture(node.open, store));
+  ({ manager, windowSession } = createGroupFixture(fakePeer.open, store));
   await manager.openAll();
   await expect.poll(() => manager.get(group)?.phase.kind).toBe('open');
 }
@@ -83,7 +83,7 @@ async function quit(): Promise<void> {
 }
 
 async function draftIn(topic: string | null) {
-  await manager.get(group)?.reading.state.showTopic({ topic });
+  await manager.get(group)?.readTracker.state.showTopic({ topic });
   const snapshot = await windowSession.getSnapshot({ group });
   return [snapshot?.draft, snapshot?.draftTarget];
 }
@@ -126,7 +126,7 @@ test.each([
 test('a rejected text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
   await start();
-  node.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
+  fakePeer.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
   await windowSession.composer.sendText({
     group,
     text: 'in the topic',

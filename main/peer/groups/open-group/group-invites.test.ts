@@ -10,10 +10,10 @@ import { FakePeer, ready } from '../testing/fake-peer.ts';
 test('invites for the renderer point to the current site; those passed between apps are plain', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
   const store = openSettingsStore(folder, createLogger({ level: 'silent' }));
-  const node = new FakePeer();
-  node.early = [ready];
+  const fakePeer = new FakePeer();
+  fakePeer.early = [ready];
   let site = 'https://a.example';
-  const { manager, windowSession } = createGroupFixture(node.open, store, {
+  const { manager, windowSession } = createGroupFixture(fakePeer.open, store, {
     site: () => site,
   });
   try {

@@ -13,7 +13,7 @@ import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../../replica-host/membership/fork.ts';
 import { randomJoinerId } from '../../replica-host/membership/ids.ts';
-import type { LeaveMode, openPeer } from '../../assembly/peer.ts';
+import type { StopMode, openPeer } from '../../assembly/peer.ts';
 import { withTimeout } from '../../with-timeout.ts';
 import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { ownMemberOf } from '../group-card.ts';
@@ -60,7 +60,7 @@ export interface GroupOpenerListener {
   /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
   readonly onOpened: (peer: PeerHandle, hasWaited: boolean) => void;
   readonly onEvent: (event: ContentEvent) => void;
-  readonly onLeaving: (peer: PeerHandle) => void;
+  readonly onStopping: (peer: PeerHandle) => void;
 }
 
 /** Why starting or joining failed, with the values that the user entered. */
@@ -152,26 +152,26 @@ export class GroupOpener {
   }
 
   /**
-   * Stops the peer with `Peer.leave`, gracefully if the others answer in time. Also waits for peers that are
+   * Stops the peer with `Peer.stop`, gracefully if the others answer in time. Also waits for peers that are
    * still starting or closing.
    */
-  async stopPeer(how?: LeaveMode): Promise<void> {
+  async stopPeer(mode?: StopMode): Promise<void> {
     const attempt = this.#session.attempt;
     this.#session.attempt = null;
-    await this.#trackShutdown(this.#stopPeerOf(attempt, how));
+    await this.#trackShutdown(this.#stopPeerOf(attempt, mode));
   }
 
-  async #stopPeerOf(attempt: OpeningAttempt | null, how?: LeaveMode): Promise<void> {
+  async #stopPeerOf(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
     if (attempt === null) return;
     const { started, openGroup, peer, ready } = attempt;
     // `#start` notices the cancellation and closes the peer.
     if (peer === null) return withTimeout(started, LEAVE_MAX_MS);
     if (ready === null) return this.#discard(attempt, this.#awaitsWelcome());
-    this.#listener.onLeaving(peer);
+    this.#listener.onStopping(peer);
     await withTimeout(
       Promise.all([
         openGroup?.files.discardFileImport(),
-        peer.leave(how),
+        peer.stop(mode),
         openGroup?.conversation.close(),
       ]),
       LEAVE_MAX_MS,

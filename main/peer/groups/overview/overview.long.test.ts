@@ -195,7 +195,7 @@ test('pins keep their order, the archive comes last, and marks outlast a restart
   expect(names()).toEqual(['B', 'A', 'C']);
   b.marks.archiveGroup({ isOn: true });
   c.marks.markUnread({ isOn: true });
-  c.group.reading.state.markRead({ seq: 9 });
+  c.group.readTracker.state.markRead({ seq: 9 });
   await close();
   const { session } = appAt(root);
   const marks = () =>

@@ -134,7 +134,7 @@ export class ReadMarkSync {
     for (const device of this.#connected.values()) {
       if (device.knows >= seq) continue;
       device.knows = seq;
-      this.#session.peer?.sendPresence({ kind: 'has-read', seq }, device.id);
+      this.#session.peer?.sendEphemeral({ kind: 'has-read', seq }, device.id);
     }
   }
 }

@@ -13,7 +13,7 @@ import {
   type RecoveryProblem,
 } from './recovery-file.ts';
 
-function describe(problem: RecoveryProblem): string {
+function problemText(problem: RecoveryProblem): string {
   const words = t.recovery.problems;
   if (problem.kind === 'word-count') return words['word-count'](problem.count);
   if (problem.kind === 'unknown-word') return words['unknown-word'](problem.word);
@@ -25,7 +25,7 @@ export async function unlockRecoveryFile(
   words: string,
 ): Promise<Result<RecoveryContent, PeerError>> {
   const content = await openRecoveryFile(file, words);
-  return content.ok ? content : notReady(describe(content.error));
+  return content.ok ? content : notReady(problemText(content.error));
 }
 
 /** With `words` null, only checks that the file is a complete recovery file, and returns no preview. */
@@ -35,7 +35,7 @@ export async function previewRecoveryFile(
 ): Promise<Result<RecoveryPreview | null, PeerError>> {
   if (words === null) {
     const read = readRecoveryFile(file);
-    return read.ok ? ok(null) : notReady(describe(read.error));
+    return read.ok ? ok(null) : notReady(problemText(read.error));
   }
   const content = await unlockRecoveryFile(file, words);
   if (!content.ok) return content;

@@ -6,20 +6,20 @@ import type { ConversationListener } from '../conversation.ts';
 import { newestMessageOf } from '../group-card.ts';
 import type { NotifiableMessage, Notifier } from '../notifier.ts';
 import type { OverviewState } from '../overview/overview-state.ts';
-import type { Reading } from '../reading/reading.ts';
+import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { SessionContext } from './session-context.ts';
 
 export interface ConversationListenerDeps {
   readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
   readonly overview: OverviewState;
-  readonly reading: Reading;
+  readonly readTracker: ReadTracker;
 }
 
 /** The listener for the session's current attempt. */
 export function createConversationListener(
   session: SessionContext,
-  { notifier, overview, reading }: ConversationListenerDeps,
+  { notifier, overview, readTracker }: ConversationListenerDeps,
 ): ConversationListener {
   const { attempt, emit, ref } = session;
   return {
@@ -29,7 +29,7 @@ export function createConversationListener(
       emit({ kind: 'rows-changed', payload: change });
       overview.onActivity(session.conversation?.newest ?? null);
     },
-    onCounted: () => reading.onCounted(),
+    onCounted: () => readTracker.onCounted(),
     onUnread: ({ isInOtherTopic, isMention, isMissed, message, ...unread }) => {
       const [summary, settings] = [newestMessageOf(unread, session.lastStatus), session.settings];
       if (summary === null || settings === null) return;
@@ -43,7 +43,7 @@ export function createConversationListener(
         isMention,
         isMissed,
         ...(isInOtherTopic && { isInOtherTopic }),
-        ...(reading.sync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
+        ...(readTracker.sync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
       });
     },
     onListNotice: (notice) => {

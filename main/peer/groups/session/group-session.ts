@@ -32,7 +32,7 @@ import { OverviewState } from '../overview/overview-state.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import { PresenceTracker } from './presence.ts';
 import { ReachabilityRequests } from './reachability.ts';
-import { Reading } from '../reading/reading.ts';
+import { ReadTracker } from '../reading/read-tracker.ts';
 import { SessionContext, type SessionContextDeps } from './session-context.ts';
 import { TraceSharing } from './trace-sharing.ts';
 import { TurnedAwayList } from './turned-away.ts';
@@ -56,9 +56,9 @@ export interface GroupSessionDeps extends SessionContextDeps {
 /** A stored group, or one that is being started or joined. */
 export class GroupSession extends SessionContext implements GroupHandlers {
   readonly opener: GroupOpener;
-  readonly reading: Reading;
+  readonly readTracker: ReadTracker;
   readonly overview: OverviewState;
-  readonly presences: PresenceTracker;
+  readonly presence: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailbox: MailboxSetup;
   readonly directChat: DirectChatColours;
@@ -78,7 +78,7 @@ export class GroupSession extends SessionContext implements GroupHandlers {
     this.directChat = new DirectChatColours(this);
     this.earlyMessages = new EarlyMessages(this);
     this.mailbox = new MailboxSetup(this, { logger, provider: relayProvider });
-    this.presences = new PresenceTracker(this, {
+    this.presence = new PresenceTracker(this, {
       clockOffsetOf: (device) => this.clockOffsets.of(device),
       onViewChanged: () => this.#emitPresence(),
     });
@@ -86,8 +86,8 @@ export class GroupSession extends SessionContext implements GroupHandlers {
       isAllowed: () => store.settings().shareProtocol,
       onSubscribersChanged: () => this.#emitPresence(),
     });
-    this.reading = new Reading(this, { notifier, presences: this.presences });
-    this.overview = new OverviewState(this, () => this.reading.markAllRead());
+    this.readTracker = new ReadTracker(this, { notifier, presence: this.presence });
+    this.overview = new OverviewState(this, () => this.readTracker.markAllRead());
     this.#events = new PeerEventHandler(this, notifier);
     const openerDeps: GroupOpenerDeps = {
       logger,
@@ -102,7 +102,7 @@ export class GroupSession extends SessionContext implements GroupHandlers {
   }
 
   get #presenceView(): PresenceView {
-    return { ...this.presences.view, traceSubscribers: this.traceSharing.traceSubscribers };
+    return { ...this.presence.view, traceSubscribers: this.traceSharing.traceSubscribers };
   }
 
   #emitPresence(): void {
@@ -213,8 +213,8 @@ export class GroupSession extends SessionContext implements GroupHandlers {
     { origin, self }: { readonly origin: string; readonly self: PersonKey },
     onFailed: (error: PeerError) => void,
   ): OpenGroup {
-    const [{ notifier, site, views }, { clockOffsets, overview, reading }] = [this.#deps, this];
-    const listener = createConversationListener(this, { notifier, overview, reading });
+    const [{ notifier, site, views }, { clockOffsets, overview, readTracker }] = [this.#deps, this];
+    const listener = createConversationListener(this, { notifier, overview, readTracker });
     return new OpenGroup({
       peer,
       origin,
@@ -225,7 +225,7 @@ export class GroupSession extends SessionContext implements GroupHandlers {
         onFailed,
         origin,
         peer,
-        reading,
+        readTracker,
         self,
         views,
       }),

@@ -8,7 +8,7 @@ import type { ClockOffsets } from './clock-offsets.ts';
 import { Conversation, type ConversationDeps } from '../conversation.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { PeerHandle } from '../peer-handle.ts';
-import type { Reading } from '../reading/reading.ts';
+import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from './session-context.ts';
 
 export interface OpenConversationDeps extends Pick<
@@ -18,13 +18,22 @@ export interface OpenConversationDeps extends Pick<
   readonly clockOffsets: ClockOffsets;
   readonly origin: string;
   readonly peer: PeerHandle;
-  readonly reading: Reading;
+  readonly readTracker: ReadTracker;
   readonly self: PersonKey;
 }
 
 export function openConversation(
   session: SessionContext,
-  { clockOffsets, listener, onFailed, origin, peer, reading, self, views }: OpenConversationDeps,
+  {
+    clockOffsets,
+    listener,
+    onFailed,
+    origin,
+    peer,
+    readTracker,
+    self,
+    views,
+  }: OpenConversationDeps,
 ): Conversation {
   const status = (): PeerStatus => session.lastStatus ?? peer.status();
   const { activeAt, readPending, readTo = null } = session.settings ?? {};
@@ -52,7 +61,7 @@ export function openConversation(
       const instance = await peer.whenRunning();
       return {
         packed: await instance.history.packedEntries(from),
-        decided: instance.decisionsFrom(from),
+        verdicts: instance.verdictsFrom(from),
         clocks: clockOffsets.update(instance.clocks),
       };
     },
@@ -63,7 +72,7 @@ export function openConversation(
     readTo,
     joinedAt: () => session.settings?.joinedAt ?? wallNow(),
     sentElsewhere: () => session.settings?.lastSentElsewhere,
-    isSentElsewhere: (message) => reading.sync.isSentElsewhere(message),
+    isSentElsewhere: (message) => readTracker.sync.isSentElsewhere(message),
     topicReadState: () => {
       const { muted = [], readIn = {} } = session.settings ?? {};
       return { topics: session.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };

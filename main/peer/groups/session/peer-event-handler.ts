@@ -11,7 +11,7 @@ import type { ContentEvent, GroupOpenerListener, PresenceHooks } from '../openin
 import type { OverviewState } from '../overview/overview-state.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 import type { PresenceTracker } from './presence.ts';
-import type { Reading } from '../reading/reading.ts';
+import type { ReadTracker } from '../reading/read-tracker.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
 import type { TraceSharing } from './trace-sharing.ts';
 import type { TurnedAwayList } from './turned-away.ts';
@@ -23,8 +23,8 @@ export interface SessionParts extends SessionContext {
   readonly directChat: DirectChatColours;
   readonly mailbox: MailboxSetup;
   readonly overview: OverviewState;
-  readonly presences: PresenceTracker;
-  readonly reading: Reading;
+  readonly presence: PresenceTracker;
+  readonly readTracker: ReadTracker;
   readonly traceSharing: TraceSharing;
   readonly turnedAway: TurnedAwayList;
 }
@@ -40,19 +40,19 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   presenceHooks(): PresenceHooks {
-    const { clockOffsets, presences, reading, traceSharing } = this.#session;
+    const { clockOffsets, presence, readTracker, traceSharing } = this.#session;
     return {
-      readTo: () => presences.readTo,
-      pendingReads: () => presences.pendingReads,
+      readTo: () => presence.readTo,
+      pendingReads: () => presence.pendingReads,
       localReadMark: () => this.#session.settings?.readTo ?? 0,
-      onPresence: (who, frame) => {
-        if (frame.kind === 'has-read') reading.sync.onReadReceipt(who, frame.seq);
+      onEphemeral: (who, frame) => {
+        if (frame.kind === 'has-read') readTracker.sync.onReadReceipt(who, frame.seq);
         if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
           traceSharing.receive(who, frame);
-        else presences.receive(who, frame);
+        else presence.receive(who, frame);
       },
       onLetter: (who, at, hasReadMark) =>
-        presences.trackLetter(who, at - clockOffsets.of(who), hasReadMark),
+        presence.trackLetter(who, at - clockOffsets.of(who), hasReadMark),
     };
   }
 
@@ -61,7 +61,7 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   onForked(after: Seq): void {
-    this.#session.reading.state.rewindTo(after);
+    this.#session.readTracker.state.rewindTo(after);
   }
 
   onOpened(peer: PeerHandle, hasWaited: boolean): void {
@@ -72,8 +72,8 @@ export class PeerEventHandler implements GroupOpenerListener {
       this.#notifier.onAdmitted(ref, this.#session.settings?.title ?? '');
   }
 
-  onLeaving(peer: PeerHandle): void {
-    this.#session.presences.trackLeaving(peer.status().peers);
+  onStopping(peer: PeerHandle): void {
+    this.#session.presence.trackStopping(peer.status().peers);
   }
 
   onPolledStatus(polled: PeerStatus): void {
@@ -84,13 +84,13 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   onStatus(reported: PeerStatus): void {
     const session = this.#session;
-    const { mailbox, presences, reading, turnedAway } = session;
+    const { mailbox, presence, readTracker, turnedAway } = session;
     const status = session.completeStatus(reported);
     turnedAway.onStatus(status);
     const hasTopicCountChanged = status.topics?.length !== session.lastStatus?.topics?.length;
     session.setStatus(status);
     if (hasTopicCountChanged) void session.conversation?.unread.recount();
-    presences.updateOnline(status.peers, heardByOthers(status));
+    presence.updateOnline(status.peers, heardByOthers(status));
     if (status.diverged) session.store.updateGroupNow(session.ref, { diverged: true });
     const title = groupTitleOf(status);
     const name = ownMemberOf(status)?.name ?? null;
@@ -98,7 +98,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     if (name !== null) session.updateSettings({ name });
     if (session.phase.kind === 'open') {
       mailbox.onStatus(status);
-      reading.sync.onStatus(status);
+      readTracker.sync.onStatus(status);
       session.emit({ kind: 'status-changed', payload: status });
     }
     session.onCardChanged();
@@ -127,19 +127,19 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   #onFinal(entries: readonly Entry[]): void {
-    const { presences, reading } = this.#session;
-    reading.trackFinal(entries);
+    const { presence, readTracker } = this.#session;
+    readTracker.trackFinal(entries);
     this.#session.conversation?.addFinal(entries);
-    presences.trackFinal(entries);
+    presence.trackFinal(entries);
     this.#session.trackCatchUp();
   }
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
-    const { conversation, emit, overview, phase, presences, reading } = this.#session;
-    presences.trackPending(event.message);
+    const { conversation, emit, overview, phase, presence, readTracker } = this.#session;
+    presence.trackPending(event.message);
     const message = conversation?.addPending(event.message) ?? null;
     if (phase.kind !== 'open' || message === null) return;
-    reading.trackPending(message);
+    readTracker.trackPending(message);
     if (event.kind === 'accepted') emit({ kind: 'message-accepted', payload: message });
     else emit({ kind: 'message-pending', payload: [message] });
     const isText = message.payload.kind === 'text';

@@ -1,6 +1,6 @@
 /** Throttling and expiry of typing indicators and read receipts, and last-seen times. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { Presence } from '../../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../../shared/protocol/ephemeral.ts';
 import { PresenceTracker } from './presence.ts';
 import { fakeSession } from '../testing/fake-session.ts';
 
@@ -14,16 +14,16 @@ beforeEach(() => {
 });
 
 test('continuous typing and reading are throttled, and the last frame has the final state', () => {
-  const shown: Presence[] = [];
+  const shown: EphemeralFrame[] = [];
   const stored = { readTo: 0 };
-  const presences = trackerOf({ stored, peer: { sendPresence: (one) => shown.push(one) } });
+  const presence = trackerOf({ stored, peer: { sendEphemeral: (one) => shown.push(one) } });
   for (let time = 0; time < 6_000; time += 100) {
-    presences.setTyping(true);
+    presence.setTyping(true);
     stored.readTo += 1;
-    presences.onRead();
+    presence.onRead();
     vi.advanceTimersByTime(100);
   }
-  presences.setTyping(false);
+  presence.setTyping(false);
   vi.advanceTimersByTime(1_000);
   const writing = shown.filter(({ kind }) => kind === 'typing');
   expect(writing.map((one) => one.kind === 'typing' && one.isTyping)).toEqual([true, true, false]);
@@ -35,22 +35,22 @@ test('continuous typing and reading are throttled, and the last frame has the fi
 });
 
 test('a typing indicator expires if its stop frame is lost', () => {
-  const presences = trackerOf({});
-  presences.receive('ben', { kind: 'typing', isTyping: true });
-  expect(presences.view.typing).toEqual(['ben']);
+  const presence = trackerOf({});
+  presence.receive('ben', { kind: 'typing', isTyping: true });
+  expect(presence.view.typing).toEqual(['ben']);
   vi.advanceTimersByTime(6_000);
-  expect(presences.view.typing).toEqual([]);
+  expect(presence.view.typing).toEqual([]);
 });
 
 test('the last-seen state of offline members is persisted', () => {
   const stored = {};
   const start = () => trackerOf({ stored });
   const ben = { id: 2, key: 'ben', connected: true, suspected: false, phi: 0, rttMs: 1, commit: 7 };
-  const presences = start();
-  presences.receive('ben', { kind: 'has-read', seq: 6 });
-  presences.updateOnline([ben]);
+  const presence = start();
+  presence.receive('ben', { kind: 'has-read', seq: 6 });
+  presence.updateOnline([ben]);
   vi.advanceTimersByTime(60_000);
-  presences.trackLeaving([ben]);
+  presence.trackStopping([ben]);
   const left = Date.now();
   vi.advanceTimersByTime(60_000);
   const again = start();
@@ -66,15 +66,15 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
   const aliveAt = ({ view }: PresenceTracker, who: string): number | undefined =>
     view.lastSeen[who]?.aliveAt;
   const day = 86_400_000;
-  const presences = start();
+  const presence = start();
   // For days Cleo is connected only to other peers, and nothing else happens.
-  presences.updateOnline([], ['cleo']);
+  presence.updateOnline([], ['cleo']);
   vi.advanceTimersByTime(8 * day);
-  presences.updateOnline([]);
-  expect(aliveAt(presences, 'cleo')).toBe(Date.now());
+  presence.updateOnline([]);
+  expect(aliveAt(presence, 'cleo')).toBe(Date.now());
   vi.advanceTimersByTime(day);
-  presences.trackHeardNow(['ben']);
-  presences.updateOnline([]);
+  presence.trackHeardNow(['ben']);
+  presence.updateOnline([]);
   expect(aliveAt(start(), 'ben')).toBe(Date.now());
   expect(aliveAt(start(), 'cleo')).toBe(Date.now() - day);
   // The clock was ahead, and is right now.
@@ -84,9 +84,9 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
 
 test('what a leader has committed stays known if it goes before its next heartbeat', () => {
   const stored = {};
-  const presences = trackerOf({ stored });
-  presences.trackStoredBy('ben', { seq: 7 });
-  presences.trackLeaving([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
+  const presence = trackerOf({ stored });
+  presence.trackStoredBy('ben', { seq: 7 });
+  presence.trackStopping([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
   expect(stored).toMatchObject({ people: { ben: { storedTo: 7 } } });
 });
 
@@ -97,11 +97,11 @@ test.each([
   ['a letter to a user without read receipts', { showReading: false }, 0, null],
 ])('last seen by mail: %s', (_, { hasReadMark = true, showReading = true }, sent, seen) => {
   const changed = vi.fn();
-  const presences = trackerOf({ settings: { showReading } }, changed);
-  presences.trackLetter('ben', Date.now() + sent, hasReadMark);
+  const presence = trackerOf({ settings: { showReading } }, changed);
+  presence.trackLetter('ben', Date.now() + sent, hasReadMark);
   // Mail arrives in any order.
-  presences.trackLetter('ben', Date.now() - 86_400_000, hasReadMark);
-  expect(presences.view.lastSeen['ben']?.activeAt).toBe(
+  presence.trackLetter('ben', Date.now() - 86_400_000, hasReadMark);
+  expect(presence.view.lastSeen['ben']?.activeAt).toBe(
     seen === null ? undefined : Date.now() + seen,
   );
   expect(changed).toHaveBeenCalledTimes(seen === null ? 0 : 1);

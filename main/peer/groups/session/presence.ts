@@ -18,10 +18,7 @@ import {
   type PendingReads,
   pendingReadsOf,
 } from '../../../../shared/protocol/pending-reads.ts';
-import type {
-  Presence as AnyPresence,
-  TracePresence,
-} from '../../../../shared/protocol/presence.ts';
+import type { EphemeralFrame, TraceFrame } from '../../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { wallNow } from '../../clock.ts';
 import type { LastKnownMember } from '../settings-schema.ts';
@@ -40,7 +37,7 @@ const LAST_SEEN_STEP_MS = 10 * 60_000;
 const HOLDS_MAX = 200;
 
 /** trace-sharing.ts handles the frames about traces. */
-type Presence = Exclude<AnyPresence, TracePresence>;
+type PresenceFrame = Exclude<EphemeralFrame, TraceFrame>;
 
 type StoredMessages = Readonly<{ ids?: readonly MessageId[]; seq?: Seq }>;
 
@@ -117,24 +114,24 @@ export class PresenceTracker {
   }
 
   /** Handles a member's presence frame. */
-  receive(who: PeerKey, presence: Presence): void {
-    if (presence.kind === 'has-read') {
-      this.#update(who, { readTo: presence.seq });
-      this.#trackPendingReads(who, presence.pending ?? []);
+  receive(who: PeerKey, frame: PresenceFrame): void {
+    if (frame.kind === 'has-read') {
+      this.#update(who, { readTo: frame.seq });
+      this.#trackPendingReads(who, frame.pending ?? []);
       this.#persist();
       this.#deps.onViewChanged();
       return;
     }
-    if (presence.kind !== 'typing') return;
+    if (frame.kind !== 'typing') return;
     const timer = this.#typing.get(who);
     clearTimeout(timer);
-    if (presence.isTyping) {
+    if (frame.isTyping) {
       const stop = (): void => this.receive(who, { kind: 'typing', isTyping: false });
       this.#typing.set(who, runtime.unref(setTimeout(stop, TYPING_EXPIRY_MS)));
     } else {
       this.#typing.delete(who);
     }
-    if ((timer === undefined) === presence.isTyping) this.#deps.onViewChanged();
+    if ((timer === undefined) === frame.isTyping) this.#deps.onViewChanged();
   }
 
   /** Updates who is online. `others` are members that are connected only to other peers. */
@@ -160,8 +157,8 @@ export class PresenceTracker {
     if (gone.length > 0) this.#deps.onViewChanged();
   }
 
-  /** Records the last-seen times of the connected peers when this app leaves the group. */
-  trackLeaving(peers: readonly PeerView[]): void {
+  /** Records the last-seen times of the connected peers when this peer stops. */
+  trackStopping(peers: readonly PeerView[]): void {
     this.updateOnline(peers);
     this.updateOnline([]);
   }
@@ -270,7 +267,7 @@ export class PresenceTracker {
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
     if (this.#session.store.settings().showWriting) {
-      this.#session.open?.peer.sendPresence({ kind: 'typing', isTyping });
+      this.#session.open?.peer.sendEphemeral({ kind: 'typing', isTyping });
     }
   }
 
@@ -294,6 +291,6 @@ export class PresenceTracker {
     if (JSON.stringify(receipt) === this.#sentReceipt) return;
     this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();
-    this.#session.open?.peer.sendPresence(receipt);
+    this.#session.open?.peer.sendEphemeral(receipt);
   }
 }

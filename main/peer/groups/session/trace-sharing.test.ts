@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PeerId, PeerKey } from '../../../../shared/model.ts';
-import type { TracePresence } from '../../../../shared/protocol/presence.ts';
+import type { TraceFrame } from '../../../../shared/protocol/ephemeral.ts';
 import type { ReportedTraceEvent } from '../../../../shared/trace/events.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { PeerTraceListener } from '../../replica-host/runtime/tracer.ts';
@@ -29,8 +29,7 @@ function pair() {
   for (const [at, app] of apps.entries()) {
     const other = 1 - at;
     app.attach({
-      sendPresence: (presence) =>
-        apps[other]?.receive(keys[at] as PeerKey, presence as TracePresence),
+      sendEphemeral: (frame) => apps[other]?.receive(keys[at] as PeerKey, frame as TraceFrame),
       status: () => ({
         ...statusAt(0),
         peers: [{ ...peer, id: other + 1, key: keys[other] ?? '' }],

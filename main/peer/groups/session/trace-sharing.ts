@@ -4,7 +4,7 @@
  */
 import { runtime, type Timer } from '#platform/runtime';
 import type { PeerId, PeerKey } from '../../../../shared/model.ts';
-import type { TracePresence } from '../../../../shared/protocol/presence.ts';
+import type { TraceFrame } from '../../../../shared/protocol/ephemeral.ts';
 import type { ReportedTraceEvent } from '../../../../shared/trace/events.ts';
 import { parseNodeTraceEvents } from '../../../../shared/trace/recording.ts';
 import { monotonicNow } from '../../clock.ts';
@@ -31,7 +31,7 @@ const SHARING_EXPIRY_MS = 2_000;
  */
 const RECEIVED_CHARS_MAX = 64_000_000;
 
-type Node = Pick<Peer, 'sendPresence' | 'status' | 'setTraceListener'>;
+type Node = Pick<Peer, 'sendEphemeral' | 'status' | 'setTraceListener'>;
 
 export interface TraceSharingDeps {
   readonly isAllowed: () => boolean;
@@ -95,13 +95,13 @@ export class TraceSharing {
   }
 
   /** Handles a member's subscription or batch of events. */
-  receive(who: PeerKey, frame: TracePresence): void {
+  receive(who: PeerKey, frame: TraceFrame): void {
     if (frame.kind === 'trace-events') this.#onBatch(who, frame);
     else this.#onSubscription(who, frame.isSubscribed);
   }
 
   #subscribe(isSubscribed: boolean): void {
-    this.#peer?.sendPresence({ kind: 'trace-subscribe', isSubscribed });
+    this.#peer?.sendEphemeral({ kind: 'trace-subscribe', isSubscribed });
   }
 
   #onSubscription(who: PeerKey, isSubscribed: boolean): void {
@@ -153,7 +153,7 @@ export class TraceSharing {
     const eventsJson = `[${lines.join()}]`;
     for (const { id, key } of peer.status().peers) {
       if (this.#members.has(key))
-        peer.sendPresence({ kind: 'trace-events', at: monotonicNow(), eventsJson }, id);
+        peer.sendEphemeral({ kind: 'trace-events', at: monotonicNow(), eventsJson }, id);
     }
   }
 
@@ -161,10 +161,7 @@ export class TraceSharing {
    * Passes a member's events to the inspector in local time. The fastest frame so far gives the best estimate of the
    * clock offset.
    */
-  #onBatch(
-    who: PeerKey,
-    { at, eventsJson }: Extract<TracePresence, { kind: 'trace-events' }>,
-  ): void {
+  #onBatch(who: PeerKey, { at, eventsJson }: Extract<TraceFrame, { kind: 'trace-events' }>): void {
     const id = this.#peer?.status().peers.find(({ key }) => key === who)?.id ?? null;
     if (this.#window === null || id === null || this.#receivedChars > RECEIVED_CHARS_MAX) return;
     this.#receivedChars += eventsJson.length;

@@ -10,16 +10,16 @@ import { createGroupFixture } from '../testing/group-fixture.ts';
 test('people who were turned away are stored at once, and shown until they are dismissed', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-turned-away-'));
   const open = () => openSettingsStore(folder, createLogger({ level: 'silent' }));
-  const [store, node] = [open(), new FakePeer()];
-  node.early = [ready];
-  const { manager, windowSession } = createGroupFixture(node.open, store);
+  const [store, fakePeer] = [open(), new FakePeer()];
+  fakePeer.early = [ready];
+  const { manager, windowSession } = createGroupFixture(fakePeer.open, store);
   try {
     const profile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
     await windowSession.startScreen.startGroup({ ...profile, groupName: 'Lab' });
     const group = manager.get(windowSession.selected);
     const report = (...names: string[]) => {
       const turnedAway = names.map((name) => ({ invite: 'a', why: 'used', who: name, name }));
-      node.tell({ kind: 'status', status: { ...node.status(0), turnedAway } });
+      fakePeer.emit({ kind: 'status', status: { ...fakePeer.status(0), turnedAway } });
       return group.card().turnedAway?.map(({ name }) => name);
     };
     expect(report('Ben')).toEqual(['Ben']);

@@ -3,12 +3,12 @@ import { mkdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { FatalCode, PeerError, PeerStatus, SendOutcome } from '../../../../shared/model.ts';
 import type { PeerEvent } from '../../peer-event.ts';
-import type { Presence } from '../../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../../shared/protocol/ephemeral.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../../../shared/protocol/types.ts';
 import { unsignedText } from '../../../../shared/record/testing/unsigned.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { NOTHING_DECIDED } from '../../../../shared/view/fold.ts';
+import { NO_VERDICTS } from '../../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../../shared/view/written-at.ts';
 import type { Peer, PeerOptions } from '../../assembly/peer.ts';
 import { packEntries } from '../../storage/write-codec.ts';
@@ -42,11 +42,11 @@ export class FakePeer {
   early: PeerEvent[] = [];
   closed = 0;
   /** The texts that the peers were asked to send, in order. */
-  readonly payload: string[] = [];
-  /** The presence frames that were sent. */
-  readonly shown: Presence[] = [];
-  /** Leaving waits for this. */
-  left: Promise<void> = Promise.resolve();
+  readonly sentTexts: string[] = [];
+  /** The ephemeral frames that were sent. */
+  readonly sentFrames: EphemeralFrame[] = [];
+  /** Stopping waits for this. */
+  stopped: Promise<void> = Promise.resolve();
   invite: string = ready.invite;
   outcome: Promise<SendOutcome> = Promise.resolve(ok('01900000-0000-7000-8000-000000000009'));
   mailbox: Peer['mailbox'] = UNUSED_MAILBOX;
@@ -58,18 +58,18 @@ export class FakePeer {
   }
 
   /** Emits an event from the newest peer, or from the one in this folder. */
-  tell(event: PeerEvent, folder = basename(this.options?.data ?? '')): void {
+  emit(event: PeerEvent, folder = basename(this.options?.data ?? '')): void {
     this.#listeners.get(folder)?.(event);
   }
 
   /** Finalises these entries at the newest peer, or at the one in this folder. */
   finalise(entries: readonly Entry[], folder = basename(this.options?.data ?? '')): void {
     this.stored.push(...entries);
-    this.tell({ kind: 'final', entries }, folder);
+    this.emit({ kind: 'final', entries }, folder);
   }
 
   fail(code: FatalCode): void {
-    this.tell({ kind: 'error', error: { code, message: 'words', fatal: true } });
+    this.emit({ kind: 'error', error: { code, message: 'words', fatal: true } });
   }
 
   readonly open = async (
@@ -85,12 +85,12 @@ export class FakePeer {
     const code = isTaken ? 'PORT_IN_USE' : (this.refusals.get(folder) ?? this.refusal);
     if (code !== null) return err({ code, message: 'words', fatal: true });
     const end = async (): Promise<void> => {
-      await this.left;
+      await this.stopped;
       this.closed += 1;
     };
     for (const event of this.early) onEvent(event);
     return ok({
-      messages: fakeMessages(() => this.outcome, this.payload),
+      messages: fakeMessages(() => this.outcome, this.sentTexts),
       ...fakeListsAndTopics(() => this.outcome),
       membership: fakeMembership(() => this.invite),
       history: {
@@ -106,13 +106,13 @@ export class FakePeer {
       files: NO_FILES,
       mailbox: this.mailbox,
       greetings: { whenStored: async () => {} },
-      decisionsFrom: () => NOTHING_DECIDED,
+      verdictsFrom: () => NO_VERDICTS,
       clocks: NO_CLOCKS,
-      sendPresence: (presence) => this.shown.push(presence),
+      sendEphemeral: (frame) => this.sentFrames.push(frame),
       status: () => this.status(this.stored.length),
       diagnose: () => Promise.resolve([]),
       setTraceListener: () => {},
-      leave: end,
+      stop: end,
       close: end,
     });
   };

@@ -77,7 +77,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     const session = this.#deps.manager.get(ref);
     if (session === null) return null;
     // The renderer saves as the user types, so this also drives the typing indicator.
-    session.presences.setTyping(text !== '');
+    session.presence.setTyping(text !== '');
     this.#draftOf(ref, topic).setText(text);
     this.#deps.onDraftChanged();
     return null;
@@ -93,7 +93,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
   saveDraftTarget({ draftTarget, group: ref, topic }: Args<'saveDraftTarget'>): null {
     const session = this.#deps.manager.get(ref);
     if (session === null) return null;
-    session.presences.setTyping(
+    session.presence.setTyping(
       draftTarget?.kind === 'edit' && draftTarget.typed !== draftTarget.text,
     );
     this.#deps.store.saveDraftTarget(ref, draftTarget, topic);

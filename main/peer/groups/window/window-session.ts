@@ -240,7 +240,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
     this.selectGroup({ group: ref });
     // The message may be in a topic other than the selected one.
-    await this.#deps.manager.get(ref)?.reading.state.showTopic({ topic: null });
+    await this.#deps.manager.get(ref)?.readTracker.state.showTopic({ topic: null });
     this.onGroupEvent(ref, { kind: 'message-wanted', payload: message });
   }
 

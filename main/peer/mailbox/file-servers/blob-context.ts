@@ -3,7 +3,7 @@ import { DAY_MS } from '../../../../shared/durations.ts';
 import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
-import type { MailRoster } from '../mail-roster.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { BlossomClient } from './blossom-client.ts';
 import type { JobPoolOwner } from './job-pool.ts';
@@ -14,7 +14,7 @@ export const RECHECK_MS = 2 * DAY_MS;
 export interface BlobContext extends JobPoolOwner {
   readonly client: BlossomClient;
   readonly directory: BlobDirectory;
-  readonly roster: MailRoster;
+  readonly topology: MailTopology;
   readonly self: PeerKey;
   readonly state: MailStore;
   readonly isOwnDevice: (key: PeerKey) => boolean;

@@ -36,7 +36,7 @@ type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'un
 
 export interface BlobServiceDeps
   extends
-    Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'roster' | 'state'>,
+    Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'state'>,
     Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
     Pick<HistorySenderDeps, 'composer' | 'store'>,
     Pick<HostParts, 'directories' | 'files' | 'identity'> {
@@ -75,12 +75,12 @@ export class BlobService implements FileMailer {
   #isClosed = false;
 
   constructor(deps: BlobServiceDeps) {
-    const { directories, folder, group, identity, logger, options, roster, state } = deps;
+    const { directories, folder, group, identity, logger, options, topology, state } = deps;
     const { allowed = [], isMetered } = options?.fileServers ?? {};
     this.#deps = deps;
     this.#context = {
       logger,
-      roster,
+      topology,
       state,
       client: new BlossomClient(allowed, identity.privateKey),
       directory: directories.blobs,
@@ -126,7 +126,7 @@ export class BlobService implements FileMailer {
   /** Whether a letter should go out for its blob section alone. */
   get isSectionDue(): boolean {
     const hasAny = this.#news.made > this.#news.posted || this.#historySender.offer !== null;
-    return hasAny && this.#deps.roster.others.length > 0;
+    return hasAny && this.#deps.topology.others.length > 0;
   }
 
   /** Call it whenever the mail is applied. Nothing starts before the first call, because that mail may have met the need. */
@@ -137,8 +137,8 @@ export class BlobService implements FileMailer {
 
   /** Adds the blob section to a letter. `isForAll`: every device will get the letter. */
   addSection(letter: Letter, isForAll: boolean): Letter {
-    const { roster, state } = this.#deps;
-    const recent = roster.fileServers.length === 0 ? [] : (this.#files?.sender.recent ?? []);
+    const { topology, state } = this.#deps;
+    const recent = topology.fileServers.length === 0 ? [] : (this.#files?.sender.recent ?? []);
     const blobs: BlobSection = {
       has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
       wants: state.data.blobs.wants,
@@ -147,7 +147,7 @@ export class BlobService implements FileMailer {
     };
     this.#news.composed = isForAll ? this.#news.made : this.#news.posted;
     // The welcome of an older app does not name the servers.
-    const choice = blobs.offer === null ? [] : (roster.fileServerChoice?.record ?? []);
+    const choice = blobs.offer === null ? [] : (topology.fileServerChoice?.record ?? []);
     return { ...letter, blobs, messages: letter.messages.concat(choice) };
   }
 
@@ -172,7 +172,7 @@ export class BlobService implements FileMailer {
   }
 
   onHolder(digest: string, device: PeerKey): void {
-    if (this.#deps.roster.fileServers.length === 0) return;
+    if (this.#deps.topology.fileServers.length === 0) return;
     const sent = this.#files?.local.index.sentWith(digest) ?? [];
     this.#trackHeld(
       device,
@@ -193,7 +193,7 @@ export class BlobService implements FileMailer {
   }
 
   mailOf(digest: string): FileMail | null {
-    if (this.#files === null || this.#deps.roster.fileServers.length === 0) return null;
+    if (this.#files === null || this.#deps.topology.fileServers.length === 0) return null;
     const { loader, local, sender } = this.#files;
     const sent = local.index.sentWith(digest);
     const file = sent.findLast(({ author }) => author === this.#context.self) ?? sent[0];
@@ -206,9 +206,9 @@ export class BlobService implements FileMailer {
 
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
   async reachesAllDevices(message: MessageId): Promise<boolean> {
-    const { roster, state } = this.#deps;
+    const { topology, state } = this.#deps;
     if (
-      roster.others.some(
+      topology.others.some(
         ({ member }) => deviceStateIn(state.data.blobs, member.key).isAble !== true,
       )
     )
@@ -260,12 +260,13 @@ export class BlobService implements FileMailer {
 
   #wakeWithin(ms: number): void {
     // No timer runs for a group that has never had file servers.
-    if (!this.#isClosed && this.#deps.roster.fileServerChoice !== null)
+    if (!this.#isClosed && this.#deps.topology.fileServerChoice !== null)
       this.#alarm.within(Math.max(ms, BATCH_MS));
   }
 
   #step(isFlushing: boolean): void {
-    if (this.#isClosed || !this.#hasReadMail || this.#deps.roster.fileServerChoice === null) return;
+    if (this.#isClosed || !this.#hasReadMail || this.#deps.topology.fileServerChoice === null)
+      return;
     const recent = this.#files?.sender.step() ?? [];
     this.#files?.loader.step();
     this.#historySender.step(isFlushing);

@@ -31,12 +31,12 @@ export class BlobUploader {
 
   /** Two, unless the group has only one server. */
   get copiesNeeded(): number {
-    return Math.min(COPIES, this.#context.roster.fileServers.length);
+    return Math.min(COPIES, this.#context.topology.fileServers.length);
   }
 
   /** How many of the group's servers have all parts. */
   copiesOf({ served, silent }: UploadState, partCount: number): number {
-    return this.#context.roster.fileServers.filter(
+    return this.#context.topology.fileServers.filter(
       (one) => served[one] === partCount && !silent.includes(one),
     ).length;
   }
@@ -46,12 +46,12 @@ export class BlobUploader {
    * one copy early; the next one also starts when a server stalls. Resolves with whether there are enough copies.
    */
   async upload(upload: UploadState, source: BlobSource): Promise<boolean> {
-    const { isClosed, roster, state } = this.#context;
+    const { isClosed, topology, state } = this.#context;
     const partsAt = (server: string): number => upload.served[server] ?? 0;
     const progress = (): number => Object.values(upload.served).reduce((a, b) => a + b, 0);
     const copying: Promise<void>[] = [];
     let copies = 0;
-    for (const server of roster.fileServers.toSorted((a, b) => partsAt(b) - partsAt(a))) {
+    for (const server of topology.fileServers.toSorted((a, b) => partsAt(b) - partsAt(a))) {
       if (copies >= this.copiesNeeded) break;
       const copy = this.#copyTo(server, upload, source).then(
         (isWhole) => void (copies += Number(isWhole)),
@@ -101,10 +101,10 @@ export class BlobUploader {
     upload: UploadState,
     source: BlobSource,
   ): Promise<Uint8Array | 'failed' | 'present'> {
-    const { client, isClosed, roster, state } = this.#context;
+    const { client, isClosed, topology, state } = this.#context;
     let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
     const hash = upload.parts[index];
-    if (hash === undefined || !roster.fileServers.includes(server)) return 'failed';
+    if (hash === undefined || !topology.fileServers.includes(server)) return 'failed';
     const mayBeThere = source.isRenewal || index < (upload.served[server] ?? 0);
     const isThere = mayBeThere ? await client.has(server, hash) : false;
     if (isClosed()) return 'failed';

@@ -58,8 +58,8 @@ export class FileLoader {
 
   /** Starts the downloads that are due, the smallest first. */
   step(): void {
-    const { announce, files, roster, state } = this.#deps;
-    const servers = roster.fileServers;
+    const { announce, files, topology, state } = this.#deps;
+    const servers = topology.fileServers;
     const wanted = (servers.length === 0 ? [] : files.exchange.wanted)
       .flatMap((digest) => this.#messagesOf(digest)[0] ?? [])
       .sort((a, b) => a.size - b.size);
@@ -116,12 +116,12 @@ export class FileLoader {
 
   /** A false pointer counts as `gone`. */
   async #loadFrom({ file, parts }: Candidate): Promise<Outcome> {
-    const { client, files, isClosed, roster } = this.#deps;
+    const { client, files, isClosed, topology } = this.#deps;
     const { digest, size } = file;
     const isStopped = (): boolean => isClosed() || !files.exchange.isWanted(digest);
     if (parts.length !== fileChunkCount(size)) return 'gone';
     const download = withReadAhead(parts.length, (index) =>
-      client.download(roster.fileServers, parts[index] ?? ''),
+      client.download(topology.fileServers, parts[index] ?? ''),
     );
     for (const index of parts.keys()) {
       if (files.blobs.holding(digest)?.hasChunk(index) === true) continue;

@@ -49,7 +49,7 @@ export class FileSender {
 
   /** Counts the user's files that an absent device lacks, and that are on no server or still on their way. */
   unpostedAmong(recent: readonly SentFile[]): number {
-    if (this.#deps.roster.fileServers.length === 0) return 0;
+    if (this.#deps.topology.fileServers.length === 0) return 0;
     const absent = this.#absent;
     return recent.filter((file) => {
       if (file.author !== this.#deps.self || !this.#isLacked(file, absent)) return false;
@@ -62,15 +62,15 @@ export class FileSender {
 
   /** Whether a device of another person has the file. */
   isDelivered(file: SentFile): boolean {
-    const { isOwnDevice, roster } = this.#deps;
-    return roster.others.some(({ member: { key } }) => !isOwnDevice(key) && this.#has(key, file));
+    const { isOwnDevice, topology } = this.#deps;
+    return topology.others.some(({ member: { key } }) => !isOwnDevice(key) && this.#has(key, file));
   }
 
   /** Null unless this is a recent file of the user. */
   mailOf(file: SentFile): FileMail | null {
-    const { roster, self, uploader } = this.#deps;
+    const { topology, self, uploader } = this.#deps;
     if (file.author !== self || !isRecent(file)) return null;
-    const keys = roster.others.map(({ member }) => member.key);
+    const keys = topology.others.map(({ member }) => member.key);
     const receivedBy = keys.filter((key) => this.#has(key, file));
     const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#supportsBlobs(key));
     const copies = this.#copiesOf(file);
@@ -81,7 +81,7 @@ export class FileSender {
       return { kind: copies === 0 ? 'unneeded' : 'stored', copies, receivedBy, awaitedBy };
     if (isShort && this.#wasTried(file)) return { kind: 'refused', copies, receivedBy, awaitedBy };
     const served = this.#uploadOf(file)?.served ?? {};
-    const bytes = roster.fileServers
+    const bytes = topology.fileServers
       .map((server) => Math.min(file.size, (served[server] ?? 0) * FILE_CHUNK_BYTES))
       .reduce((sum, one) => sum + one, 0);
     const fraction = Math.min(1, bytes / file.size / uploader.copiesNeeded);
@@ -90,12 +90,12 @@ export class FileSender {
 
   /** Starts the uploads that are due, the smallest first. Returns {@link recent}, which the same scan yields. */
   step(): readonly SentFile[] {
-    const { files, roster, self, state } = this.#deps;
+    const { files, topology, self, state } = this.#deps;
     for (const message of files.index.deleted) this.#discard(message);
-    const servers = roster.fileServers;
+    const servers = topology.fileServers;
     if (servers.length === 0) return this.recent;
     const wantedAt = new Map<number, number>();
-    for (const { member } of roster.others) {
+    for (const { member } of topology.others) {
       const { wantedAt: at, wants } = deviceStateIn(state.data.blobs, member.key);
       for (const id of ageOf(at) < RETENTION_MS ? wants : [])
         wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
@@ -129,7 +129,7 @@ export class FileSender {
   }
 
   #discard(message: MessageId): void {
-    const { directory, roster, self, state, uploader } = this.#deps;
+    const { directory, topology, self, state, uploader } = this.#deps;
     if (this.#discarded.has(message) || this.jobs.isRunning(message)) return;
     this.#discarded.add(message);
     const upload = state.data.blobs.files[message];
@@ -137,7 +137,7 @@ export class FileSender {
     delete state.data.blobs.files[message];
     if (upload !== undefined && upload.sentTo.length > 0) uploader.discard(upload);
     else if (own !== undefined)
-      uploader.discard({ parts: [...own.parts], sentTo: [...roster.fileServers] });
+      uploader.discard({ parts: [...own.parts], sentTo: [...topology.fileServers] });
   }
 
   #heldAmong(isChosen: (file: SentFile) => boolean): readonly SentFile[] {
@@ -150,7 +150,7 @@ export class FileSender {
   }
 
   get #absent(): readonly PeerKey[] {
-    return this.#deps.roster.absent
+    return this.#deps.topology.absent
       .map(({ member }) => member.key)
       .filter((key) => this.#supportsBlobs(key));
   }

@@ -79,8 +79,8 @@ export class HistoryLoader {
   }
 
   step(): void {
-    const { core, roster, spool, state } = this.#deps;
-    const [{ blobs }, servers] = [state.data, roster.fileServers.join()];
+    const { core, topology, spool, state } = this.#deps;
+    const [{ blobs }, servers] = [state.data, topology.fileServers.join()];
     blobs.offers = blobs.offers.filter(
       (one) => servers !== '' && ageOf(one.receivedAt) < RETENTION_MS,
     );
@@ -126,10 +126,10 @@ export class HistoryLoader {
 
   /** Reads a part from the spool, or else from a server. */
   async #runAt({ key, parts }: HistoryOffer, index: number): Promise<EntryRun | Failure> {
-    const { client, isClosed, roster, spool } = this.#deps;
+    const { client, isClosed, topology, spool } = this.#deps;
     const hash = parts[index] ?? '';
     const spooled = await spool.read(hash);
-    const part = spooled ?? (await client.download(roster.fileServers, hash));
+    const part = spooled ?? (await client.download(topology.fileServers, hash));
     if (isClosed()) return 'unreachable';
     if (typeof part === 'string') return part;
     if (spooled === null) await spool.write(hash, part);

@@ -99,10 +99,10 @@ export class HistorySender {
   }
 
   step(isFlushing: boolean): void {
-    const { roster, spool, state, wakeWithin } = this.#deps;
+    const { topology, spool, state, wakeWithin } = this.#deps;
     const { blobs, checkpoint } = state.data;
     if (checkpoint !== null && checkpoint.seq <= this.#commit) blobs.checkpoint = checkpoint;
-    const servers = roster.fileServers.join();
+    const servers = topology.fileServers.join();
     if (servers !== '') this.#shareCheckpoint(isFlushing);
     if (this.jobs.isRunning(JOB)) return;
     for (const one of blobs.histories)
@@ -118,7 +118,7 @@ export class HistorySender {
     if (servers === '') return;
     const due = this.#dueDevices;
     this.#dueAt =
-      due.length === 0 ? null : (this.#dueAt ?? monotonicNow() + staggerMsOf(roster.view));
+      due.length === 0 ? null : (this.#dueAt ?? monotonicNow() + staggerMsOf(topology.view));
     if (this.#dueAt === null) return;
     if (isFlushing || this.#dueAt <= monotonicNow())
       this.jobs.offer(JOB, '', () => this.#seal(due));
@@ -130,9 +130,9 @@ export class HistorySender {
    * only letters carry checkpoints.
    */
   #shareCheckpoint(isFlushing: boolean): void {
-    const { announce, core, roster, self } = this.#deps;
-    if (!core.isBound(self) || !roster.isPoster) return;
-    const [{ absent, others }, { at, seq, to }] = [roster, this.#lastCheckpointLetter];
+    const { announce, core, topology, self } = this.#deps;
+    if (!core.isBound(self) || !topology.isPoster) return;
+    const [{ absent, others }, { at, seq, to }] = [topology, this.#lastCheckpointLetter];
     const phones = others
       .filter((one) => !absent.includes(one) && !core.isBound(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
@@ -158,7 +158,7 @@ export class HistorySender {
   }
 
   #devicesAmong(recipients: readonly number[]): readonly PeerKey[] {
-    const keys = this.#deps.roster.others.map(({ member }) => member.key);
+    const keys = this.#deps.topology.others.map(({ member }) => member.key);
     return keys.filter((key) => recipients.includes(recipientOf(key)));
   }
 
@@ -171,13 +171,13 @@ export class HistorySender {
    * it can offer ends at the newest checkpoint that it holds.
    */
   get #dueDevices(): readonly PeerKey[] {
-    const { core, roster, self, state } = this.#deps;
+    const { core, topology, self, state } = this.#deps;
     const { blobs } = state.data;
     const end = Math.min(
       this.#commit,
       core.isBound(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
     );
-    return roster.absent
+    return topology.absent
       .map(({ member }) => member.key)
       .filter((key) => {
         const { isAble, isBehind, offeredAt, openOffer } = deviceStateIn(blobs, key);
@@ -258,7 +258,7 @@ export class HistorySender {
     for (const key of history.to) {
       const heardAt = state.data.members[key]?.heardAt ?? 0;
       const joinedAt =
-        this.#deps.roster.others.find(({ member }) => member.key === key)?.publishedAt ?? 0;
+        this.#deps.topology.others.find(({ member }) => member.key === key)?.publishedAt ?? 0;
       if (ageOf(Math.max(heardAt, joinedAt)) < RETENTION_MS)
         deviceStateIn(state.data.blobs, key).openOffer = null;
     }

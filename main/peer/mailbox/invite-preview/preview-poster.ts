@@ -13,7 +13,7 @@ import { hmac } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
 import { uncommittedInReplica } from '../../replica-host/history.ts';
-import type { MailRoster } from '../mail-roster.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { JoinPushes } from '../ringing.ts';
 import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
@@ -31,7 +31,7 @@ export interface InvitePreviewPosterDeps
   extends HighlightDeps, Pick<HostParts, 'core' | 'detached' | 'identity'> {
   readonly joinPushes: Omit<JoinPushes, 'ring'>;
   readonly relays: Pick<Relays, 'post'>;
-  readonly roster: Pick<MailRoster, 'relays'>;
+  readonly topology: Pick<MailTopology, 'relays'>;
   readonly state: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;
 }
 
@@ -88,8 +88,8 @@ export class InvitePreviewPoster {
 
   /** The used-up invites whose preview may still have a join push. A link shows its expiry, but not its remaining uses. */
   get #usedUp(): readonly OwnInvite[] {
-    const { joinPushes, roster, state } = this.#deps;
-    if (roster.relays.length === 0 || joinPushes.cacheKey() === null) return [];
+    const { joinPushes, topology, state } = this.#deps;
+    if (topology.relays.length === 0 || joinPushes.cacheKey() === null) return [];
     return this.#ownInvites.filter(
       ({ key, used, uses }) => key in state.invitePreviews && uses !== 0 && used >= uses,
     );
@@ -105,10 +105,10 @@ export class InvitePreviewPoster {
   }
 
   async #renew(invites: readonly OwnInvite[]): Promise<void> {
-    const { joinPushes, identity, roster, state } = this.#deps;
+    const { joinPushes, identity, topology, state } = this.#deps;
     const previews = state.invitePreviews;
     const preview =
-      invites.length === 0 || roster.relays.length === 0 ? null : await this.#compose();
+      invites.length === 0 || topology.relays.length === 0 ? null : await this.#compose();
     if (preview === null) return;
     const pushVersion = joinPushes.cacheKey();
     // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
@@ -138,13 +138,13 @@ export class InvitePreviewPoster {
     invite: OwnInvite,
     content: { preview: InvitePreview; digest: string } | null,
   ): Promise<void> {
-    const { joinPushes, identity, relays, roster, state } = this.#deps;
+    const { joinPushes, identity, relays, topology, state } = this.#deps;
     // Later than its predecessor, even if the clock was set back.
     const writtenAt = Math.max(wallNow(), (state.invitePreviews[invite.key]?.writtenAt ?? 0) + 1);
     const preview = content?.preview ?? { description: '', pins: [] };
     const dated = { preview, joinPushes: content ? joinPushes.make(invite.until) : [], writtenAt };
     const result = await relays.post({
-      relays: roster.relays,
+      relays: topology.relays,
       priority: () => 'receipt',
       signal: this.#abort.signal,
       build: () =>

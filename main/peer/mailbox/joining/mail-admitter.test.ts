@@ -35,7 +35,7 @@ test('the last of 25 devices waits for its turn, except with a request that it f
       },
     },
     outbox: { trySendAutomatic: vi.fn() },
-    roster: {
+    topology: {
       view: { self: 24, devices: Array.from({ length: 25 }, (_, key) => ({ member: { key } })) },
     },
     sealer: { canSealFor: () => true },

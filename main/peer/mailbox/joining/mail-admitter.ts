@@ -21,7 +21,7 @@ import {
   type Rendezvous,
   rendezvousOf,
 } from './join-request.ts';
-import type { MailRoster } from '../mail-roster.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import type { RelayItem } from '../../network/nostr-relays.ts';
 import type { MailStore } from '../mail-store.ts';
 
@@ -40,7 +40,7 @@ export interface MailAdmitterDeps {
   readonly directories: Pick<Directories, 'mail'>;
   readonly online: Pick<OnlinePeers, 'isConnected'>;
   readonly outbox: Outbox;
-  readonly roster: Pick<MailRoster, 'isForbiddenBrowser' | 'view'>;
+  readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'view'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
   readonly state: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
@@ -127,7 +127,7 @@ export class MailAdmitter {
     const isValid = isAuthenticRequest(request, rendezvous.invite, author);
     if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
     const isLive = this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_MS;
-    const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.roster.view) : 0);
+    const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.view) : 0);
     const received = { ...request, createdAt, dueAt };
     this.#requests.set(
       admission.who,
@@ -201,9 +201,10 @@ export class MailAdmitter {
 
   /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */
   #deliverGreetings(author: Member, messages: readonly Message[]): void {
-    const { core, group, roster } = this.#deps;
-    const isGenuine = (one: Message): boolean => group.isIntact(one) && group.isSigned(one);
-    const mayWrite = group.roster.isMember(author.key) && !roster.isForbiddenBrowser(author.key);
+    const { core, group, topology } = this.#deps;
+    const isGenuine = (one: Message): boolean =>
+      group.isIntact(one) && group.hasValidSignature(one);
+    const mayWrite = group.roster.isMember(author.key) && !topology.isForbiddenBrowser(author.key);
     if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
     // The replica must learn the member's name before the messages, so that the notification can show it.
     core.input({ kind: 'mail', mail: { kind: 'members', members: [author] } });

@@ -10,7 +10,7 @@ import { monotonicNow } from '../../clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import type { GroupState } from '../../replica-host/membership/group-state.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
-import type { MailRoster } from '../mail-roster.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import type { NoticePoster } from '../notice-poster.ts';
 
 /** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
@@ -28,7 +28,7 @@ export function listsRefusal(notice: Uint8Array, mark: Uint8Array): boolean {
 export interface RefusalNoticesDeps {
   readonly group: Pick<GroupState, 'known'>;
   readonly notices: Pick<NoticePoster, 'post'>;
-  readonly roster: Pick<MailRoster, 'isPoster'>;
+  readonly topology: Pick<MailTopology, 'isPoster'>;
 }
 
 export class RefusalNotices {
@@ -42,8 +42,8 @@ export class RefusalNotices {
   }
 
   add({ invite, who }: Admission): void {
-    const { group, roster } = this.#deps;
-    if (group.known !== null && roster.isPoster && this.#marks.size < MARKS_MAX)
+    const { group, topology } = this.#deps;
+    if (group.known !== null && topology.isPoster && this.#marks.size < MARKS_MAX)
       this.#marks.add(hexOf(refusalIdOf(group.known.id, invite.key, who)));
   }
 

@@ -36,7 +36,7 @@ test('a browser is told of the ban and not admitted by mail, and its invite stay
 
   peer = await mia.start({ invite, ...BROWSER });
   await until(() => expect(errorsOf(mia)).toContain('BROWSERS_FORBIDDEN'));
-  await peer.leave();
+  await peer.stop();
 
   await requestToJoin(ben, invite);
   const again = await ada.startAndRead();

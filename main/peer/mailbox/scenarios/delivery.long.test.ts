@@ -178,13 +178,13 @@ test.each([true, false])(
       const session = fakeSession({
         settings,
         stored: { readPending },
-        peer: { sendPresence: (frame) => started.peer?.sendPresence(frame) },
+        peer: { sendEphemeral: (frame) => started.peer?.sendEphemeral(frame) },
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
       const presence = {
         readTo: () => 0,
         pendingReads: () => tracker.pendingReads,
-        onPresence: (who, frame) => tracker.receive(who, frame),
+        onEphemeral: (who, frame) => tracker.receive(who, frame),
       };
       const peer = (started.peer = await person.start({ presence }));
       session.self = peer.status().key;

@@ -33,7 +33,7 @@ test('a file is uploaded long before the timeout, although the first server stal
   world.servers[0].habits.stalls = true;
   const peer = await ada.startAndRead();
   await sendFile(peer, randomBytes(900_000));
-  await peer.leave();
+  await peer.stop();
   await ada.start();
   await until(() => expect(world.servers[1].blobs.size).toBe(1));
 });
@@ -44,7 +44,7 @@ test('every file gets a first copy although the second server stalls', async () 
   world.servers[1].habits.stalls = true;
   const peer = await ada.startAndRead();
   for (let n = 0; n < 5; n++) await sendFile(peer, randomBytes(300_000 + n));
-  await peer.leave();
+  await peer.stop();
   await ada.start();
   await until(() => expect(world.servers[0].blobs.size).toBe(5));
 });
@@ -147,7 +147,7 @@ test('a history is offered after its first copy, although the second server stal
     await host.mailbox.flush();
     expect(stateOf(ada).blobs.histories.map(({ offer }) => offer)).toEqual([null, null]);
   });
-  await host.leave();
+  await host.stop();
   const peer = await cleo.start({ invite, ...PHONE });
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(last.seq));
 });

@@ -46,7 +46,7 @@ test('an interrupted upload and an interrupted download both go on where they st
   const message = await sendFile(peer, VIDEO);
   await expectMail(peer, message, { kind: 'refused', copies: 0 });
   await until(() => expect(peer.status().mailbox?.unposted).toBe(1));
-  await peer.leave();
+  await peer.stop();
   cutAfter(Infinity);
   await quit(await ada.startAndRead());
   // Of the six parts, each server may get those two again whose read-back was cut off.
@@ -57,7 +57,7 @@ test('an interrupted upload and an interrupted download both go on where they st
   peer = await ben.start();
   await expectMail(peer, message, { kind: 'unreachable' });
   expect(peer.files.stateOf(message)?.here).toBe(2 * FILE_CHUNK_BYTES);
-  await peer.leave();
+  await peer.stop();
   cutAfter(Infinity);
   // A slow disk: the stored parts are still being verified when the download begins.
   const [disk, read] = [Promise.withResolvers(), files.read];

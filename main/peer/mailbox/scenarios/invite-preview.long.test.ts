@@ -37,7 +37,7 @@ test('she sees the description and the pins as they last read, until she is in',
   const sees = () =>
     expect(guest.status().mailbox?.teaser).toEqual({ description: 'We sing', pins });
   await until(sees);
-  await guest.leave();
+  await guest.stop();
   guest = await mia.start({ invite });
   await until(sees);
 

@@ -73,7 +73,7 @@ test.each(['mail', 'a connection'])(
     peer = await ben.startAndRead();
     await until(() => expect(posted()).not.toEqual([]));
     await until(() => expect(peer.status().mailbox.mayLackExpiredMail).toBe(true));
-    await peer.leave();
+    await peer.stop();
 
     await quit(await ada.startAndRead());
     peer = await ben.start();

@@ -66,12 +66,12 @@ test('an invite admits by mail once and during its grace, and the others learn t
   peer = await late.start({ invite: inGrace.link });
   await until(() => expect(peer.status().mailbox?.state).toBe('on'));
   expect(JSON.stringify(late.events)).not.toContain('isRequestRefused');
-  await peer.leave();
+  await peer.stop();
 
   for (const [guest, link] of refused) {
     const waiting = await guest.start({ invite: link });
     await until(() => expect(waiting.status().mailbox?.isRequestRefused).toBe(true));
-    await waiting.leave();
+    await waiting.stop();
   }
   peer = await ada.start();
   const fresh = await linkOf(peer);
@@ -101,7 +101,7 @@ test('long after its invite has expired, a request waits for a new welcome or a 
   for (const guest of guests) {
     await until(() => expect(guest.status().mailbox?.isUnanswered).toBe(true));
     expect(guest.status().mailbox?.isRequestRefused).toBeUndefined();
-    await guest.leave();
+    await guest.stop();
   }
 
   host = await ada.startAndRead();
@@ -191,7 +191,7 @@ test('a peer that joined by mail under a voter’s id cannot fork with that id',
   peer = await twin.start({ invite });
   await until(() => expect(peer.status().commit).toBeGreaterThan(0));
   const { groupId } = peer.status();
-  await peer.leave();
+  await peer.stop();
 
   peer = await twin.start({ fork: { kind: 'create' } });
   expect(peer.status().groupId).toBe(groupId);

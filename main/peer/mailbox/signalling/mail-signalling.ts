@@ -54,7 +54,7 @@ export class MailSignalling implements Signalling {
     this.#responder?.close();
   }
 
-  exchange({ attempt, describe, signal }: OutgoingOffer): Promise<string | null> {
+  exchange({ attempt, createSdp, signal }: OutgoingOffer): Promise<string | null> {
     const { directory, keys, relays } = this.#deps;
     const { seal, tag } = this.#addressee();
     const replyKey = secureRandomBytes(KEY_BYTES);
@@ -81,7 +81,7 @@ export class MailSignalling implements Signalling {
         }),
       );
       const build = async (): Promise<OutgoingItem | null> => {
-        const sdp = over.signal.aborted ? null : await describe();
+        const sdp = over.signal.aborted ? null : await createSdp();
         if (sdp === null || over.signal.aborted) return null;
         clearTimeout(timer);
         timer = setTimeout(giveUp, ANSWER_MS);

@@ -4,7 +4,7 @@ import { isInviteUsable } from '../../../../shared/model.ts';
 import { wallNow } from '../../clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import { type Rendezvous, rendezvousOf } from '../joining/join-request.ts';
-import type { MailRoster } from '../mail-roster.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import type { HostParts } from '../../replica-host/host-parts.ts';
 import { memberTagOf } from './signals.ts';
 
@@ -29,31 +29,31 @@ export interface SignallingDirectory {
   readonly turn: () => { readonly place: number; readonly of: number };
 }
 
-export interface DirectoryDeps extends Pick<HostParts, 'group' | 'members' | 'status'> {
+export interface DirectoryDeps extends Pick<HostParts, 'group' | 'memberDescriber' | 'status'> {
   readonly invite: ParsedInviteLink | null;
-  readonly roster: MailRoster;
+  readonly topology: MailTopology;
 }
 
 export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
-  const { group, invite, members, roster, status } = deps;
+  const { group, invite, memberDescriber, topology, status } = deps;
   const computers = (): readonly MailDevice[] =>
-    roster.others.filter(({ member }) => !members.isLearner(member.key));
+    topology.others.filter(({ member }) => !memberDescriber.isLearner(member.key));
   return {
-    relays: () => (group.known === null ? (invite?.relays ?? []) : roster.relays),
+    relays: () => (group.known === null ? (invite?.relays ?? []) : topology.relays),
     memberTag: () => (group.known === null ? null : memberTagOf(group.known.id)),
     ownInvite: () =>
       group.known === null && invite !== null
         ? rendezvousOf(invite.group, invite.ticket.invite.key)
         : null,
     openInvites: () => {
-      const { known, roster: groupRoster } = group;
+      const { known, roster } = group;
       if (known === null) return [];
-      return [...groupRoster.invites.values()]
-        .filter((one) => isInviteUsable(one, wallNow()) && groupRoster.isMember(one.maker))
+      return [...roster.invites.values()]
+        .filter((one) => isInviteUsable(one, wallNow()) && roster.isMember(one.maker))
         .slice(-INVITES_MAX)
         .map(({ key }) => rendezvousOf(known.id, key));
     },
-    members: () => roster.others,
+    members: () => topology.others,
     computers,
     turn: () => {
       const { id, key, leader, peers } = status.current();

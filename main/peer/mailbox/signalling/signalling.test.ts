@@ -65,7 +65,7 @@ function world() {
     const answer = browser.exchange({
       attempt,
       signal,
-      describe: () => Promise.resolve('v=0 offer'),
+      createSdp: () => Promise.resolve('v=0 offer'),
     });
     await vi.advanceTimersByTimeAsync(16_000);
     return answer;

@@ -10,10 +10,10 @@ import { FEATURE, hasFeature } from '../../../../shared/features.ts';
 import { CONNECTION_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
 import {
-  decodePresence,
-  type Presence,
-  PRESENCE_KINDS_FROM,
-} from '../../../../shared/protocol/presence.ts';
+  decodeEphemeral,
+  type EphemeralFrame,
+  EPHEMERAL_KINDS_FROM,
+} from '../../../../shared/protocol/ephemeral.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Channel } from '../transport.ts';
 import { type Credentials, decodeCredentials } from './credentials.ts';
@@ -45,7 +45,7 @@ import {
   CLOSE_MS,
   CREDENTIALS_BYTES_MAX,
   HANDSHAKE_MS,
-  PRESENCES_A_SECOND,
+  EPHEMERAL_FRAMES_A_SECOND,
   SEND_BUFFER_BYTES_MAX,
   UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from '../limits.ts';
@@ -104,7 +104,7 @@ export interface ConnectionOwner {
   /** Bytes are arriving on an established connection; called at most every `ACTIVITY_REPORT_MS`. */
   readonly bytes: (connection: Connection) => void;
   readonly message: (connection: Connection, message: ProtocolMessage) => void;
-  readonly presence: (connection: Connection, presence: Presence) => void;
+  readonly ephemeral: (connection: Connection, ephemeral: EphemeralFrame) => void;
   /** Handles a segment of a relayed stream. False if it is malformed. */
   readonly relaySegment: (connection: Connection, payload: Uint8Array) => boolean;
   /** Handles a feature's frame. False if it is malformed. `content` is valid only during the call. */
@@ -144,8 +144,8 @@ export class Connection {
   #isAuthenticated = false;
   #hasReceivedConfirm = false;
   #hasSentConfirm = false;
-  /** Presence frames in the current one-second window, and the window's start. */
-  #presences = { count: 0, since: 0 };
+  /** Ephemeral frames in the current one-second window, and the window's start. */
+  #ephemeralFrames = { count: 0, since: 0 };
   /** The last feature frame that was flushed; its memory is reused. */
   #reusableFrame: Uint8Array | null = null;
   readonly #probes = new PingTracker(() => this.#write(PING_FRAME));
@@ -372,8 +372,8 @@ export class Connection {
     if (kind === FRAME.refuse) {
       this.#receiveRefuse(payload);
     } else if (this.#state === 'up') {
-      if (kind < PRESENCE_KINDS_FROM) this.#receiveMessage(payload);
-      else if (kind < CONNECTION_KINDS_FROM) this.#receivePresence(payload);
+      if (kind < EPHEMERAL_KINDS_FROM) this.#receiveMessage(payload);
+      else if (kind < CONNECTION_KINDS_FROM) this.#receiveEphemeral(payload);
       else this.#receiveConnectionFrame(kind, payload);
     } else if (this.#state === 'knock' && kind === FRAME.knock) {
       this.#receiveKnock(payload);
@@ -397,13 +397,13 @@ export class Connection {
     else this.refuse(badFrame(decoded.error));
   }
 
-  #receivePresence(payload: Uint8Array): void {
+  #receiveEphemeral(payload: Uint8Array): void {
     const now = this.lastReadAt;
-    if (now - this.#presences.since > 1_000) this.#presences = { count: 0, since: now };
-    this.#presences.count += 1;
-    const presence = decodePresence(payload);
-    if (presence === null || this.#presences.count > PRESENCES_A_SECOND) return;
-    this.#owner.presence(this, presence);
+    if (now - this.#ephemeralFrames.since > 1_000) this.#ephemeralFrames = { count: 0, since: now };
+    this.#ephemeralFrames.count += 1;
+    const ephemeral = decodeEphemeral(payload);
+    if (ephemeral === null || this.#ephemeralFrames.count > EPHEMERAL_FRAMES_A_SECOND) return;
+    this.#owner.ephemeral(this, ephemeral);
   }
 
   #receiveConnectionFrame(kind: number, payload: Uint8Array): void {

@@ -5,7 +5,7 @@
 
 export interface OutgoingOffer {
   /** Called at most once, when the offer can be sent. Null cancels it. */
-  readonly describe: () => Promise<string | null>;
+  readonly createSdp: () => Promise<string | null>;
   /** The number of failures since the last good connection. It rotates which computer answers first. */
   readonly attempt: number;
   readonly signal: AbortSignal;

@@ -86,7 +86,7 @@ export class WebRtcTransport implements Transport {
   async #offer(): Promise<Result<Channel, DialFailure>> {
     const made: PeerConnection[] = [];
     const answer = await this.#signalling.exchange({
-      describe: () => (made[0] = this.#connections.offer()).description,
+      createSdp: () => (made[0] = this.#connections.offer()).description,
       attempt: this.#backoff.failures,
       signal: this.#closing.signal,
     });

@@ -32,7 +32,7 @@ export async function startClub() {
       await asking.mailbox.flush();
       expect(asking.status().mailbox?.isRequestPosted).toBe(true);
     });
-    await asking.leave();
+    await asking.stop();
     const admitter = await openLaptop();
     await until(async () => {
       await admitter.mailbox.flush();

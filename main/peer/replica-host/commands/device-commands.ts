@@ -34,7 +34,7 @@ export interface DeviceCommandsDeps extends Pick<
   HostParts,
   'core' | 'group' | 'identity' | 'network' | 'outbox' | 'status'
 > {
-  readonly membership: Pick<MembershipCommands, 'describe' | 'inviteLinkOf'>;
+  readonly membership: Pick<MembershipCommands, 'toInviteView' | 'inviteLinkOf'>;
 }
 
 export interface Retiring {
@@ -90,7 +90,7 @@ export class DeviceCommands {
       return err(CLOSED_BEFORE_STORED);
     const [invite, link] = [group.roster.invites.get(made.key), membership.inviteLinkOf(ticket)];
     if (invite === undefined || link === null) return err(STILL_JOINING);
-    return ok({ ...membership.describe(invite), link });
+    return ok({ ...membership.toInviteView(invite), link });
   }
 
   #create(limits: InviteLimits): ReturnType<typeof createRecoveryInvite> {
@@ -105,7 +105,7 @@ export class DeviceCommands {
     const { group, membership } = this.#deps;
     return this.#deviceInvites()
       .filter(({ maker }) => group.isSelf(maker))
-      .map((invite) => membership.describe(invite));
+      .map((invite) => membership.toInviteView(invite));
   }
 
   /**
@@ -152,7 +152,7 @@ export class DeviceCommands {
     const invites = this.#deviceInvites()
       .filter((one) => one.device === 'recovery' && isInviteUsable(one, wallNow()))
       .filter(({ key, maker }) => lineage.has(maker) || usedInvites.has(key));
-    return { devices, invites: invites.map((invite) => membership.describe(invite)) };
+    return { devices, invites: invites.map((invite) => membership.toInviteView(invite)) };
   }
 
   /** The open invites for other people that a device has made. They end with its retirement. */
@@ -161,7 +161,7 @@ export class DeviceCommands {
     return [...group.roster.invites.values()]
       .filter((one) => one.maker === device && one.device === undefined)
       .filter((one) => isInviteUsable(one, wallNow()))
-      .map((invite) => membership.describe(invite));
+      .map((invite) => membership.toInviteView(invite));
   }
 
   #deviceInvites(): readonly InviteState[] {

@@ -100,10 +100,12 @@ export class MembershipCommands implements MembershipHandlers {
   /** All members' invites for other people, oldest first. */
   invites(): InviteView[] {
     const invites = [...this.#deps.group.roster.invites.values()];
-    return invites.filter(({ device }) => device === undefined).map((one) => this.describe(one));
+    return invites
+      .filter(({ device }) => device === undefined)
+      .map((one) => this.toInviteView(one));
   }
 
-  describe(invite: InviteState): InviteView {
+  toInviteView(invite: InviteState): InviteView {
     const { group, identity } = this.#deps;
     const { device, isRevoked, key, madeAt, maker, nonce, until, used, uses } = invite;
     const canDeriveLink = maker === identity.publicKey && nonce !== null && device !== 'recovery';

@@ -168,7 +168,7 @@ export class OwnAdditions {
     const payload = payloadOf(addition.body);
     if ('message' in payload && this.#additions.get(payload.message)?.has(addition.id) === true)
       return payload.message;
-    return this.#deps.group.isSigned(addition) ? this.track(addition) : null;
+    return this.#deps.group.hasValidSignature(addition) ? this.track(addition) : null;
   }
 
   /**

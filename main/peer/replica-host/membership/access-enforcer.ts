@@ -6,17 +6,17 @@ import { RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
 import { monotonicNow } from '../../clock.ts';
 import type { Refusal } from '../../network/connections.ts';
-import { fatalError } from '../runtime/refusals.ts';
+import { fatalError } from '../runtime/refusal-handler.ts';
 import type { GroupParts } from '../group-parts.ts';
 import { WAIT } from './admission-refusals.ts';
-import type { Learners } from './learners.ts';
+import type { LearnerEnforcer } from './learner-enforcer.ts';
 import { decodeRemovalEvidence, type RemovalEvidence } from './removal-evidence.ts';
 
 export interface AccessEnforcerDeps extends Pick<
   GroupParts,
   'core' | 'directories' | 'group' | 'lifecycle' | 'network' | 'online' | 'status'
 > {
-  readonly learners: Learners;
+  readonly learnerEnforcer: LearnerEnforcer;
 }
 
 /**
@@ -152,7 +152,7 @@ export class AccessEnforcer {
       const refusal = group.known?.admissionControl.refusalIfRemoved(key) ?? null;
       if (refusal !== null) this.#disconnect(id, refusal);
     }
-    this.#deps.learners.enforce();
+    this.#deps.learnerEnforcer.enforce();
     const former = new Set([...directories.profile.departed, ...removed.keys()]);
     const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;

@@ -24,7 +24,10 @@ interface Situation {
 }
 
 function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
-  const roster = new Roster(founder.publicKey, { isSigned: () => true, verify: verifySignature });
+  const roster = new Roster(founder.publicKey, {
+    hasValidSignature: () => true,
+    verify: verifySignature,
+  });
   const control = new AdmissionControl(testGroup, {
     roster,
     commitIndex: () => 1,

@@ -33,7 +33,7 @@ test('a device links through another member, has the name and rights of its pers
   const ada = laptop.peer.status().key;
   const { link } = valueOf(await laptop.peer.devices.makeInvite({ kind: 'link' }));
   await finalAt(ben.peer, laptop.peer.messages.sendText({ text: 'hello' }));
-  await laptop.peer.leave();
+  await laptop.peer.stop();
 
   const phone = await startVoter(3, { deviceLink: link, name: 'Phone' });
   expect(phone.events.find(({ kind }) => kind === 'ready')).toMatchObject({ person: ada });

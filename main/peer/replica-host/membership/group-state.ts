@@ -61,7 +61,7 @@ export class GroupState {
   /** This peer's public key. */
   readonly self: PeerKey;
   readonly learners = new LearnerDirectory(
-    (message) => this.isSigned(message),
+    (message) => this.hasValidSignature(message),
     () => this.roster,
   );
   readonly turnedAway = new TurnedAwayLog({
@@ -71,7 +71,7 @@ export class GroupState {
   });
   readonly #deps: GroupStateDeps;
   #known: KnownGroup | null = null;
-  #roster = new Roster(null, { isSigned: () => false, verify: verifySignature });
+  #roster = new Roster(null, { hasValidSignature: () => false, verify: verifySignature });
   #firstEntryHash: Uint8Array | null = null;
   /** Null for a founder. */
   #joinCredentials: Credentials | null = null;
@@ -210,7 +210,7 @@ export class GroupState {
   }
 
   /** Verifies the author's signature. */
-  readonly isSigned = (message: Message): boolean =>
+  readonly hasValidSignature = (message: Message): boolean =>
     this.#known?.verifier.isSignedByAuthor(message) === true;
 
   /** See {@link RecordVerifier.isIntact}. */
@@ -229,7 +229,7 @@ export class GroupState {
   initialise(group: GroupIdentity): void {
     const { core, outbox } = this.#deps;
     const { roots } = group;
-    const checks = { isSigned: this.isSigned, verify: verifySignature };
+    const checks = { hasValidSignature: this.hasValidSignature, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
     const admissionControl = new AdmissionControl(group, {
       roster: this.#roster,

@@ -117,7 +117,9 @@ export class InviteCredentials {
       return true;
     return (
       evidence !== undefined &&
-      this.#heldInvites().some((held) => verifyInvalidInviteProof(held, evidence, isSigned))
+      this.#heldInvites().some((held) =>
+        verifyInvalidInviteProof(held, evidence, hasValidSignature),
+      )
     );
   }
 
@@ -137,6 +139,6 @@ function isSignedByMaker({ maker, signature, ...terms }: Invite): boolean {
   return verifySignature(maker, inviteSignedBytes(terms), signature);
 }
 
-function isSigned(origin: Uint8Array, message: Message): boolean {
+function hasValidSignature(origin: Uint8Array, message: Message): boolean {
   return new RecordVerifier(origin).isSignedByAuthor(message);
 }

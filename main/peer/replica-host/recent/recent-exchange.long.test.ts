@@ -44,7 +44,7 @@ describe('the limits of the exchange', () => {
       group: {
         roster: { isMember: () => isMember },
         isIntact: () => isIntact,
-        isSigned: () => true,
+        hasValidSignature: () => true,
       },
       network: {
         connections: {

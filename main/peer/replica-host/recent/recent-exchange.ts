@@ -98,7 +98,7 @@ export class RecentExchange {
     if (!frame.messages.every((message) => group.isIntact(message))) return false;
     this.#answeredTo = frame.commit;
     // A log may hold records with invalid signatures, so these are no fault of the sender.
-    void detached.addUnlessLogged(frame.messages.filter(group.isSigned));
+    void detached.addUnlessLogged(frame.messages.filter(group.hasValidSignature));
     return true;
   };
 

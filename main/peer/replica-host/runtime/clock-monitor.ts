@@ -27,7 +27,7 @@ export class ClockMonitor {
 
   /** Sends this computer's time to one peer, or to all. */
   sendTime(to?: PeerId): void {
-    this.#deps.network.sendPresence({ kind: 'clock', at: wallNow() }, to);
+    this.#deps.network.sendEphemeral({ kind: 'clock', at: wallNow() }, to);
   }
 
   receiveTime(from: PeerKey, at: number): void {

@@ -10,7 +10,7 @@ import {
   type PeerId,
   type PeerKey,
 } from '../../../../shared/model.ts';
-import type { Presence } from '../../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../../shared/protocol/ephemeral.ts';
 import {
   type Address,
   dhtKeyOf,
@@ -114,10 +114,10 @@ export class Diagnostics {
     ];
   }
 
-  /** Handles dial-back requests and results; false for any other presence. */
-  handlePresence(who: PeerKey, presence: Presence): boolean {
-    if (presence.kind === 'dial-back') void this.#dialBack(who);
-    else if (presence.kind === 'dial-back-result') this.#onDialBackResult?.(presence.isReached);
+  /** Handles dial-back requests and results; false for any other frame. */
+  handleEphemeral(who: PeerKey, frame: EphemeralFrame): boolean {
+    if (frame.kind === 'dial-back') void this.#dialBack(who);
+    else if (frame.kind === 'dial-back-result') this.#onDialBackResult?.(frame.isReached);
     else return false;
     return true;
   }
@@ -189,7 +189,7 @@ export class Diagnostics {
         clearTimeout(timer);
         resolve(isReached);
       };
-      this.#deps.network.sendPresence({ kind: 'dial-back' }, helper);
+      this.#deps.network.sendEphemeral({ kind: 'dial-back' }, helper);
     });
   }
 
@@ -201,7 +201,7 @@ export class Diagnostics {
     this.#dialledBackAt = now;
     const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
     const answers = await Promise.all(places.map((place) => network.probePort(place)));
-    this.#deps.network.sendPresence(
+    this.#deps.network.sendEphemeral(
       { kind: 'dial-back-result', isReached: answers.includes('answers') },
       member.id,
     );

@@ -23,7 +23,7 @@ export class Lifecycle {
   readonly #logger: Logger;
   #startError: PeerError | null = null;
   #isReadOnly = false;
-  #isLeaving = false;
+  #isStopping = false;
   #isClosing = false;
   #isMuted = false;
   #rollbackPromise: Epoch | null = null;
@@ -40,7 +40,7 @@ export class Lifecycle {
 
   /** The peer accepts no new messages from its user. */
   get rejectsCommands(): boolean {
-    return this.#isLeaving || this.#isClosing || this.#isReadOnly;
+    return this.#isStopping || this.#isClosing || this.#isReadOnly;
   }
 
   get isClosing(): boolean {
@@ -61,9 +61,9 @@ export class Lifecycle {
     return this.#rollbackPromise;
   }
 
-  enter(state: 'read-only' | 'leaving' | 'closing' | 'muted'): void {
+  enter(state: 'read-only' | 'stopping' | 'closing' | 'muted'): void {
     if (state === 'read-only') this.#isReadOnly = true;
-    else if (state === 'leaving') this.#isLeaving = true;
+    else if (state === 'stopping') this.#isStopping = true;
     else if (state === 'closing') this.#isClosing = true;
     else this.#isMuted = true;
     if (state === 'closing') this.timeouts.close();

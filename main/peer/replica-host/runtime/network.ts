@@ -3,7 +3,7 @@ import { network } from '#platform/network';
 import { must } from '../../../../shared/assert.ts';
 import { asLearner, OWN_FEATURES } from '../../../../shared/features.ts';
 import type { PeerError, PeerId, Reachability } from '../../../../shared/model.ts';
-import type { Presence } from '../../../../shared/protocol/presence.ts';
+import type { EphemeralFrame } from '../../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
@@ -107,9 +107,9 @@ export class PeerNetwork {
     return this.#deps.options.learner === true;
   }
 
-  /** Sends to the connected peer `to`, or by default to all. Presence is never stored. */
-  sendPresence(presence: Presence, to?: PeerId): void {
-    this.#connections?.sendPresence(presence, to);
+  /** Sends to the connected peer `to`, or by default to all. The frame is never stored. */
+  sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {
+    this.#connections?.sendEphemeral(frame, to);
   }
 
   /** With port 0 in the options, falls back to a free port if the folder's is taken. */

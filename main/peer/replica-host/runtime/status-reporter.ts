@@ -3,7 +3,7 @@ import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { PeerStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import { hexOf } from '../../bytes.ts';
 import type { GroupState } from '../membership/group-state.ts';
-import type { Members } from '../membership/members.ts';
+import type { MemberDescriber } from '../membership/member-describer.ts';
 import type { BaseParts } from '../base-parts.ts';
 import type { Directories } from '../directories.ts';
 import type { PeerNetwork } from './network.ts';
@@ -12,7 +12,7 @@ import { disconnectedStatus, joiningStatus } from './status.ts';
 export interface StatusReporterDeps extends Pick<BaseParts, 'core' | 'lifecycle'> {
   readonly directories: Pick<Directories, 'profile' | 'topics'>;
   readonly group: GroupState;
-  readonly members: Members;
+  readonly memberDescriber: MemberDescriber;
   readonly network: PeerNetwork;
   readonly mailbox: () => MailboxStatus | null;
   /** Adds pins, description and pictures. */
@@ -47,12 +47,12 @@ export class StatusReporter {
 
   /** Adds what the replica does not know. */
   extend(status: ReplicaStatus): PeerStatus {
-    const { directories, group, members, network } = this.#deps;
+    const { directories, group, memberDescriber, network } = this.#deps;
     const [direct, founder] = [group.roster.direct, group.known?.roots.founder];
     return this.#deps.withInfo({
       ...status,
       groupId: hexOf(group.known?.id ?? new Uint8Array(0)),
-      members: status.members.map((member) => members.describe(member, status)),
+      members: status.members.map((member) => memberDescriber.describe(member, status)),
       ...(group.person !== group.self && { person: group.person }),
       groupName: directories.profile.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),

@@ -209,7 +209,7 @@ export class TestApp {
   /** Reads to the end, as the window does. */
   read(name: string): void {
     const group = this.group(name);
-    group.reading.state.markRead({ seq: group.snapshot().conversation.seq });
+    group.readTracker.state.markRead({ seq: group.snapshot().conversation.seq });
   }
 
   async offerLink(route: LinkRoute = 'computer'): Promise<string> {

@@ -202,7 +202,7 @@ export async function requestToJoin(
     await peer.mailbox.flush();
     expect(peer.status().mailbox).toMatchObject({ state: 'joining', isRequestPosted: true });
   });
-  await peer.leave();
+  await peer.stop();
 }
 
 /** Quits once everything is on the relays. */
@@ -212,7 +212,7 @@ export async function quit(peer: Peer): Promise<void> {
     expect(peer.status().mailbox?.unposted).toBe(0);
     expect(peer.status().mailbox?.isTransferring).toBeUndefined();
   });
-  await peer.leave();
+  await peer.stop();
 }
 
 /** Puts the wall clock of all peers and relays ahead until the test ends. */

@@ -9,7 +9,7 @@ export interface DeviceSpan {
 }
 
 /** Outcomes that depend on the group's state, and cannot be read from a single entry. */
-export interface Decisions {
+export interface Verdicts {
   /** The group's forks. */
   readonly forks: readonly ForkPoint[];
   /** The removals that took effect. Others came too late, or their authors were not admins. */
@@ -28,12 +28,12 @@ export interface Decisions {
  * The person for whom a device wrote the entry at `seq`. It depends on no later entry, so that the result is the same
  * however much of the log has been read.
  */
-export function personAt({ devices }: Decisions, device: PeerKey, seq: Seq): PersonKey {
+export function personAt({ devices }: Verdicts, device: PeerKey, seq: Seq): PersonKey {
   const span = devices.get(device);
   return span !== undefined && span.from <= seq ? span.person : device;
 }
 
 /** Whether the entry at `seq` follows this device's retirement. */
-export function isRetiredAt({ devices }: Decisions, device: PeerKey, seq: Seq): boolean {
+export function isRetiredAt({ devices }: Verdicts, device: PeerKey, seq: Seq): boolean {
   return (devices.get(device)?.until ?? Infinity) < seq;
 }

@@ -1,5 +1,5 @@
 /**
- * Ephemeral presence frames: typing indicators, read receipts, reachability probes, clock readings and shared traces.
+ * Ephemeral frames: typing indicators, read receipts, reachability probes, clock readings and shared traces.
  * They go directly to connected peers and are outside the consensus protocol: the core never sees them, and they are
  * neither persisted nor forwarded.
  */
@@ -10,8 +10,8 @@ import { ByteReader } from './wire/byte-reader.ts';
 import { ByteWriter } from './wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from './wire/utf8.ts';
 
-export type Presence =
-  | TracePresence
+export type EphemeralFrame =
+  | TraceFrame
   /** Typing indicator, repeated every few seconds while the user types. */
   | { readonly kind: 'typing'; readonly isTyping: boolean }
   /** Read receipt: everything up to this seq has been on screen; 0 if the user does not share that. */
@@ -23,14 +23,14 @@ export type Presence =
   | { readonly kind: 'clock'; readonly at: number };
 
 /** Trace sharing: a member can inspect another peer's protocol activity if that peer allows it. */
-export type TracePresence =
+export type TraceFrame =
   /** Subscribes to the recipient's trace; repeated every few seconds while the subscription lasts. */
   | { readonly kind: 'trace-subscribe'; readonly isSubscribed: boolean }
   /** The sender's trace events (shared/trace) as JSON, and its clock. */
   | { readonly kind: 'trace-events'; readonly at: number; readonly eventsJson: string };
 
-/** First kind byte of presence frames. Connection-level frames start at 0xf0. */
-export const PRESENCE_KINDS_FROM = 0xe0;
+/** First kind byte of ephemeral frames. Connection-level frames start at 0xf0. */
+export const EPHEMERAL_KINDS_FROM = 0xe0;
 
 const TYPING = 0xe0;
 const HAS_READ = 0xe1;
@@ -43,52 +43,52 @@ const CLOCK = 0xe6;
 const shared = new ByteWriter();
 
 /** The payload of one frame, with `headroom` zero bytes in front for the caller's own header. */
-export function encodePresence(presence: Presence, headroom = 0): Uint8Array {
+export function encodeEphemeral(frame: EphemeralFrame, headroom = 0): Uint8Array {
   shared.reset(headroom);
-  switch (presence.kind) {
+  switch (frame.kind) {
     case 'typing':
       shared.u8(TYPING);
-      shared.u8(presence.isTyping ? 1 : 0);
+      shared.u8(frame.isTyping ? 1 : 0);
       break;
     case 'has-read':
       shared.u8(HAS_READ);
-      shared.u53(presence.seq);
-      if (presence.pending !== undefined) writePendingReads(shared, presence.pending);
+      shared.u53(frame.seq);
+      if (frame.pending !== undefined) writePendingReads(shared, frame.pending);
       break;
     case 'trace-subscribe':
       shared.u8(TRACE_SUBSCRIBE);
-      shared.u8(presence.isSubscribed ? 1 : 0);
+      shared.u8(frame.isSubscribed ? 1 : 0);
       break;
     case 'trace-events':
       shared.u8(TRACE_EVENTS);
-      shared.f64(presence.at);
-      shared.bytes(encodeUtf8(presence.eventsJson));
+      shared.f64(frame.at);
+      shared.bytes(encodeUtf8(frame.eventsJson));
       break;
     case 'dial-back':
       shared.u8(DIAL_BACK);
       break;
     case 'dial-back-result':
       shared.u8(DIAL_BACK_RESULT);
-      shared.u8(presence.isReached ? 1 : 0);
+      shared.u8(frame.isReached ? 1 : 0);
       break;
     case 'clock':
       shared.u8(CLOCK);
-      shared.f64(presence.at);
+      shared.f64(frame.at);
       break;
     default:
-      assertNever(presence, 'presence');
+      assertNever(frame, 'ephemeral frame');
   }
   return shared.take();
 }
 
 /** Returns null for an unknown or malformed frame, which is no reason to close the connection. */
-export function decodePresence(bytes: Uint8Array): Presence | null {
+export function decodeEphemeral(bytes: Uint8Array): EphemeralFrame | null {
   const reader = new ByteReader(bytes);
-  const presence = readPresence(reader);
-  return reader.error === null ? presence : null;
+  const frame = readEphemeral(reader);
+  return reader.error === null ? frame : null;
 }
 
-function readPresence(reader: ByteReader): Presence | null {
+function readEphemeral(reader: ByteReader): EphemeralFrame | null {
   switch (reader.u8()) {
     case TYPING:
       return { kind: 'typing', isTyping: reader.flag() };

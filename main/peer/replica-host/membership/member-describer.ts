@@ -19,7 +19,7 @@ import type { Directories } from '../directories.ts';
 import type { OnlinePeers } from '../runtime/online-peers.ts';
 import type { GroupState } from './group-state.ts';
 
-export interface MembersDeps {
+export interface MemberDescriberDeps {
   readonly directories: Pick<Directories, 'mail' | 'profile'>;
   readonly group: GroupState;
   readonly online: OnlinePeers;
@@ -28,11 +28,11 @@ export interface MembersDeps {
   readonly features: Features;
 }
 
-export class Members {
-  readonly #deps: MembersDeps;
+export class MemberDescriber {
+  readonly #deps: MemberDescriberDeps;
   #hasAnnouncedFeatures = false;
 
-  constructor(deps: MembersDeps) {
+  constructor(deps: MemberDescriberDeps) {
     this.#deps = deps;
   }
 

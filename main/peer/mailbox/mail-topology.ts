@@ -9,23 +9,23 @@ import { wallNow } from '../clock.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { Directories } from '../replica-host/directories.ts';
-import type { Members } from '../replica-host/membership/members.ts';
+import type { MemberDescriber } from '../replica-host/membership/member-describer.ts';
 import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import { addressOf } from './nostr/address.ts';
 
-export interface MailRosterDeps {
+export interface MailTopologyDeps {
   readonly core: Pick<CoreRunner, 'replica'>;
   readonly directories: Directories;
   readonly group: GroupState;
-  readonly members: Pick<Members, 'isLearner'>;
+  readonly memberDescriber: Pick<MemberDescriber, 'isLearner'>;
   readonly status: Pick<StatusReporter, 'current'>;
 }
 
-export class MailRoster {
-  readonly #deps: MailRosterDeps;
+export class MailTopology {
+  readonly #deps: MailTopologyDeps;
 
-  constructor(deps: MailRosterDeps) {
+  constructor(deps: MailTopologyDeps) {
     this.#deps = deps;
   }
 
@@ -51,8 +51,10 @@ export class MailRoster {
 
   /** Whether `key` is another member's browser, and those are forbidden. */
   isForbiddenBrowser(key: PeerKey): boolean {
-    const { group, members } = this.#deps;
-    return group.refusalForLearner(key) !== null && key !== group.self && members.isLearner(key);
+    const { group, memberDescriber } = this.#deps;
+    return (
+      group.refusalForLearner(key) !== null && key !== group.self && memberDescriber.isLearner(key)
+    );
   }
 
   get hasForbiddenBrowsers(): boolean {

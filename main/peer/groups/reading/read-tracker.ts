@@ -7,20 +7,20 @@ import { ReadMarkSync } from './read-mark-sync.ts';
 import { ReadState } from './read-state.ts';
 import type { SessionContext } from '../session/session-context.ts';
 
-export interface ReadingDeps {
+export interface ReadTrackerDeps {
   readonly notifier: Pick<Notifier, 'onRead'>;
-  readonly presences: Pick<PresenceTracker, 'onRead'>;
+  readonly presence: Pick<PresenceTracker, 'onRead'>;
 }
 
-export class Reading {
+export class ReadTracker {
   readonly state: ReadState;
   readonly sync: ReadMarkSync;
   readonly #session: SessionContext;
 
-  constructor(session: SessionContext, { notifier, presences }: ReadingDeps) {
+  constructor(session: SessionContext, { notifier, presence }: ReadTrackerDeps) {
     this.#session = session;
     this.state = new ReadState(session, () => {
-      presences.onRead();
+      presence.onRead();
       this.sync.onReadHere();
       notifier.onRead(session.ref);
       session.onCardChanged();

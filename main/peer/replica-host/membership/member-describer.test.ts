@@ -5,7 +5,7 @@ import { displayNamesOf } from '../../../../shared/names.ts';
 import { keyOf } from '../../../../shared/protocol/testing/entries.ts';
 import { Directories } from '../directories.ts';
 import { OnlinePeers } from '../runtime/online-peers.ts';
-import { Members } from './members.ts';
+import { MemberDescriber } from './member-describer.ts';
 
 /** Describes the members 2, 3 and so on, all called Olga. Each is admitted at a seq, or pending since a time. */
 function olgas(
@@ -19,10 +19,15 @@ function olgas(
   const roster = { admittedDevices, personOf, admins: new Set(), removed: new Map() };
   const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
   const directories = new Directories(group);
-  const members = new Members({ directories, group, online: new OnlinePeers({}), features: 0 });
+  const memberDescriber = new MemberDescriber({
+    directories,
+    group,
+    online: new OnlinePeers({}),
+    features: 0,
+  });
   vi.spyOn(directories.mail, 'hasKeys').mockReturnValue(hasMailKeys);
   return [...admittedDevices.keys()].map((key, at) =>
-    members.describe(
+    memberDescriber.describe(
       { id: at + 2, key, name: 'Olga', address: '', voter: false },
       { members: [], peers: [] },
     ),

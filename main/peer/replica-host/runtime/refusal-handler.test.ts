@@ -11,7 +11,7 @@ import {
   type JoinStage,
   type RefusalContext,
   versionError,
-} from './refusals.ts';
+} from './refusal-handler.ts';
 
 /** Every member that answers refuses, and is trusted. */
 const sure: RefusalContext = { isTrusted: true, isInviteInvalid: false, isUnanimous: true };

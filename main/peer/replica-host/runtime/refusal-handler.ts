@@ -142,15 +142,15 @@ export function fatalError(code: FatalCode, detail: string | null = null): PeerE
   return { code, message: message ?? code, fatal: true };
 }
 
-export interface RefusalsDeps extends Pick<
+export interface RefusalHandlerDeps extends Pick<
   GroupParts,
   'checkedOptions' | 'core' | 'group' | 'lifecycle' | 'status'
 > {
   readonly invite: InviteCredentials;
 }
 
-export class Refusals {
-  readonly #deps: RefusalsDeps;
+export class RefusalHandler {
+  readonly #deps: RefusalHandlerDeps;
   /** Seeds at which another group answers. */
   readonly #wrongSeeds = new Set<string>();
   readonly #reportedVersions = new Set<string>();
@@ -158,7 +158,7 @@ export class Refusals {
   #refusedSince: number | null = null;
   #hasReportedBan = false;
 
-  constructor(deps: RefusalsDeps) {
+  constructor(deps: RefusalHandlerDeps) {
     this.#deps = deps;
   }
 

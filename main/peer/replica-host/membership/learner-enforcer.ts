@@ -4,7 +4,7 @@ import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { LEARNER } from '../../../../shared/record/record-types.ts';
 import type { GroupParts } from '../group-parts.ts';
 
-export interface LearnersDeps extends Pick<
+export interface LearnerEnforcerDeps extends Pick<
   GroupParts,
   'core' | 'group' | 'network' | 'online' | 'outbox'
 > {
@@ -12,13 +12,13 @@ export interface LearnersDeps extends Pick<
   readonly isLearner: boolean;
 }
 
-export class Learners {
-  readonly #deps: LearnersDeps;
+export class LearnerEnforcer {
+  readonly #deps: LearnerEnforcerDeps;
   /** The learners that the replica knows of. */
   #reported: readonly Learner[] = [];
   #hasRecordedSelf = false;
 
-  constructor(deps: LearnersDeps) {
+  constructor(deps: LearnerEnforcerDeps) {
     this.#deps = deps;
   }
 
