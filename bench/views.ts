@@ -55,7 +55,7 @@ function open(views: ViewClient, store: LogStore): Opened {
   let look = (): void => {};
   const view = views.open({
     folder,
-    group: GROUP_ID,
+    origin: GROUP_ID,
     self: '00'.repeat(32),
     wasTruncated: false,
     read: async (from) => ({

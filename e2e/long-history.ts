@@ -79,7 +79,7 @@ export async function openHistory(folder: string, messages: number): Promise<Log
       ops: [
         { kind: 'promise', epoch },
         { kind: 'append', entries },
-        { kind: 'mark', seq },
+        { kind: 'commit', seq },
       ],
       urgent: true,
     });

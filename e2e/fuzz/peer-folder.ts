@@ -78,10 +78,10 @@ export function makeFolders(folder: string): Folders {
   write(
     { kind: 'promise', epoch: { number: 2, leader: 2 } },
     { kind: 'append', entries: log.slice(0, CHECKPOINTED) },
-    { kind: 'mark', seq: 6 },
+    { kind: 'commit', seq: 6 },
     { kind: 'add-pending', messages: [messageOf(90, 1), messageOf(91, 1, 90)], at: 'back' },
     { kind: 'last-own', id: idOf(91) },
-    { kind: 'know', peer: known },
+    { kind: 'known-peer', peer: known },
   );
   db.checkpoint();
   const file = join(folder, DATABASE_FILE);

@@ -337,6 +337,6 @@ function forgeEntry(folder: string, entryBehind: (log: Forged) => UnhashedEntry)
   const voters = durable.voterSets.at(-1)?.voters ?? [];
   const unhashed = { ...entryBehind({ group: group.id, last, voters }), seq: last.seq + 1 };
   const entry = { ...unhashed, hash: chainHash(last.hash, unhashed) };
-  store(db, { kind: 'append', entries: [entry] }, { kind: 'mark', seq: entry.seq });
+  store(db, { kind: 'append', entries: [entry] }, { kind: 'commit', seq: entry.seq });
   db.close();
 }

@@ -162,7 +162,7 @@ async function staysOpenForInvitees(
   if (unasked.length === 0) return false;
   for (const { ref } of unasked) store.updateGroupLater(ref, { hasSeenQuitWarning: true });
   const { close, detail, keep, message } = t.closing.door;
-  const names = unasked.map((group) => sanitizeLine(group.card().name));
+  const names = unasked.map((session) => sanitizeLine(session.card().name));
   return !(await confirm(window, sessionEnd, {
     message,
     detail: detail(names),

@@ -43,14 +43,14 @@ export interface ProtocolConfig {
   /** Time without a loss of leadership after which the delay resets to `yieldMs`. */
   readonly yieldResetMs: number;
   /**
-   * A peer counts as a newcomer for this long after it first becomes a voter, milliseconds: time for the members to
+   * A peer counts as a new voter for this long after it first becomes a voter, milliseconds: time for the members to
    * notice and remove it.
    */
-  readonly newcomerMs: number;
+  readonly newVoterMs: number;
   /** The founder's id if the user chooses none. The app then draws all ids, so none expresses who should lead (E17). */
   readonly appFounderId: PeerId;
   /**
-   * A new voter does not displace a leader for this long, milliseconds (E17). Null: `newcomerMs` in a group founded by
+   * A new voter does not displace a leader for this long, milliseconds (E17). Null: `newVoterMs` in a group founded by
    * `appFounderId`, no delay in any other.
    */
   readonly leadAfterMs: number | null;
@@ -112,7 +112,7 @@ export const defaultConfig: ProtocolConfig = {
   yieldMs: 2_000,
   yieldMaxMs: 60_000,
   yieldResetMs: 300_000,
-  newcomerMs: 3_600_000,
+  newVoterMs: 3_600_000,
   appFounderId: APP_FOUNDER_ID,
   leadAfterMs: null,
   resubmitMs: 2_000,
@@ -137,7 +137,7 @@ export const HEARTBEAT_MS_MIN = 20;
 
 /** How long a new voter waits before it may displace a leader, given the id of the group's founder (E17). */
 export function leadWaitMs(config: ProtocolConfig, founderId: PeerId | null): number {
-  return config.leadAfterMs ?? (founderId === config.appFounderId ? config.newcomerMs : 0);
+  return config.leadAfterMs ?? (founderId === config.appFounderId ? config.newVoterMs : 0);
 }
 
 /** The longest heartbeat interval that another peer may announce; that peer may run with the default interval. */

@@ -28,10 +28,13 @@ test.each([
     'add to pending, front: …000001',
   ],
   [{ kind: 'promise', epoch: epoch(4, 2) }, 'promise e4.2'],
-  [{ kind: 'mark', seq: 9 }, 'final 9'],
+  [{ kind: 'commit', seq: 9 }, 'final 9'],
   [{ kind: 'last-own', id: idOf(3) }, 'last own …000003'],
   [
-    { kind: 'know', peer: { member: memberOf(5), bound: true, promised: epoch(1, 1), nonce: 1 } },
+    {
+      kind: 'known-peer',
+      peer: { member: memberOf(5), bound: true, promised: epoch(1, 1), nonce: 1 },
+    },
     'know 5 bound',
   ],
 ] as const)('%j', (op, text) => {

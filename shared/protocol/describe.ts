@@ -205,8 +205,8 @@ export function describeReplica(inspection: Inspection, nameOf: NameOf = shortId
   const above =
     compareEpochs(promised, last.epoch) > 0 ? `, promised ${describeEpoch(promised)}` : '';
   const waiting = names([...inspection.pending], (id) => {
-    const place = inspection.pendingPlace(id);
-    return place === null ? nameOf(id) : `${place}:${nameOf(id)}`;
+    const position = inspection.provisionalPosition(id);
+    return position === null ? nameOf(id) : `${position}:${nameOf(id)}`;
   });
   return [
     `${describeRole(inspection)}${above}`,
@@ -267,11 +267,11 @@ export function describeWriteOp(op: WriteOp, nameOf: NameOf = shortId): string {
     }
     case 'promise':
       return `promise ${describeEpoch(op.epoch)}`;
-    case 'mark':
+    case 'commit':
       return `final ${op.seq}`;
     case 'last-own':
       return `last own ${nameOf(op.id)}`;
-    case 'know':
+    case 'known-peer':
       return `know ${op.peer.member.id}${op.peer.bound ? ' bound' : ''}`;
     default:
       return assertNever(op, 'write');

@@ -36,7 +36,7 @@ function inspection(
     tailFrom: 1,
     pending: pending.map(({ id }) => id),
     pendingMessage: (id) => pending.find((message) => message.id === id),
-    pendingPlace: () => null,
+    provisionalPosition: () => null,
     voterSets: [{ seq: 1, voters: [memberOf(1)] }],
     role: { kind: 'leaderless' },
     ...other,

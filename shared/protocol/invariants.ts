@@ -53,7 +53,7 @@ export function checkDelta(before: InvariantSnapshot, after: Inspection): string
   return null;
 }
 
-function checkPlaces({
+function checkPositions({
   promised,
   durablePromised,
   last,
@@ -124,7 +124,7 @@ export class InvariantChecker {
       if (broken !== null) return broken;
     }
     this.#before = invariantSnapshotOf(replica);
-    return checkPlaces(replica) ?? this.#checkLog(replica) ?? checkVoterSets(replica);
+    return checkPositions(replica) ?? this.#checkLog(replica) ?? checkVoterSets(replica);
   }
 
   #checkLog(replica: Inspection): string | null {

@@ -89,7 +89,11 @@ export class PeerState {
   /**
    * The established leader that the peer follows directly, and that can be followed through it; null if there is none.
    */
-  get relayed(): { readonly id: PeerId; readonly epoch: Epoch; readonly via: PeerId } | null {
+  get followedLeader(): {
+    readonly id: PeerId;
+    readonly epoch: Epoch;
+    readonly via: PeerId;
+  } | null {
     if (this.heartbeat?.established !== true) return null;
     const { leader, epoch } = this.heartbeat;
     return leader === null || leader === this.id ? null : { id: leader, epoch, via: this.id };

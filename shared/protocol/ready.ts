@@ -138,10 +138,10 @@ export type WriteOp =
     }
   | { readonly kind: 'promise'; readonly epoch: Epoch }
   /** Stores the commit index. */
-  | { readonly kind: 'mark'; readonly seq: Seq }
+  | { readonly kind: 'commit'; readonly seq: Seq }
   /** The id of the local user's latest message. */
   | { readonly kind: 'last-own'; readonly id: MessageId }
-  | { readonly kind: 'know'; readonly peer: KnownPeer };
+  | { readonly kind: 'known-peer'; readonly peer: KnownPeer };
 
 /** One atomic write: all of its ops or none survive a crash. */
 export interface Write {
@@ -277,7 +277,7 @@ export interface Inspection {
   /** The pending message with this id. */
   readonly pendingMessage: (id: MessageId) => Message | undefined;
   /** A message's position in the current provisional run; null if it has none. */
-  readonly pendingPlace: (id: MessageId) => number | null;
+  readonly provisionalPosition: (id: MessageId) => number | null;
   /** Voter sets in the log, the newest last. */
   readonly voterSets: readonly VoterSet[];
   readonly role: Readonly<RoleState>;

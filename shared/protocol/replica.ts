@@ -202,9 +202,9 @@ export class Replica {
     return canDecideWithout(this.#state, who);
   }
 
-  /** True for a peer that has been a voter for less than `newcomerMs`, whether or not it may lead yet. */
+  /** True for a peer that has been a voter for less than `newVoterMs`, whether or not it may lead yet. */
   isNewVoter(who: PeerKey): boolean {
-    return isNewerThan(this.#state, who, this.#state.config.newcomerMs);
+    return isNewerThan(this.#state, who, this.#state.config.newVoterMs);
   }
 
   /** False if the heartbeat of `peer` reports that it does not hear `other`. */
@@ -231,7 +231,7 @@ export class Replica {
       tailFrom: s.log.first,
       pending: s.pending.ids(),
       pendingMessage: (id) => s.pending.get(id),
-      pendingPlace: (id) => s.ordering.places.get(id) ?? null,
+      provisionalPosition: (id) => s.ordering.positions.get(id) ?? null,
       voterSets: s.log.voterSets,
       role: s.role,
     };

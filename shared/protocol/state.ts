@@ -133,7 +133,7 @@ export class ReplicaState {
     yieldUntil: 0,
   };
   readonly ordering: ReadonlyPart<Ordering> = {
-    places: new Map(),
+    positions: new Map(),
     held: new Map(),
     heldIds: new Set(),
     heldBytes: 0,
@@ -188,7 +188,7 @@ export class ReplicaState {
       unheardSince: new Map(),
       evictions: new Map(),
       former: new Set(),
-      newcomers: new Map(),
+      voterSince: new Map(),
       awakeSince: 0,
       bound: known?.bound === true && known.member.id === self.id,
       joinAskedAt: null,
@@ -311,9 +311,12 @@ export function logSummary(s: ReplicaState): LogSummary {
 }
 
 /** The leader that can be followed through this peer; null if there is none or its history has diverged. */
-export function leaderThrough(s: ReplicaState, { relayed }: PeerState): PeerState['relayed'] {
-  if (relayed === null || relayed.id === s.self.id) return null;
-  return s.peers.get(relayed.id)?.diverged === true ? null : relayed;
+export function leaderThrough(
+  s: ReplicaState,
+  { followedLeader }: PeerState,
+): PeerState['followedLeader'] {
+  if (followedLeader === null || followedLeader.id === s.self.id) return null;
+  return s.peers.get(followedLeader.id)?.diverged === true ? null : followedLeader;
 }
 
 /**

@@ -46,7 +46,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
   };
 }
 
-/** The connected voter above the established leader whose newcomer delay ends first (E17); null if there is none. */
+/** The connected voter above the established leader whose new voter delay ends first (E17); null if there is none. */
 function nextTakeover(s: ReplicaState): Takeover | null {
   const leader = leaderOf(s);
   const waitMs = leadWaitMs(s.config, s.log.founderId);
@@ -54,7 +54,7 @@ function nextTakeover(s: ReplicaState): Takeover | null {
   if (waitMs === 0 || leader === null || !isEstablished) return null;
   const [next] = (newestVoterSet(s)?.voters ?? [])
     .filter(({ id }) => id > leader && isConnected(s, id))
-    .map(({ id, key }) => ({ id, until: (s.membership.newcomers.get(key) ?? Infinity) + waitMs }))
+    .map(({ id, key }) => ({ id, until: (s.membership.voterSince.get(key) ?? Infinity) + waitMs }))
     .filter(({ until }) => until > s.now)
     .sort((a, b) => a.until - b.until || b.id - a.id);
   if (next === undefined) return null;

@@ -314,7 +314,7 @@ export class Checkers {
     host.voterSetsAtCommit = [];
     for (const op of ops) {
       // Entries appended after the first advance of the commit index played no part in that decision.
-      if (op.kind === 'mark' && host.voterSetsAtCommit.length === 0)
+      if (op.kind === 'commit' && host.voterSetsAtCommit.length === 0)
         host.voterSetsAtCommit = host.openVoterSets;
       if (op.kind === 'cut')
         host.openVoterSets = host.openVoterSets.filter(({ seq }) => seq <= op.after);
@@ -410,7 +410,7 @@ export class Checkers {
    */
   onProvisional(host: Host, { id, after }: Message, inspection: Inspection): void {
     const { role } = inspection;
-    const n = inspection.pendingPlace(id);
+    const n = inspection.provisionalPosition(id);
     if (n === null || !('run' in role)) return;
     const { run: of } = role;
     // A Byzantine leader may give each follower a different order.
@@ -430,7 +430,7 @@ export class Checkers {
     if (role.kind !== 'leading-provisionally' || after === null) return;
     if (
       inspection.pendingMessage(after) !== undefined &&
-      (inspection.pendingPlace(after) ?? Infinity) > n
+      (inspection.provisionalPosition(after) ?? Infinity) > n
     ) {
       violated('provisional-order', `${id} has a place before an earlier message of its author`);
     }

@@ -39,8 +39,8 @@ describe('Disk', () => {
     ['a gap', [{ kind: 'append', entries: [entry(4)] }]],
     ['a message twice', [{ kind: 'append', entries: [entry(3, 'm1')] }]],
     ['a cut below the mark', [{ kind: 'cut', after: 0 }]],
-    ['a mark that goes back', [{ kind: 'mark', seq: 0 }]],
-    ['a mark past the end', [{ kind: 'mark', seq: 3 }]],
+    ['a mark that goes back', [{ kind: 'commit', seq: 0 }]],
+    ['a mark past the end', [{ kind: 'commit', seq: 3 }]],
     ['a promise that goes down', [{ kind: 'promise', epoch: { number: 0, leader: 9 } }]],
     [
       'an entry above the promise',
@@ -48,13 +48,13 @@ describe('Disk', () => {
     ],
   ])('refuses %s', (_, ops) => {
     const disk = new Disk(HASH);
-    disk.apply(write(1, ...promised(entry(1), entry(2)), { kind: 'mark', seq: 1 }));
+    disk.apply(write(1, ...promised(entry(1), entry(2)), { kind: 'commit', seq: 1 }));
     expect(() => disk.apply(write(2, ...ops))).toThrow(Violation);
   });
 
   test('loads all uncommitted entries and as many final ones as requested', () => {
     const disk = new Disk(HASH);
-    disk.apply(write(1, ...promised(entry(1), entry(2), entry(3)), { kind: 'mark', seq: 2 }));
+    disk.apply(write(1, ...promised(entry(1), entry(2), entry(3)), { kind: 'commit', seq: 2 }));
     const { tail, tailPrev, commitIndex } = disk.load(1);
     expect({
       seqs: tail.map(({ seq }) => seq),

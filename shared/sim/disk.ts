@@ -121,7 +121,7 @@ export class Disk {
         }
         this.promised = op.epoch;
         break;
-      case 'mark':
+      case 'commit':
         if (op.seq < this.commitIndex)
           violated('mark', 'a lower mark was stored over a higher one');
         this.commitIndex = op.seq;
@@ -129,7 +129,7 @@ export class Disk {
       case 'last-own':
         this.lastOwn = op.id;
         break;
-      case 'know':
+      case 'known-peer':
         this.known.set(op.peer.member.key, op.peer);
         break;
     }

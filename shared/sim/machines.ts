@@ -238,7 +238,7 @@ export abstract class SimCluster {
     const ops: readonly WriteOp[] = [
       { kind: 'promise', epoch: entry.epoch },
       { kind: 'append', entries: [entry] },
-      { kind: 'mark', seq },
+      { kind: 'commit', seq },
     ];
     disk.apply({ number: 0, ops, urgent: true });
   }

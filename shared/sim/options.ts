@@ -271,8 +271,8 @@ export function withLearners(options: SimOptions): SimOptions {
  * means a delay.
  */
 function groupThatWaits(waitMs: number, [founderId]: readonly PeerId[]): Partial<ProtocolConfig> {
-  if (waitMs === LEAD_AT_ONCE_MS) return { newcomerMs: NEVER_MS };
-  return { newcomerMs: waitMs, appFounderId: must(founderId, 'a group has a founder') };
+  if (waitMs === LEAD_AT_ONCE_MS) return { newVoterMs: NEVER_MS };
+  return { newVoterMs: waitMs, appFounderId: must(founderId, 'a group has a founder') };
 }
 
 function drawIds(random: Random, count: number): readonly PeerId[] {

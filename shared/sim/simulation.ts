@@ -57,7 +57,7 @@ export class Simulation extends SimCluster {
         ops: [
           { kind: 'promise', epoch: entry.epoch },
           { kind: 'append', entries: [entry] },
-          { kind: 'mark', seq: 1 },
+          { kind: 'commit', seq: 1 },
         ],
         urgent: true,
       });

@@ -6,7 +6,7 @@ import type { CompleteFile } from './complete-file.ts';
 import { firstFrameFile } from './first-frame.ts';
 
 /** A message's file; null unless it is fully downloaded. */
-export type FindFile = (group: string, message: string) => CompleteFile | null;
+export type FindFile = (ref: string, message: string) => CompleteFile | null;
 
 /** The parts of an attachment's URL: `/GROUP/MESSAGE`, and the options `large`, `moving` and `avatar`. */
 export interface AttachmentUrl {
@@ -22,8 +22,8 @@ export async function viewableFile(
   { pathname, searchParams }: AttachmentUrl,
   find: FindFile,
 ): Promise<{ readonly file: CompleteFile; readonly type: string } | null> {
-  const [, group = '', message = ''] = pathname.split('/');
-  const whole = find(group, message);
+  const [, ref = '', message = ''] = pathname.split('/');
+  const whole = find(ref, message);
   if (whole === null) return null;
   if (
     searchParams.has('avatar') &&

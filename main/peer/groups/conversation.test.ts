@@ -16,7 +16,7 @@ function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...op
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
   const conversation = new Conversation({
     folder,
-    group: new Uint8Array(16).fill(7),
+    origin: new Uint8Array(16).fill(7),
     self: keyOf(1),
     commit: 1,
     readTo: 1,

@@ -102,7 +102,7 @@ export class Conversation {
   #closing: Promise<void> | null = null;
 
   constructor(deps: ConversationDeps) {
-    const { folder, group, wasTruncated, onFailed, self, views } = deps;
+    const { folder, origin, wasTruncated, onFailed, self, views } = deps;
     this.#deps = deps;
     this.unread = new UnreadTracker(deps, {
       pending: this.#pending,
@@ -124,7 +124,7 @@ export class Conversation {
       arrivals: this.#arrivalContext,
       readTo: this.unread.unreadAfterSeq,
     });
-    this.#view = views.open({ folder, group, wasTruncated, self, read, onChange, onFailed });
+    this.#view = views.open({ folder, origin, wasTruncated, self, read, onChange, onFailed });
   }
 
   /**

@@ -35,9 +35,9 @@ interface AppDiscoveryDeps {
    */
   readonly startsLate: boolean;
   /** Creates a single-use invite link; null if that is not possible now. */
-  readonly inviteTo: (group: GroupRef) => Promise<string | null>;
+  readonly inviteTo: (ref: GroupRef) => Promise<string | null>;
   /** An invite request under this name has arrived. */
-  readonly asked: (group: GroupRef, name: string) => void;
+  readonly asked: (ref: GroupRef, name: string) => void;
   /** A member has accepted this user's request, which was made under `name`. */
   readonly invited: (link: string, name: string) => void;
   readonly changed: () => void;
@@ -126,7 +126,7 @@ export class AppDiscovery {
       })),
       search: this.#search,
       asked: this.#ownRequest,
-      visible: [...this.#visible].map(([group, { until }]) => ({ group, until })),
+      visible: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
       asker:
         first === undefined
           ? null
@@ -140,17 +140,17 @@ export class AppDiscovery {
   }
 
   /** Announces the group's name for {@link VISIBLE_MS}, and takes invite requests meanwhile. */
-  async show(group: GroupRef, name: string): Promise<void> {
+  async show(ref: GroupRef, name: string): Promise<void> {
     const nearby = this.#nearby;
-    if (nearby === null || this.#visible.has(group)) return;
-    const hide = await nearby.show(name, (asker) => this.#decide(group, asker));
+    if (nearby === null || this.#visible.has(ref)) return;
+    const hide = await nearby.show(name, (asker) => this.#decide(ref, asker));
     // A double click, or discovery was turned off meanwhile.
-    if (this.#nearby !== nearby || this.#visible.has(group)) {
+    if (this.#nearby !== nearby || this.#visible.has(ref)) {
       hide();
       return;
     }
-    const timer = runtime.unref(setTimeout(() => this.hide(group), VISIBLE_MS));
-    this.#visible.set(group, {
+    const timer = runtime.unref(setTimeout(() => this.hide(ref), VISIBLE_MS));
+    this.#visible.set(ref, {
       until: wallNow() + VISIBLE_MS,
       hide: () => {
         clearTimeout(timer);
@@ -160,15 +160,15 @@ export class AppDiscovery {
     this.#deps.changed();
   }
 
-  hide(group: GroupRef): void {
-    this.#visible.get(group)?.hide();
-    this.#visible.delete(group);
+  hide(ref: GroupRef): void {
+    this.#visible.get(ref)?.hide();
+    this.#visible.delete(ref);
     this.#deps.changed();
   }
 
   /** Called at shutdown, and when discovery is turned off. */
   hideAll(): void {
-    for (const group of this.#visible.keys()) this.hide(group);
+    for (const ref of this.#visible.keys()) this.hide(ref);
   }
 
   /** Accepts or refuses a pending invite request. */
@@ -176,7 +176,7 @@ export class AppDiscovery {
     this.#inviteRequests.find((each) => each.id === id)?.answer(isAccepted);
   }
 
-  async #decide(group: GroupRef, asker: InviteRequester): Promise<string | null> {
+  async #decide(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
     if (
       this.#inviteRequests.length >= REQUESTS_MAX ||
       !this.#requestLimit.tryTake(performance.now())
@@ -184,31 +184,31 @@ export class AppDiscovery {
       return null;
     this.#lastId += 1;
     const id = this.#lastId;
-    this.#deps.asked(group, sanitizeLine(asker.name));
+    this.#deps.asked(ref, sanitizeLine(asker.name));
     const isAccepted = await new Promise<boolean>((answer) => {
-      this.#inviteRequests = [...this.#inviteRequests, { id, group, asker, answer }];
+      this.#inviteRequests = [...this.#inviteRequests, { id, group: ref, asker, answer }];
       void asker.gone.then(() => answer(false));
       this.#deps.changed();
     });
     this.#inviteRequests = this.#inviteRequests.filter((each) => each.id !== id);
     this.#deps.changed();
-    return isAccepted ? this.#deps.inviteTo(group) : null;
+    return isAccepted ? this.#deps.inviteTo(ref) : null;
   }
 
   /** Sends an invite request to a visible group. Its progress appears in {@link view}. */
   async ask(id: string, name: string): Promise<void> {
     this.cancelRequest();
     const { signal } = this.#abort;
-    const group = this.#nearby?.groups().find((each) => each.id === id);
-    if (group === undefined) return;
+    const ref = this.#nearby?.groups().find((each) => each.id === id);
+    if (ref === undefined) return;
     const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
-      this.#ownRequest = { id, name: sanitizeLine(group.name), number, state };
+      this.#ownRequest = { id, name: sanitizeLine(ref.name), number, state };
       this.#deps.changed();
     };
     report('waiting');
     const shown = (number: string): void => report('waiting', number);
-    const answer = await network.askToJoin(group.place, name, { shown, signal });
+    const answer = await network.askToJoin(ref.place, name, { shown, signal });
     if (signal.aborted) return;
     if (answer.ok) {
       this.cancelRequest();

@@ -23,7 +23,7 @@ export interface GroupListener {
   /** An entry of the group list may have changed. */
   readonly onGroupsChanged: () => void;
   /** A new group could not be opened; its opener has the reason. */
-  readonly onOpenFailed?: (group: GroupSession) => void;
+  readonly onOpenFailed?: (session: GroupSession) => void;
   /** A group was removed from the list. */
   readonly onRemoved: (ref: GroupRef) => void;
   /** The last chance to write to the groups. The shutdown waits briefly for the result. */
@@ -35,7 +35,7 @@ export interface GroupManagerDeps extends Omit<
   'emit' | 'onCardChanged' | 'onOpenFailed'
 > {
   /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
-  readonly forgetInvite: (group: string) => Promise<void>;
+  readonly forgetInvite: (groupId: string) => Promise<void>;
 }
 
 /** How many groups open concurrently at startup. More would stall the window and the groups that are already open. */
@@ -91,10 +91,10 @@ export class GroupManager {
   /** The groups with messages or files of the user that no other peer has yet, with their counts. */
   get unreplicated(): readonly UnreplicatedCounts[] {
     return this.list()
-      .map((group) => ({
-        name: group.card().name,
-        ...unreplicatedMessagesOf(group),
-        files: group.unreplicatedFiles,
+      .map((session) => ({
+        name: session.card().name,
+        ...unreplicatedMessagesOf(session),
+        files: session.unreplicatedFiles,
       }))
       .filter(({ files, messages }) => files + messages > 0);
   }
@@ -131,9 +131,9 @@ export class GroupManager {
   }
 
   async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
-    const group = this.#listed.get(ref);
-    if (!this.#ended && group?.opener.isIdle === true)
-      await withTimeout(group.opener.open(opening), OPEN_SLOT_MS);
+    const session = this.#listed.get(ref);
+    if (!this.#ended && session?.opener.isIdle === true)
+      await withTimeout(session.opener.open(opening), OPEN_SLOT_MS);
   }
 
   /**
@@ -146,15 +146,15 @@ export class GroupManager {
     isAnyPort: boolean,
   ): Promise<Result<null, FormError>> {
     if (this.#ended) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
-    const group = this.#newGroup(ref);
-    this.#unlisted.add(group);
-    let opened = await group.opener.open(opening);
+    const session = this.#newGroup(ref);
+    this.#unlisted.add(session);
+    let opened = await session.opener.open(opening);
     if (!opened.ok && opened.error.code === 'PORT_IN_USE' && isAnyPort) {
-      opened = await group.opener.open({ ...opening, profile: { ...opening.profile, port: 0 } });
+      opened = await session.opener.open({ ...opening, profile: { ...opening.profile, port: 0 } });
     }
-    this.#unlisted.delete(group);
+    this.#unlisted.delete(session);
     if (!opened.ok) return opened;
-    this.#listed.set(ref, group);
+    this.#listed.set(ref, session);
     return ok(null);
   }
 
@@ -163,12 +163,12 @@ export class GroupManager {
    * first join request may still be in the mailbox, and a second key would admit the user twice.
    */
   renewJoin(join: StoredJoin): Promise<Result<null, FormError>> | null {
-    const group = this.get(join.ref);
-    if (group?.phase.kind !== 'joining') return null;
-    return group.opener.stopPeer().then(() => {
+    const session = this.get(join.ref);
+    if (session?.phase.kind !== 'joining') return null;
+    return session.opener.stopPeer().then(() => {
       if (this.#ended || this.get(join.ref) === null) return ok(null);
       this.#deps.store.rememberJoin(join);
-      return group.opener.open(resumeJoinParams(join));
+      return session.opener.open(resumeJoinParams(join));
     });
   }
 
@@ -183,24 +183,24 @@ export class GroupManager {
       .groups()
       .filter(isFor)
       .map(({ ref }) => this.get(ref));
-    return known.find((group) => group?.hasMembershipEnded === false) ?? null;
+    return known.find((session) => session?.hasMembershipEnded === false) ?? null;
   }
 
   /** Takes a group out of the list and leaves it. */
-  async drop(group: GroupSession, mode?: StopMode): Promise<void> {
-    this.#deps.store.forgetJoin(group.ref);
-    this.#listed.delete(group.ref);
-    this.#unlisted.add(group);
-    for (const listener of this.#listeners) listener.onRemoved(group.ref);
-    await group.opener.stopPeer(mode);
-    this.#unlisted.delete(group);
+  async drop(session: GroupSession, mode?: StopMode): Promise<void> {
+    this.#deps.store.forgetJoin(session.ref);
+    this.#listed.delete(session.ref);
+    this.#unlisted.add(session);
+    for (const listener of this.#listeners) listener.onRemoved(session.ref);
+    await session.opener.stopPeer(mode);
+    this.#unlisted.delete(session);
   }
 
   /** Leaves the group permanently and deletes all its local data. */
-  async leavePermanently(group: GroupSession): Promise<void> {
+  async leavePermanently(session: GroupSession): Promise<void> {
     const { forgetInvite, store, logger } = this.#deps;
-    const { ref } = group;
-    await this.drop(group, 'depart');
+    const { ref } = session;
+    await this.drop(session, 'depart');
     const id = store.group(ref)?.group;
     const aside = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
@@ -231,11 +231,11 @@ export class GroupManager {
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);
     const all = [...this.#listed.values(), ...this.#unlisted];
-    await Promise.all(all.map((group) => group.opener.stopPeer()));
+    await Promise.all(all.map((session) => session.opener.stopPeer()));
   }
 
   #newGroup(ref: GroupRef): GroupSession {
-    const group: GroupSession = new GroupSession(ref, {
+    const session: GroupSession = new GroupSession(ref, {
       ...this.#deps,
       emit: (event) => {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
@@ -243,17 +243,17 @@ export class GroupManager {
       onCardChanged: () => this.changed(),
       onOpenFailed: () => {
         this.#deps.store.forgetJoin(ref);
-        for (const listener of this.#listeners) listener.onOpenFailed?.(group);
+        for (const listener of this.#listeners) listener.onOpenFailed?.(session);
         this.changed();
       },
     });
-    return group;
+    return session;
   }
 }
 
-function isOnlyAdmitter(group: GroupSession): boolean {
-  const { open, phase, status } = group;
-  if (phase.kind !== 'open' || group.hasMembershipEnded || group.hasConnectedPeer) return false;
+function isOnlyAdmitter(session: GroupSession): boolean {
+  const { open, phase, status } = session;
+  if (phase.kind !== 'open' || session.hasMembershipEnded || session.hasConnectedPeer) return false;
   if (usesMailbox(status)) return false;
   const isUnreachable = isLoopbackHost(phase.self) && status?.anywhere === 'off';
   return !isUnreachable && (open?.invites.getInvites() ?? []).length > 0;

@@ -45,7 +45,7 @@ test.each<[string, Story, number | undefined]>([
   const nothing = (): void => undefined;
   const conversation = new Conversation({
     folder,
-    group: new Uint8Array(16),
+    origin: new Uint8Array(16),
     self: keyOf(1),
     commit: final,
     readTo: 1,

@@ -58,10 +58,10 @@ export interface NotifierDeps {
   /** Whether the window has the focus. */
   readonly isFocused: () => boolean;
   /** Whether this group is selected in the window. */
-  readonly isSelected: (group: GroupRef) => boolean;
+  readonly isSelected: (ref: GroupRef) => boolean;
   readonly show: (notification: DesktopNotification) => void;
   /** Withdraws a group's notification; null for the summary. */
-  readonly hide: (group: GroupRef | null) => void;
+  readonly hide: (ref: GroupRef | null) => void;
 }
 
 /** Messages queued for one notification, the newest last. */
@@ -118,12 +118,12 @@ export class Notifier {
    * Applies an edit, deletion or hiding. A queued message notifies with its edited text. A deleted or hidden one is
    * dropped from the queue, and its notification is withdrawn.
    */
-  onCorrection(group: GroupRef, change: Correction): void {
+  onCorrection(ref: GroupRef, change: Correction): void {
     const { author, kind, message } = change;
     if (kind === 'hiding' && !change.isHidden) return;
     const isTarget = (incoming: NotifiableMessage | undefined): incoming is NotifiableMessage =>
       incoming?.message === message && (kind === 'hiding' || incoming.by === author);
-    for (const batch of [this.#throttled.get(group), this.#held.get(group), this.#missed]) {
+    for (const batch of [this.#throttled.get(ref), this.#held.get(ref), this.#missed]) {
       const incoming = batch?.get(message);
       if (!isTarget(incoming)) continue;
       if (kind === 'edit') batch?.set(message, { ...incoming, text: change.text });
@@ -144,42 +144,42 @@ export class Notifier {
   }
 
   /** Notifies of an invite request from the local network. */
-  onInviteRequest(group: GroupRef, title: string, name: string): void {
+  onInviteRequest(ref: GroupRef, title: string, name: string): void {
     const { isFocused, settings, show } = this.#deps;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
     const body = t.nearby.wantsIn(previews ? name : t.common.somebody, sanitizeLine(title));
-    this.#shown.delete(group);
-    show({ title, body, group, message: null, isSummary: false });
+    this.#shown.delete(ref);
+    show({ title, body, group: ref, message: null, isSummary: false });
   }
 
   /** Notifies of an invitation to a direct chat, which has come through `group`. */
-  onChatInvitation(group: GroupRef, name: string): void {
+  onChatInvitation(ref: GroupRef, name: string): void {
     const { isFocused, settings, show } = this.#deps;
     const { notifications, previews } = settings();
     if (isFocused() || notifications === 'off') return;
     const body = t.direct.wantsToWrite(previews ? sanitizeLine(name) : t.common.somebody);
-    this.#shown.delete(group);
-    show({ title: 'Lockstep', body, group, message: null, isSummary: false });
+    this.#shown.delete(ref);
+    show({ title: 'Lockstep', body, group: ref, message: null, isSummary: false });
   }
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
-  onAdmitted(group: GroupRef, title: string): void {
+  onAdmitted(ref: GroupRef, title: string): void {
     const { isFocused, isSelected, settings, show } = this.#deps;
-    if ((isFocused() && isSelected(group)) || settings().notifications === 'off') return;
+    if ((isFocused() && isSelected(ref)) || settings().notifications === 'off') return;
     const words = { title: title === '' ? 'Lockstep' : sanitizeLine(title), body: t.joining.isIn };
-    this.#shown.delete(group);
-    show({ ...words, group, message: null, isSummary: false });
+    this.#shown.delete(ref);
+    show({ ...words, group: ref, message: null, isSummary: false });
   }
 
   /** Clears a group's notifications because the user has read it, on this device or on another. */
-  onRead(group: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
+  onRead(ref: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
     this.#lastReadWhere = where;
-    this.#held.delete(group);
+    this.#held.delete(ref);
     for (const [id, incoming] of this.#missed ?? [])
-      if (incoming.group === group) this.#missed?.delete(id);
-    this.#throttled.get(group)?.clear();
-    this.#hide(group);
+      if (incoming.group === ref) this.#missed?.delete(id);
+    this.#throttled.get(ref)?.clear();
+    this.#hide(ref);
   }
 
   /** Drops the notifications that are still waiting. */
@@ -199,18 +199,18 @@ export class Notifier {
     });
   }
 
-  #showOrQueue(group: GroupRef, batch: Batch): void {
-    const waiting = this.#throttled.get(group);
+  #showOrQueue(ref: GroupRef, batch: Batch): void {
+    const waiting = this.#throttled.get(ref);
     if (waiting !== undefined) {
       for (const [id, incoming] of batch) waiting.set(id, incoming);
       return;
     }
-    this.#show(group, batch);
+    this.#show(ref, batch);
     const queued: Batch = new Map();
-    this.#throttled.set(group, queued);
+    this.#throttled.set(ref, queued);
     this.#timeouts.after(THROTTLE_MS, () => {
-      this.#throttled.delete(group);
-      if (queued.size > 0) this.#showOrQueue(group, queued);
+      this.#throttled.delete(ref);
+      if (queued.size > 0) this.#showOrQueue(ref, queued);
     });
   }
 

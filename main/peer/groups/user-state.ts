@@ -80,14 +80,14 @@ export class UserState implements GroupListener {
    * Leaves a group permanently. The departure record reaches only online members, so notes inform the user's other devices
    * and a direct chat's partner.
    */
-  async announceAndLeave(group: GroupSession): Promise<void> {
-    const isDirect = group.status?.direct !== undefined;
-    const toDevices = this.devices.linked?.announceLeaving(group.ref);
+  async announceAndLeave(session: GroupSession): Promise<void> {
+    const isDirect = session.status?.direct !== undefined;
+    const toDevices = this.devices.linked?.announceLeaving(session.ref);
     const toPartner = isDirect
-      ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(group))
+      ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(session))
       : undefined;
     await withTimeout(Promise.all([toDevices, toPartner]), LEAVING_MS);
-    if (this.#manager.get(group.ref) === group) await this.#manager.leavePermanently(group);
+    if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
   }
 
   /** The user has written in a group or chat that has not admitted them yet. */
@@ -133,11 +133,11 @@ export class UserState implements GroupListener {
   }
 
   /** Removes the card of a group that has refused a device link. */
-  onOpenFailed(group: GroupSession): void {
-    const { failure } = group.opener;
+  onOpenFailed(session: GroupSession): void {
+    const { failure } = session.opener;
     const link = failure?.deviceLink ?? null;
     if (failure === null || link === null) return;
-    void this.#manager.drop(group);
+    void this.#manager.drop(session);
     this.devices.linked?.linking.onOpenFailed(link, failure.error);
     void this.#recovery.tryLoad(this.#logger).then((recovery) => recovery?.onOpenFailed(link));
   }

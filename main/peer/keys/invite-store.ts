@@ -34,8 +34,8 @@ function defaultFolder(): string {
 }
 
 /** Removes the invite to a group, given by its id in hex, if there is one. */
-export async function forgetInvite(group: string, folder = defaultFolder()): Promise<void> {
-  await files.remove(files.join(folder, `${group}${ENDING}`));
+export async function forgetInvite(groupId: string, folder = defaultFolder()): Promise<void> {
+  await files.remove(files.join(folder, `${groupId}${ENDING}`));
 }
 
 async function readNewest(folder: string, limit: number): Promise<readonly StoredInvite[]> {

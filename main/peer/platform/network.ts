@@ -14,7 +14,7 @@ export interface DhtOptions {
   /** `host:port` of the bootstrap nodes; null for those of the public DHT. */
   readonly bootstrap: readonly string[] | null;
   /** The group's id; null until this peer knows it. */
-  readonly group: () => Uint8Array | null;
+  readonly groupId: () => Uint8Array | null;
 }
 
 export interface Network {

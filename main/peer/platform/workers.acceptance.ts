@@ -53,7 +53,7 @@ export function describeWorkersContract(workers: Workers, newFolder: () => strin
     const port = workers.startViews();
     const source = {
       folder: newFolder(),
-      group: new Uint8Array(16),
+      origin: new Uint8Array(16),
       self: '00'.repeat(32),
       wasTruncated: false,
     };

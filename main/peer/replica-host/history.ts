@@ -140,7 +140,7 @@ export class History {
     const attached = new Set(found.map(({ id }) => id));
     const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
     return [
-      ...found.map((each) => this.toPendingMessage(each, inspection.pendingPlace(each.id))),
+      ...found.map((each) => this.toPendingMessage(each, inspection.provisionalPosition(each.id))),
       ...detached.map((each) => this.describeDetached(each)),
     ];
   }

@@ -100,14 +100,14 @@ export class LogDatabase {
         this.#state.promised_number = number;
         this.#state.promised_leader = leader;
       },
-      mark: (seq) => {
+      commit: (seq) => {
         this.#state.mark = seq;
       },
       lastOwn: (id) => {
         // A copy, so that the memory of the packed write can be freed.
         this.#state.last_own = new Uint8Array(id);
       },
-      know: (peer) => this.#know(peer),
+      knownPeer: (peer) => this.#saveKnownPeer(peer),
     };
   }
 
@@ -385,10 +385,10 @@ export class LogDatabase {
     return stateChecksumOf(this.#state, { pending: this.#pending.size, known: this.#known.size });
   }
 
-  #know(peer: KnownPeer): void {
+  #saveKnownPeer(peer: KnownPeer): void {
     const { member, bound, promised, nonce } = peer;
     this.#known.add(member.key);
-    this.#run.know.run(
+    this.#run.saveKnownPeer.run(
       bytesOfHex(member.key),
       member.id,
       member.name,

@@ -176,8 +176,8 @@ function chainStateBefore(
   seq: number,
 ): { hash: Uint8Array; number: number; leader: number } | null {
   if (seq === 1) {
-    const group = db.prepare('SELECT group_id FROM state').pluck().get() as Uint8Array | null;
-    return group === null ? null : { hash: groupHash(sha256, group), number: 0, leader: 0 };
+    const groupId = db.prepare('SELECT group_id FROM state').pluck().get() as Uint8Array | null;
+    return groupId === null ? null : { hash: groupHash(sha256, groupId), number: 0, leader: 0 };
   }
   const row = db
     .prepare('SELECT hash, epoch_number, epoch_leader FROM log WHERE seq = ?')

@@ -17,7 +17,7 @@ export interface LogStatements {
   readonly insertEntries: PackedInsert<EntrySpan>;
   readonly cut: SqlStatement;
   readonly saveState: SqlStatement;
-  readonly know: SqlStatement;
+  readonly saveKnownPeer: SqlStatement;
   readonly hasId: SqlStatement;
   readonly readOne: SqlStatement;
   readonly readByKind: Readonly<Record<Extract<EntryRange['only'], string>, SqlStatement>>;
@@ -50,7 +50,7 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
     saveState: db.prepare(
       'UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?, seal = ?',
     ),
-    know: db.prepare(
+    saveKnownPeer: db.prepare(
       `INSERT INTO known (key, id, name, address, bound, promised_number, promised_leader, nonce, crc)
        VALUES ${placeholders(9, 1)}
        ON CONFLICT (key) DO UPDATE SET id = excluded.id, name = excluded.name,

@@ -92,9 +92,9 @@ async function folderOf(log: readonly Entry[], pending: readonly Message[]): Pro
   driver.write(
     { kind: 'promise', epoch: { number: 9, leader: 9 } },
     { kind: 'append', entries: log.slice(1) },
-    { kind: 'mark', seq: log.length - 2 },
+    { kind: 'commit', seq: log.length - 2 },
     { kind: 'add-pending', messages: pending, at: 'back' },
-    { kind: 'know', peer: stranger },
+    { kind: 'known-peer', peer: stranger },
   );
   await driver.store.close();
   return folder;

@@ -208,10 +208,10 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
       { kind: 'promise', epoch: { number: 1, leader: 3 } },
       { kind: 'append', entries: log.slice(1, 33) },
       { kind: 'append', entries: log.slice(33) },
-      { kind: 'mark', seq: 30 },
+      { kind: 'commit', seq: 30 },
       { kind: 'last-own', id: idOf(39) },
-      { kind: 'know', peer: { ...known, nonce: 1 } },
-      { kind: 'know', peer: known },
+      { kind: 'known-peer', peer: { ...known, nonce: 1 } },
+      { kind: 'known-peer', peer: known },
     );
     await first.durable();
     const second = await reopen(open, first);
@@ -244,7 +244,7 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     first.write(
       { kind: 'promise', epoch: { number: 1, leader: 3 } },
       { kind: 'append', entries: log.slice(1) },
-      { kind: 'mark', seq: 50 },
+      { kind: 'commit', seq: 50 },
     );
     const byCount = await reopen(open, first, { entries: 5, bytes: 1_000 });
     const fifth = byCount.store.stored.durable;
@@ -266,7 +266,7 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     first.write(
       { kind: 'promise', epoch: { number: 2, leader: 3 } },
       { kind: 'append', entries: log.slice(1) },
-      { kind: 'mark', seq: 8 },
+      { kind: 'commit', seq: 8 },
     );
     first.write({ kind: 'cut', after: 8 }, { kind: 'append', entries: other.slice(8) });
     await first.durable();
@@ -367,7 +367,7 @@ export function describeLogStoreContract(fresh: () => OpenStore): void {
     const store = await open({ persisted: (upTo) => persisted(upTo), failed }, wideTail);
     await store.saveMetadata(metadata);
     await store.saveGroup(group, log[0] ?? null);
-    store.write({ number: 1, ops: [{ kind: 'mark', seq: 1 }], urgent: false });
+    store.write({ number: 1, ops: [{ kind: 'commit', seq: 1 }], urgent: false });
     expect(await stored).toBe(1);
     await store.close();
     const again = await drive(open);

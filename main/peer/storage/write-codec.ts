@@ -22,9 +22,9 @@ const OP = {
   append: 2,
   'add-pending': 3,
   promise: 4,
-  mark: 5,
+  commit: 5,
   'last-own': 6,
-  know: 7,
+  'known-peer': 7,
 } as const satisfies Record<WriteOp['kind'], number>;
 /** For `LogStore.erase`, which is no operation of the core. */
 const ERASE = 8;
@@ -71,9 +71,9 @@ export interface OpSink {
   ) => void;
   readonly erase: (packed: Uint8Array, deletion: MessageSpan) => void;
   readonly promise: (number: number, leader: number) => void;
-  readonly mark: (seq: number) => void;
+  readonly commit: (seq: number) => void;
   readonly lastOwn: (id: Uint8Array) => void;
-  readonly know: (peer: KnownPeer) => void;
+  readonly knownPeer: (peer: KnownPeer) => void;
 }
 
 /** Appends one operation to the writer. */
@@ -94,11 +94,11 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
     case 'promise':
       w.u53(op.epoch.number);
       return w.u32(op.epoch.leader);
-    case 'mark':
+    case 'commit':
       return w.u53(op.seq);
     case 'last-own':
       return w.uuid(op.id);
-    case 'know':
+    case 'known-peer':
       return packJson(w, op.peer);
     default:
       assertNever(op, 'write');
@@ -186,12 +186,12 @@ function unpackOp(c: Cursor, sink: OpSink): void {
       return sink.erase(c.packed, c.message());
     case OP.promise:
       return sink.promise(c.u53(), c.u32());
-    case OP.mark:
-      return sink.mark(c.u53());
+    case OP.commit:
+      return sink.commit(c.u53());
     case OP['last-own']:
       return sink.lastOwn(c.bytes(UUID_BYTES));
-    case OP.know:
-      return sink.know(c.known());
+    case OP['known-peer']:
+      return sink.knownPeer(c.known());
     default:
       throw new RangeError('unknown operation in a packed write');
   }

@@ -77,7 +77,7 @@ class Reader {
     verdicts = NO_VERDICTS,
   ) {
     this.follower = new Projector(
-      { folder, group: GROUP, self: keyOf(2) },
+      { folder, origin: GROUP, self: keyOf(2) },
       {
         requestEntries: (from) => {
           this.wanted.push(from);

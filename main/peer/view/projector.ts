@@ -176,7 +176,7 @@ export class Projector {
   }
 
   #open(): void {
-    this.#onDisk = ViewDatabase.open(this.#source.folder, this.#source.group);
+    this.#onDisk = ViewDatabase.open(this.#source.folder, this.#source.origin);
     this.#hasBegun = false;
     this.#emit(this.#onDisk, []);
     this.#advance();
@@ -190,7 +190,7 @@ export class Projector {
     this.#hasBegun = true;
     if (isFirst && commitIndex - onDisk.seq > LAG_THRESHOLD) {
       this.#inMemory = ViewDatabase.inMemory(
-        this.#source.group,
+        this.#source.origin,
         viewAfter(commitIndex - IN_MEMORY_ENTRIES),
       );
     }

@@ -24,7 +24,7 @@ import type { Clocks } from '../../../shared/view/written-at.ts';
 export interface ViewSource {
   /** The data folder, which also holds the view; must exist. */
   readonly folder: string;
-  readonly group: Uint8Array;
+  readonly origin: Uint8Array;
   /** The local user. */
   readonly self: PersonKey;
   /** The log was truncated since this view was last open, so its rows may be of another history. */

@@ -10,7 +10,7 @@ vi.mock('hyperdht', () => {
 
 test("a transport that can't load the DHT reports why, and fails its dials", async () => {
   const { privateKey } = createIdentity();
-  const carrier = createDhtTransport({ privateKey, bootstrap: [], group: () => null });
+  const carrier = createDhtTransport({ privateKey, bootstrap: [], groupId: () => null });
   const found = vi.fn<TransportOwner['found']>();
   const nothing = (): undefined => undefined;
   const owner = { enter: () => null, accepted: nothing, moved: nothing, failed: nothing, found };

@@ -22,7 +22,7 @@ afterAll(() => network.close());
 test('a member relays between two others, and survives when one of them vanishes', async () => {
   const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
   const { privateKey } = createIdentity();
-  const carrier = createDhtTransport({ privateKey, bootstrap, group: () => group.id });
+  const carrier = createDhtTransport({ privateKey, bootstrap, groupId: () => group.id });
   let [found, at] = [(): void => undefined, dhtAddress('')];
   const isFound = new Promise<void>((resolve) => (found = resolve));
   const host = { enter: () => null, accepted: () => undefined, failed: () => undefined };
@@ -74,7 +74,7 @@ test('the cached route of a destroyed stream is dropped', async () => {
     createDhtTransport({
       privateKey: createIdentity().privateKey,
       bootstrap: network.bootstrap,
-      group: () => null,
+      groupId: () => null,
     }),
   ) as [Transport, Transport];
   const at = await new Promise<Address>((resolve) => {
@@ -102,7 +102,7 @@ test('the cached route of a destroyed stream is dropped', async () => {
 /** Its `listen` resolves only once the peer is announced in the DHT; no test is about the time before. */
 function announced(privateKey: Uint8Array, group: Uint8Array | null): Transport {
   const { bootstrap } = network;
-  const transport = createDhtTransport({ privateKey, bootstrap, group: () => group });
+  const transport = createDhtTransport({ privateKey, bootstrap, groupId: () => group });
   return {
     ...transport,
     listen: (at, owner) =>

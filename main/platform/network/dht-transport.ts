@@ -230,7 +230,7 @@ class DhtTransport {
 
   /** The group's relay keys; null while the group is unknown. */
   #groupRelayKeys(): KeyPair | null {
-    const key = this.#options.group();
+    const key = this.#options.groupId();
     return key === null ? null : relayKeys(key);
   }
 }

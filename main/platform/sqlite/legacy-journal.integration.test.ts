@@ -44,9 +44,9 @@ describe('records', () => {
       { kind: 'append', entries: [{ ...message, kind: 'message', seq: 7, epoch, hash }] },
       { kind: 'add-pending', messages: [{ ...message, after: null }], at: 'front' },
       { kind: 'promise', epoch },
-      { kind: 'mark', seq: 7 },
+      { kind: 'commit', seq: 7 },
       { kind: 'last-own', id },
-      { kind: 'know', peer: { member, bound: true, promised: epoch, nonce: 9 } },
+      { kind: 'known-peer', peer: { member, bound: true, promised: epoch, nonce: 9 } },
     ];
     expect(writesIn(record, key)).toEqual(ok([packOps(ops)]));
   });

@@ -248,7 +248,7 @@ function leaderAgainst(s: ReplicaState, candidate: PeerState): PeerId | null {
   if (leader === null || leader === candidate.id) return null;
   const voterSet = newestVoterSet(s);
   const listed = voterSet !== null && isInVoterSet(voterSet.voters, candidate);
-  // The candidate's version or configuration may not apply the newcomer delay itself.
+  // The candidate's version or configuration may not apply the new voter delay itself.
   const isTooEarly = waitsToLead(s, candidate.key);
   return leader > candidate.id || !listed || isTooEarly ? leader : null;
 }
@@ -294,7 +294,7 @@ export function onPreVoteReply(
     case 'refuse':
       attempt.refusedFor = { leader: reply.leader, by: from };
       // This leader can be followed right away, whatever the other replies say.
-      if (s.peers.get(from)?.relayed?.id === reply.leader) attempt.awaited.clear();
+      if (s.peers.get(from)?.followedLeader?.id === reply.leader) attempt.awaited.clear();
       break;
     default:
       assertNever(reply, 'reply');
@@ -329,8 +329,8 @@ function decide(s: ReplicaState, attempt: PreVoting): void {
   if (count.quorum) return;
   // This peer was not refused but cannot win, so it follows its peers' leader and they forward its messages. If it
   // reaches a quorum, though, it can win the next round or resume its epoch.
-  const relayed = hearsQuorum(s) ? null : indirectLeader(s);
-  if (relayed !== null) becomeFollowing(s, relayed);
+  const indirect = hearsQuorum(s) ? null : indirectLeader(s);
+  if (indirect !== null) becomeFollowing(s, indirect);
   else maybeLeadProvisionally(s);
 }
 
@@ -358,8 +358,8 @@ function onRefused(s: ReplicaState, { leader, by }: { leader: PeerId; by: PeerId
   }
   postponeCampaign(s);
   const peer = s.peers.get(by);
-  const relayed = peer === undefined ? null : leaderThrough(s, peer);
-  if (relayed?.id === leader) becomeFollowing(s, relayed);
+  const indirect = peer === undefined ? null : leaderThrough(s, peer);
+  if (indirect?.id === leader) becomeFollowing(s, indirect);
 }
 
 interface VoteCount {
@@ -510,13 +510,13 @@ function maybeWin(s: ReplicaState, attempt: Preparing): void {
  * Fetches the rest of the most up-to-date promised log: from the end of this log, or after a mismatch from the commit
  * index.
  */
-function fetchRest(s: ReplicaState, attempt: Synchronising, from: 'end' | 'mark'): void {
-  const place = s.log.positionAt(from === 'end' ? s.log.last.seq : s.commitIndex);
+function fetchRest(s: ReplicaState, attempt: Synchronising, from: 'end' | 'commit'): void {
+  const position = s.log.positionAt(from === 'end' ? s.log.last.seq : s.commitIndex);
   attempt.request = nextRequest(s);
   send(s, attempt.owner, {
     kind: 'fetch',
     request: attempt.request,
-    after: must(place, 'the log from the commit index on is in memory'),
+    after: must(position, 'the log from the commit index on is in memory'),
     epoch: attempt.epoch,
   });
 }
@@ -529,7 +529,7 @@ export function onSynchronisingEntries(s: ReplicaState, from: PeerId, batch: Ent
   if (!batch.matched) {
     // The logs always match at the commit index, unless the source has promised another candidate since.
     if (batch.prev.seq === s.commitIndex) failAttempt(s);
-    else fetchRest(s, attempt, 'mark');
+    else fetchRest(s, attempt, 'commit');
     return;
   }
   const adoption = adopt(s, batch);

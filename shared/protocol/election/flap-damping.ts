@@ -1,6 +1,6 @@
 /**
  * Flap damping: a peer that lost leadership yields to a lower leader for an exponentially growing time, because a
- * flapping highest peer would otherwise cause two elections per flap (E11). A newcomer also yields until the members
+ * flapping highest peer would otherwise cause two elections per flap (E11). A new voter also yields until the members
  * have had time to notice it (E17). candidacy.ts and membership.ts hold the timers; this file decides what the peer
  * does meanwhile.
  */
@@ -25,7 +25,7 @@ function ledElsewhere(
   });
 }
 
-/** This peer must not displace a leader now: it recently lost leadership (E11) or is a newcomer (E17). */
+/** This peer must not displace a leader now: it recently lost leadership (E11) or is a new voter (E17). */
 export function letsOthersLead(s: ReplicaState): boolean {
   return s.now < s.candidacy.yieldUntil || (isSelfVoter(s) && waitsToLead(s, s.self.key));
 }
@@ -53,18 +53,18 @@ function wouldStrandFollower(s: ReplicaState): boolean {
 export function maybeYield(s: ReplicaState): void {
   if (s.attempt !== null || s.membership.leaving) return;
   if (s.now < s.candidacy.waitUntil || !yields(s)) return;
-  const relayed = indirectLeader(s);
-  if (relayed !== null) becomeFollowing(s, relayed);
+  const indirect = indirectLeader(s);
+  if (indirect !== null) becomeFollowing(s, indirect);
 }
 
 /** The established leader with the highest epoch that can be followed through another peer; null if there is none. */
-export function indirectLeader(s: ReplicaState): PeerState['relayed'] {
+export function indirectLeader(s: ReplicaState): PeerState['followedLeader'] {
   if (s.role.kind === 'following' || s.role.kind === 'leading') return null;
-  let newest: PeerState['relayed'] = null;
+  let newest: PeerState['followedLeader'] = null;
   for (const peer of s.peers.values()) {
-    const relayed = peer.reachable ? leaderThrough(s, peer) : null;
-    if (relayed === null) continue;
-    if (newest === null || compareEpochs(relayed.epoch, newest.epoch) > 0) newest = relayed;
+    const indirect = peer.reachable ? leaderThrough(s, peer) : null;
+    if (indirect === null) continue;
+    if (newest === null || compareEpochs(indirect.epoch, newest.epoch) > 0) newest = indirect;
   }
   return newest;
 }

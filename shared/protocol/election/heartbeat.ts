@@ -177,10 +177,10 @@ function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): vo
  * its messages would stay pending until it has a direct connection.
  */
 function maybeFollowThrough(s: ReplicaState, peer: PeerState): void {
-  const relayed = leaderThrough(s, peer);
-  if (relayed === null || !peer.connected || isSelfVoter(s)) return;
+  const indirect = leaderThrough(s, peer);
+  if (indirect === null || !peer.connected || isSelfVoter(s)) return;
   if (s.role.kind === 'following' || s.role.kind === 'leading') return;
-  becomeFollowing(s, relayed);
+  becomeFollowing(s, indirect);
 }
 
 /**

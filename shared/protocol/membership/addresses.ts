@@ -33,9 +33,9 @@ export function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
  */
 export function addressesToDial(s: ReplicaState): readonly Member[] {
   const { former } = s.membership;
-  const newcomers = isSelfVoter(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
+  const joining = isSelfVoter(s) ? [] : knownMembers(s, ({ member }) => member.address !== '');
   const dialsLearners = s.isLearner && !hasVoterConnection(s);
-  const others = [...knownMembers(s, ({ bound }) => bound), ...newcomers];
+  const others = [...knownMembers(s, ({ bound }) => bound), ...joining];
   return votersAnd(
     s,
     others.filter(({ key }) => !former.has(key) && (dialsLearners || !s.learners.has(key))),

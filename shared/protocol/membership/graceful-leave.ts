@@ -2,7 +2,7 @@
  * Graceful leave: the peer hands over leadership, asks to be removed from the voter set, and exits once the remaining
  * peers no longer need it.
  */
-import { VOTERS_KEPT, hearsNewcomer, isVoterConnected, isTimeToAsk } from './membership.ts';
+import { VOTERS_KEPT, hearsJoiningPeer, isVoterConnected, isTimeToAsk } from './membership.ts';
 import type { MembershipState } from './membership.ts';
 import { emit, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
@@ -52,7 +52,7 @@ function mayGo(s: ReplicaState): boolean {
   const voters = newestVoterSet(s)?.voters.length ?? 0;
   // Without a quorum nothing commits, so waiting is pointless. An established leader implies a quorum.
   const canDecide = s.role.kind === 'following' || hearsQuorum(s);
-  if (canDecide && leavesNewcomersAlone(s)) return false;
+  if (canDecide && strandsJoiningPeers(s)) return false;
   if (voters < VOTERS_KEPT) return nobodyStays(s);
   if (!canDecide) return true;
   const isAllFinal = s.pending.size === 0 && s.commitIndex === s.log.last.seq;
@@ -74,7 +74,7 @@ function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
 function hasHandedOver({ role, pending, ordering }: ReplicaState): boolean {
   if (role.kind === 'following') return pending.size === 0;
   if (role.kind !== 'following-provisionally') return true;
-  for (const id of pending.ids()) if (!ordering.places.has(id)) return false;
+  for (const id of pending.ids()) if (!ordering.positions.has(id)) return false;
   return true;
 }
 
@@ -106,7 +106,7 @@ function isVoteNeeded(s: ReplicaState): boolean {
  * connected voter has replied to the leave announcement: another voter may be leaving too, or may have met a joining
  * peer since its last heartbeat.
  */
-function leavesNewcomersAlone(s: ReplicaState): boolean {
+function strandsJoiningPeers(s: ReplicaState): boolean {
   const voters = newestVoterSet(s)?.voters ?? [];
   const stays = ({ connected, leaving }: PeerState): boolean => connected && !leaving;
   const others = voters.filter((voter) => voter.id !== s.self.id && isVoterConnected(s, voter));
@@ -116,7 +116,7 @@ function leavesNewcomersAlone(s: ReplicaState): boolean {
   const isJoining = (peer: PeerState): boolean =>
     !isInVoterSet(voters, peer) && !s.learners.has(peer.key);
   const isLinked = [...s.peers.values()].some((peer) => stays(peer) && isJoining(peer));
-  if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;
+  if (!isLinked && !peers.some((peer) => hearsJoiningPeer(s, peer))) return false;
   const staying = new Set(peers.filter(stays).map(({ id }) => id));
   return !isQuorum(voters, ({ id }) => staying.has(id));
 }

@@ -11,7 +11,7 @@ import { type Entry, EPOCH_ZERO, type PeerId, type PeerKey } from '../types.ts';
 /** Replaces the record of a peer and queues it for the disk. */
 export function saveKnownPeer(s: ReplicaState, peer: KnownPeer): void {
   (s.known as Map<PeerKey, KnownPeer>).set(peer.member.key, peer);
-  write(s, { kind: 'know', peer }, false);
+  write(s, { kind: 'known-peer', peer }, false);
 }
 
 /** The key to which an id is permanently bound; null while the id is free. */

@@ -63,8 +63,8 @@ export interface MembershipState {
   readonly evictions: Map<PeerId, number>;
   /** Members that have left permanently or were removed. */
   former: ReadonlySet<PeerKey>;
-  /** When this process first saw each key in a final voter set. Voters that it knew before are not newcomers. */
-  readonly newcomers: Map<PeerKey, number>;
+  /** When this process first saw each key in a final voter set. Voters that it knew before are not new voters. */
+  readonly voterSince: Map<PeerKey, number>;
   /** When this process last resumed after a pause. */
   awakeSince: number;
 
@@ -278,11 +278,11 @@ function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readon
   const { joins, leaves } = s.membership as MembershipState;
   // A JOIN may predate the voter set that bound its id to another key.
   for (const member of joins.values()) if (!mayUseId(s, member)) joins.delete(member.id);
-  const newcomers = [...joins.values()].filter(
+  const joining = [...joins.values()].filter(
     (member) => isFree(s, old, member.id) && isReadyToJoin(s, role, member),
   );
   // A learner adds only its successor: in a voter set of three, a leader of an older version would never remove the learner (E13).
-  const next = withNewcomers(s, old, s.isLearner && old.length > 1 ? [] : newcomers);
+  const next = withJoiningPeers(s, old, s.isLearner && old.length > 1 ? [] : joining);
   for (const { id, key } of old) if (!isInVoterSet(next, { id, key })) trackGone(s, id);
   for (const { id } of [...old, ...next]) joins.delete(id);
   leaves.clear();
@@ -296,13 +296,13 @@ function isFree(s: ReplicaState, old: readonly Member[], id: PeerId): boolean {
 }
 
 /** The old voter set plus as many joining peers as its quorum allows, minus the removable voters. */
-function withNewcomers(
+function withJoiningPeers(
   s: ReplicaState,
   old: readonly Member[],
-  newcomers: readonly Member[],
+  joining: readonly Member[],
 ): readonly Member[] {
-  for (let count = newcomers.length; ; count--) {
-    const added = newcomers.slice(0, count);
+  for (let count = joining.length; ; count--) {
+    const added = joining.slice(0, count);
     const gone = votersToRemove(s, old, added);
     const staying = old.filter(({ id }) => !gone.has(id)).map((voter) => renewed(s, voter));
     if (count === 0) return staying;
@@ -335,11 +335,11 @@ function votersToRemove(
 ): ReadonlySet<PeerId> {
   const spare = old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
   const lost = old.filter((voter) => isGone(s, voter) || hasResigned(s, voter)).map(({ id }) => id);
-  const replaced = old.filter(({ id }) => added.some((newcomer) => newcomer.id === id));
+  const replaced = old.filter(({ id }) => added.some((one) => one.id === id));
   const away = old.filter(({ id }) => isAway(s, id));
   const silent =
     added.length > 0 && isVoterLeaving(s, old) ? old.filter(({ id }) => isSilent(s, id)) : [];
-  const leaving = old.filter(({ id }) => s.membership.leaves.has(id) && !bridgesNewcomer(s, id));
+  const leaving = old.filter(({ id }) => s.membership.leaves.has(id) && !bridgesJoiningPeer(s, id));
   const inTurn = new Set([...replaced, ...away, ...silent, ...leaving].map(({ id }) => id));
   inTurn.delete(s.self.id);
   for (const id of lost) inTurn.delete(id);
@@ -362,13 +362,13 @@ function isVoterLeaving(s: ReplicaState, voters: readonly Member[]): boolean {
  * True if this leader is leaving too, and knows of a joining peer only from this voter's heartbeats. The voter must
  * then stay in the set: once it had exited, the leader would no longer know that it has to wait (E18).
  */
-function bridgesNewcomer(s: ReplicaState, id: PeerId): boolean {
+function bridgesJoiningPeer(s: ReplicaState, id: PeerId): boolean {
   const peer = s.peers.get(id);
-  return s.membership.leaving && peer?.connected === true && hearsNewcomer(s, peer);
+  return s.membership.leaving && peer?.connected === true && hearsJoiningPeer(s, peer);
 }
 
 /** This voter hears a joining peer to which this peer is not connected yet. */
-export function hearsNewcomer(s: ReplicaState, { heartbeat }: PeerState): boolean {
+export function hearsJoiningPeer(s: ReplicaState, { heartbeat }: PeerState): boolean {
   const voters = newestVoterSet(s)?.voters ?? [];
   const isKnown = (id: PeerId): boolean =>
     id === s.self.id ||
@@ -529,11 +529,11 @@ export function onMoved(s: ReplicaState, address: string): void {
 
 /**
  * Records when a key first appears in a final voter set. Other keys are skipped while this peer replays the history of
- * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no newcomer.
+ * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no new voter.
  */
 export function trackFirstVote(s: ReplicaState, key: PeerKey, voterSet: readonly Member[]): void {
-  const { bound, newcomers } = s.membership as MembershipState;
-  if (key === s.self.key ? voterSet.length > 1 : bound) newcomers.set(key, s.now);
+  const { bound, voterSince } = s.membership as MembershipState;
+  if (key === s.self.key ? voterSet.length > 1 : bound) voterSince.set(key, s.now);
 }
 
 /** True for a peer that has never been a voter, or first became one less than `ms` ago. */
@@ -543,7 +543,7 @@ export function isNewerThan(
   ms: number,
 ): boolean {
   if (known.get(key)?.bound !== true) return true;
-  const since = membership.newcomers.get(key);
+  const since = membership.voterSince.get(key);
   return since !== undefined && now - since < ms;
 }
 

@@ -17,7 +17,7 @@ export function commitTo(s: ReplicaState, seq: number): void {
   assert(seq <= s.log.last.seq, 'the commit index never passes the end of the log');
   const entries = s.log.slice(s.commitIndex + 1, seq);
   (s as { commitIndex: Seq }).commitIndex = seq;
-  write(s, { kind: 'mark', seq }, false);
+  write(s, { kind: 'commit', seq }, false);
   deliver(s, entries);
   dropProvisionalPositions(s, entries);
   for (const entry of entries) if (entry.kind === 'voters') onVoterSetFinal(s, entry);

@@ -50,7 +50,7 @@ export interface Ordering {
    * The position in the current provisional run of each message that is not final. At the run's leader, the map
    * iterates in that order.
    */
-  readonly places: Map<MessageId, number>;
+  readonly positions: Map<MessageId, number>;
   /** Messages held until their predecessor arrives, by the predecessor's id. */
   readonly held: Map<MessageId, Submission[]>;
   /** Ids of the held messages. */
@@ -96,18 +96,18 @@ export function takeStrangerTokens(
 
 /** Records a message's position in the current provisional run. */
 export function setProvisionalPosition(s: ReplicaState, id: MessageId, n: number): void {
-  (s.ordering as Ordering).places.set(id, n);
+  (s.ordering as Ordering).positions.set(id, n);
 }
 
 /** Discards all provisional positions at the end of a run. */
 export function clearProvisionalPositions(s: ReplicaState): void {
-  (s.ordering as Ordering).places.clear();
+  (s.ordering as Ordering).positions.clear();
 }
 
 /** Discards the provisional positions of entries that are now final. */
 export function dropProvisionalPositions(s: ReplicaState, entries: readonly Entry[]): void {
-  const { places } = s.ordering as Ordering;
-  if (places.size > 0) for (const { id } of entries) places.delete(id);
+  const { positions } = s.ordering as Ordering;
+  if (positions.size > 0) for (const { id } of entries) positions.delete(id);
 }
 
 /** Holds a message until its predecessor arrives; false if the buffer is full or already has it. */

@@ -103,7 +103,7 @@ export function leaderRoute(s: ReplicaState): PeerId | null {
  */
 function unorderedMessages(s: ReplicaState): readonly Message[] {
   const open = s.role.kind === 'following-provisionally' ? uncommittedMessages(s) : [];
-  return [...open, ...s.pending.sendable()].filter(({ id }) => !s.ordering.places.has(id));
+  return [...open, ...s.pending.sendable()].filter(({ id }) => !s.ordering.positions.has(id));
 }
 
 /** Messages in the log above the commit index. */
@@ -156,7 +156,7 @@ export function offerRun(s: ReplicaState, peer: PeerState): void {
   }
   if (peer.offered === role.run) return;
   peer.offered = role.run;
-  sendOffer(s, peer.id, [...s.ordering.places.keys()]);
+  sendOffer(s, peer.id, [...s.ordering.positions.keys()]);
 }
 
 /**
@@ -216,7 +216,7 @@ export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
   s.wanted.dropIfSilent(from, s.now - s.config.resubmitMs);
   if (role.kind === 'following-provisionally') {
     // The provisional leader sends messages together with their positions.
-    const lacks = (id: MessageId): boolean => !s.ordering.places.has(id) && !isFinal(s, id);
+    const lacks = (id: MessageId): boolean => !s.ordering.positions.has(id) && !isFinal(s, id);
     if (role.leader === from) ask(s, from, offer.ids.filter(lacks));
     return;
   }
@@ -295,10 +295,10 @@ export function onWant(s: ReplicaState, from: PeerId, want: Want): void {
   for (const id of want.ids) {
     const message = messageHeld(s, id, after);
     if (message === undefined) continue;
-    const n = run === null ? null : (s.ordering.places.get(id) ?? null);
+    const n = run === null ? null : (s.ordering.positions.get(id) ?? null);
     bytes += framedBytes(message.body);
     if (messages.length === 0) first = n;
-    else if (bytes > s.config.batchBytes || n !== placeAfter(first, messages.length)) break;
+    else if (bytes > s.config.batchBytes || n !== positionAfter(first, messages.length)) break;
     messages.push(message);
     if (messages.length === s.config.batchEntries) break;
   }
@@ -319,7 +319,7 @@ export function onMessageRead(s: ReplicaState, request: number, entries: readonl
   send(s, to, { kind: 'submit', messages });
 }
 
-function placeAfter(first: number | null, count: number): number | null {
+function positionAfter(first: number | null, count: number): number | null {
   return first === null ? null : first + count;
 }
 
@@ -367,7 +367,7 @@ function orderabilityOf(s: ReplicaState, message: Message): Orderability {
  */
 function precedes({ role, pending, ordering }: ReplicaState, id: MessageId): boolean {
   if (role.kind === 'leading') return false;
-  return role.kind === 'leading-provisionally' ? ordering.places.has(id) : pending.has(id);
+  return role.kind === 'leading-provisionally' ? ordering.positions.has(id) : pending.has(id);
 }
 
 /** Orders the submissions in sequence, as far as their predecessors allow. */
@@ -532,7 +532,7 @@ function sequence(s: ReplicaState, role: Leading, message: Message): void {
 }
 
 function orderProvisionally(s: ReplicaState, role: LeadingProvisionally, message: Message): void {
-  if (s.ordering.places.has(message.id)) return;
+  if (s.ordering.positions.has(message.id)) return;
   const n = role.next;
   role.next += 1;
   keepPending(s, message, n);

@@ -20,7 +20,7 @@ for (let i = 0; i < 512; i++) {
 }
 
 /** Offset of each byte's digits in the text. */
-const PLACES = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34] as const;
+const OFFSETS = [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34] as const;
 
 /** Writes the 16 bytes of `text` at `at`. Returns false if it is not a UUIDv7; the bytes written are then unspecified. */
 export function writeUuid(text: string, bytes: Uint8Array, at: number): boolean {
@@ -28,9 +28,9 @@ export function writeUuid(text: string, bytes: Uint8Array, at: number): boolean 
   if (text.charCodeAt(8) !== DASH || text.charCodeAt(13) !== DASH) return false;
   if (text.charCodeAt(18) !== DASH || text.charCodeAt(23) !== DASH) return false;
   for (let i = 0; i < UUID_BYTES; i++) {
-    const place = PLACES[i] as number;
-    const high = DIGIT[text.charCodeAt(place)] ?? 255;
-    const low = DIGIT[text.charCodeAt(place + 1)] ?? 255;
+    const offset = OFFSETS[i] as number;
+    const high = DIGIT[text.charCodeAt(offset)] ?? 255;
+    const low = DIGIT[text.charCodeAt(offset + 1)] ?? 255;
     if ((high | low) > 15) return false;
     bytes[at + i] = (high << 4) | low;
   }

@@ -112,7 +112,7 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/submission.ts',
-        find: "return role.kind === 'leading-provisionally' ? ordering.places.has(id) : pending.has(id);",
+        find: "return role.kind === 'leading-provisionally' ? ordering.positions.has(id) : pending.has(id);",
         replace: 'return pending.has(id);',
       },
     ],

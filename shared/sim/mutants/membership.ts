@@ -133,7 +133,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/graceful-leave.ts',
-        find: 'if (canDecide && leavesNewcomersAlone(s)) return false;',
+        find: 'if (canDecide && strandsJoiningPeers(s)) return false;',
         replace: '',
       },
     ],
@@ -147,7 +147,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/graceful-leave.ts',
-        find: 'if (!isLinked && !peers.some((peer) => hearsNewcomer(s, peer))) return false;',
+        find: 'if (!isLinked && !peers.some((peer) => hearsJoiningPeer(s, peer))) return false;',
         replace: 'if (!isLinked) return false;',
       },
     ],
@@ -161,7 +161,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: ' && !bridgesNewcomer(s, id)',
+        find: ' && !bridgesJoiningPeer(s, id)',
         replace: '',
       },
     ],

@@ -131,7 +131,9 @@ export class BrowserHost {
     this.#suspender = new PageSuspender({
       peers: user.devices.withReadMarkFlush(peers),
       demands: () =>
-        manager.list().map((group) => (this.#push.needsPage(group) ? 'needed' : demandOf(group))),
+        manager
+          .list()
+          .map((session) => (this.#push.needsPage(session) ? 'needed' : demandOf(session))),
     });
     const windowSession = new WindowSession({
       user,

@@ -38,10 +38,10 @@ export class LongHistories {
   /** A member cannot take part for long without the history, so declining it leaves the group. */
   async decide(ref: GroupRef, isWanted: boolean): Promise<void> {
     const { manager, store } = this.#options;
-    const [group, allow] = [manager().get(ref), this.#asked.get(ref)];
+    const [session, allow] = [manager().get(ref), this.#asked.get(ref)];
     this.#asked.delete(ref);
-    if (group === null || allow === undefined) return;
-    if (!isWanted) return manager().leavePermanently(group);
+    if (session === null || allow === undefined) return;
+    if (!isWanted) return manager().leavePermanently(session);
     files.documents.write(consentIn(store.folderOf(ref)), '');
     allow();
   }

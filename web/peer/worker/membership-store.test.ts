@@ -76,7 +76,7 @@ test('restores the key, the promise, own files, and own messages that are not fi
   });
   write({ kind: 'append', entries: [entry(final, 1), entry(file, 2), entry(cut, 3)] });
   write({ kind: 'cut', after: 2 }, { kind: 'append', entries: [entry(messageOf(5, 2), 3)] });
-  write({ kind: 'mark', seq: 3 }, { kind: 'promise', epoch }, { kind: 'last-own', id: idOf(4) });
+  write({ kind: 'commit', seq: 3 }, { kind: 'promise', epoch }, { kind: 'last-own', id: idOf(4) });
   await store.close();
   expect((await load()).stored).toMatchObject({
     metadata: METADATA,

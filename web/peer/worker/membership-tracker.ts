@@ -111,7 +111,7 @@ export class MembershipTracker {
       case 'cut':
         for (const own of this.#own.values()) if ((own.seq ?? 0) > op.after) own.seq = null;
         return;
-      case 'mark':
+      case 'commit':
         for (const [id, { isPinned, seq }] of this.#own) {
           if (!isPinned && seq !== null && seq <= op.seq) this.hasChanged = this.#own.delete(id);
         }
@@ -122,7 +122,7 @@ export class MembershipTracker {
       case 'last-own':
         this.#lastOwn = op.id;
         break;
-      case 'know':
+      case 'known-peer':
         this.#known.set(op.peer.member.key, op.peer);
         break;
     }
@@ -151,7 +151,7 @@ export function restoringOps({
 }: StoredMembership): readonly WriteOp[] {
   return [
     { kind: 'promise', epoch: promised },
-    ...known.map((peer) => ({ kind: 'know', peer }) as const),
+    ...known.map((peer) => ({ kind: 'known-peer', peer }) as const),
     { kind: 'add-pending', messages: own, at: 'back' },
     ...(lastOwn === null ? [] : [{ kind: 'last-own', id: lastOwn } as const]),
   ];

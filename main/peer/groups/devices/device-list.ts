@@ -33,7 +33,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
       isSelf: id === state.self.id,
       isOnline: entries.some(({ member, status }) => isConnected(status, member.key)),
       linkedAt: profile?.linkedAt ?? null,
-      groups: entries.map(({ group }) => ({ ref: group.ref, name: group.card().name })),
+      groups: entries.map(({ session }) => ({ ref: session.ref, name: session.card().name })),
       awaited: awaited.filter((each) => each === id).length,
       descendants: descendantsOf(id, all).filter((each) => ids.has(each)),
       isVouched: known?.isVouched === true || ancestors.includes(id),

@@ -43,17 +43,17 @@ export class DeviceSync {
     this.#notes = new NoteBus({
       channel: 'devices',
       schema: deviceNote,
-      cursorOf: ({ group }) => {
-        const { fork, notesFrom } = deviceStore.group(group.ref);
+      cursorOf: ({ session }) => {
+        const { fork, notesFrom } = deviceStore.group(session.ref);
         return { fork, from: notesFrom };
       },
-      onRead: ({ group }, { fork, from }) => {
+      onRead: ({ session }, { fork, from }) => {
         // The settings hold the read marks from these notes, and must be durable before the cursor.
         store.flush();
-        Object.assign(deviceStore.group(group.ref), { fork, notesFrom: from });
+        Object.assign(deviceStore.group(session.ref), { fork, notesFrom: from });
         deviceStore.save();
       },
-      handle: ({ group }, note) => this.#onNote(group.ref, note),
+      handle: ({ session }, note) => this.#onNote(session.ref, note),
       logger,
     });
   }
@@ -102,7 +102,7 @@ export class DeviceSync {
     if (unsent.length > 0 && !manager.hasEnded) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.state.isMoving) return;
     await this.#retirement.handOver(memberships.all());
-    const isAnyConnected = memberships.all().some(({ group }) => group.hasConnectedPeer);
+    const isAnyConnected = memberships.all().some(({ session }) => session.hasConnectedPeer);
     if (isAnyConnected) this.scheduleReconcile(HAND_OVER_MS);
   }
 
@@ -149,9 +149,9 @@ export class DeviceSync {
 
   async #followLeaving(): Promise<void> {
     const { deviceStore, manager, memberships } = this.#deps;
-    for (const { group, status } of memberships.all()) {
+    for (const { session, status } of memberships.all()) {
       if (!deviceStore.state.leaving.includes(status.key)) continue;
-      await manager.leavePermanently(group);
+      await manager.leavePermanently(session);
       deviceStore.state.leaving = deviceStore.state.leaving.filter((key) => key !== status.key);
     }
   }

@@ -64,7 +64,7 @@ export class LinkedDevices {
       request,
       leftOut: this.#leftOut(all, targets),
       withheld: state.withheld.flatMap((ref) => manager.get(ref)?.card().name ?? []),
-      handingOver: state.isMoving ? all.map(({ group }) => group.card().name) : null,
+      handingOver: state.isMoving ? all.map(({ session }) => session.card().name) : null,
     };
   }
 
@@ -105,7 +105,7 @@ export class LinkedDevices {
     const refused = await this.sync.run(() => this.#retirement.retire(ids));
     this.#commit();
     if (refused.length === 0) return ok(null);
-    return notReady(t.devices.retire.failed(refused.map(({ group }) => group.card().name)));
+    return notReady(t.devices.retire.failed(refused.map(({ session }) => session.card().name)));
   }
 
   retireSelf(isOn: boolean): void {
@@ -157,7 +157,7 @@ export class LinkedDevices {
     const closed = this.#deps.manager
       .list()
       .filter(({ hasMembershipEnded, phase }) => phase.kind === 'ended' && !hasMembershipEnded)
-      .map((group) => ({ name: group.card().name, why: 'not-open' }) as const);
+      .map((session) => ({ name: session.card().name, why: 'not-open' }) as const);
     return [...blocked, ...closed];
   }
 }

@@ -69,8 +69,8 @@ export class Memberships {
 
   #of(ref: GroupRef): Membership | null {
     const { deviceStore, manager, store } = this.#deps;
-    const group = manager.get(ref);
-    const [running, stored] = [openSnapshotOf(group, group?.status), store.group(ref)];
+    const session = manager.get(ref);
+    const [running, stored] = [openSnapshotOf(session, session?.status), store.group(ref)];
     if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);
@@ -112,9 +112,9 @@ export function hasLeftAllGroups(id: DeviceId, all: readonly Membership[]): bool
 /** Why a device of this kind can't join this group now; null if it can. */
 export function joinObstacleFor(
   { kind, isOnSite }: Pick<DeviceProfile, 'kind' | 'isOnSite'>,
-  { group, status }: Membership,
+  { session, status }: Membership,
 ): LeftOutGroup | null {
-  const { name } = group.card();
+  const { name } = session.card();
   const members = membersWithout(FEATURE.devices, status.members).map((member) => member.name);
   if (members.length > 0) return { name, why: 'too-old', members };
   if (kind !== 'computer' && status.browsersForbidden === true) return { name, why: 'no-browsers' };

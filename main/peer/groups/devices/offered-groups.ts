@@ -113,11 +113,11 @@ async function leaveReplaced(
   earlier: Membership,
   person: PersonKey,
 ): Promise<void> {
-  const { group, own, peer } = earlier;
+  const { session, own, peer } = earlier;
   await revokeIssued(earlier, () => true);
   if (own.some(({ admin }) => admin === true))
     await peer.membership.setAdmin({ who: person, isAdmin: true });
-  await deps.manager.leavePermanently(group);
+  await deps.manager.leavePermanently(session);
 }
 
 function joinedOf(person: PersonKey, members: readonly MemberDevice[]): number {

@@ -180,7 +180,7 @@ export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
     const { kind, manager, servePage, site } = this.#deps;
     const open = manager
       .list()
-      .filter((group) => group.status !== null && !group.hasMembershipEnded);
+      .filter((session) => session.status !== null && !session.hasMembershipEnded);
     const withMailbox = open.filter(({ status }) => status?.mailbox?.state === 'on');
     const onSite: LinkRoute[] = site() !== null && withMailbox.length > 0 ? ['site'] : [];
     if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];

@@ -57,7 +57,7 @@ export class Retirement {
   }
 
   async #enforceIn(membership: Membership, retired: ReadonlySet<DeviceId>): Promise<boolean> {
-    const { group, own, peer, ref, status } = membership;
+    const { session, own, peer, ref, status } = membership;
     // Departed devices are retired too, since they could come back.
     const due = own.filter(
       ({ device, key, removed }) =>
@@ -70,7 +70,7 @@ export class Retirement {
     const fork = `${ref} ${status.groupId ?? ''}`;
     if (mustFork(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
       this.#done.add(fork);
-      await group.forkGroup({ how: 'create' });
+      await session.forkGroup({ how: 'create' });
     }
     return due.every(({ key }) => this.#done.has(key));
   }
@@ -78,7 +78,7 @@ export class Retirement {
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
   async handOver(all: readonly Membership[]): Promise<void> {
     for (const membership of all) {
-      const { group, peer, stored, ref, siblings } = membership;
+      const { session, peer, stored, ref, siblings } = membership;
       const { commit, peers } = peer.status();
       if (!this.#targets.has(ref)) {
         this.#targets.set(ref, commit);
@@ -94,9 +94,9 @@ export class Retirement {
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
       );
       const isAllReplicated =
-        unreplicatedMessagesOf(group).messages + group.unreplicatedFiles === 0;
-      if (hasSuccessor && isAllReplicated && group.hasConnectedPeer)
-        await this.#deps.manager.leavePermanently(group);
+        unreplicatedMessagesOf(session).messages + session.unreplicatedFiles === 0;
+      if (hasSuccessor && isAllReplicated && session.hasConnectedPeer)
+        await this.#deps.manager.leavePermanently(session);
     }
   }
 
@@ -142,7 +142,7 @@ async function revokeRecoveryOf(
  * Resets forged read marks. Marks only increase, so one that a device's thief has set far beyond the end of the log would make all
  * future messages count as read.
  */
-function rewindFalseMarks({ group, own, stored, status }: Membership): void {
+function rewindFalseMarks({ session, own, stored, status }: Membership): void {
   if (
     !own.some(({ retired }) => retired === true) ||
     !status.established ||
@@ -150,7 +150,7 @@ function rewindFalseMarks({ group, own, stored, status }: Membership): void {
   )
     return;
   const highest = Math.max(stored.readTo ?? 0, ...Object.values(stored.readIn ?? {}));
-  if (highest > status.commit + MARK_AHEAD_MAX) group.readTracker.state.rewindTo(status.commit);
+  if (highest > status.commit + MARK_AHEAD_MAX) session.readTracker.state.rewindTo(status.commit);
 }
 
 async function revokeLinks({ peer }: Membership): Promise<void> {

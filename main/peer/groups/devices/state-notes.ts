@@ -42,14 +42,14 @@ export function marksAndChoicesIn(
  * without a chat message does not count: each note is such an entry, and so would trigger another note.
  */
 export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): boolean {
-  const { group, stored, siblings, state, status } = membership;
+  const { session, stored, siblings, state, status } = membership;
   if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
   const { marks } = marksAndChoicesIn(deps, membership);
   const areAllInSync =
     status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
   if (
-    (areAllInSync || group.readTracker.sync.wasLastReadElsewhere) &&
-    group.conversation?.unread.isAllRead === true
+    (areAllInSync || session.readTracker.sync.wasLastReadElsewhere) &&
+    session.conversation?.unread.isAllRead === true
   )
     state.told = { ...state.told, marks, activeAt: stored.activeAt };
   return !isDeepEqual(marks, state.told.marks);
@@ -64,7 +64,7 @@ export async function sendStateIfDue(
   membership: Membership,
   includesReadMarks: boolean,
 ): Promise<boolean> {
-  const { group, peer, stored, siblings, state } = membership;
+  const { session, peer, stored, siblings, state } = membership;
   if (siblings.length === 0) return false;
   const device = deps.deviceStore.state.self;
   const { version = 0 } = device;
@@ -76,7 +76,8 @@ export async function sendStateIfDue(
     !isDeepEqual(choices, told.choices) ||
     (includesReadMarks && hasUnsentReadMarks(deps, membership));
   if (!isDue) return false;
-  const activeAt = group.conversation?.unread.isAllRead === true ? stored.activeAt : told.activeAt;
+  const activeAt =
+    session.conversation?.unread.isAllRead === true ? stored.activeAt : told.activeAt;
   const { proof } = ownClaimIn(deps, membership);
   const note: StateNote = { kind: 'state', device, proof, marks, choices };
   const keys = siblings.map(({ key }) => key);
@@ -122,9 +123,9 @@ export function adoptMarksAndChoices(
   membership: Membership,
   { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
 ): void {
-  const { group, ref, state } = membership;
+  const { session, ref, state } = membership;
   const { store } = deps;
-  if (marks !== undefined) group.readTracker.sync.adopt(marks);
+  if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
   const before = marksAndChoicesIn(deps, membership).choices;
   state.choices = mergeChoices(before, choices);
@@ -134,5 +135,5 @@ export function adoptMarksAndChoices(
   for (const [topic, { isMuted }] of Object.entries(topics)) {
     if (isMuted !== (before.topics[topic]?.isMuted ?? false)) store.muteTopic(ref, topic, isMuted);
   }
-  void group.recountUnread();
+  void session.recountUnread();
 }

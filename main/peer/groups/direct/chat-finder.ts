@@ -35,7 +35,7 @@ export interface Received extends Contact {
 export type DirectChatPhase = 'joined' | 'offered' | 'joining';
 
 export interface FoundChat {
-  readonly group: GroupSession;
+  readonly session: GroupSession;
   readonly origin: string;
   readonly state: DirectChatPhase;
 }
@@ -79,19 +79,19 @@ export class ChatFinder {
     const found = new Map<string, FoundChat>();
     for (const { invitation } of this.invitationsOf(contact)) {
       const { chat: id, isAccepted } = invitation;
-      const group = isAccepted === true ? this.listed(id) : null;
-      if (group === null || group.hasMembershipEnded) continue;
+      const session = isAccepted === true ? this.listed(id) : null;
+      if (session === null || session.hasMembershipEnded) continue;
       const chat = this.chats.find((one) => one.origin === id);
       const state = chat === undefined ? 'joining' : stateOf(chat);
-      if (state !== null) found.set(id, { group, origin: id, state });
+      if (state !== null) found.set(id, { session, origin: id, state });
     }
     for (const chat of this.chats) {
       const state = stateOf(chat);
       if (state !== null && !isOrphan(chat) && this.#isWith(chat, contact))
         found.set(chat.origin, { ...chat, state });
     }
-    const joinedAt = ({ group }: FoundChat): number =>
-      this.#deps.settings.group(group.ref)?.joinedAt ?? 0;
+    const joinedAt = ({ session }: FoundChat): number =>
+      this.#deps.settings.group(session.ref)?.joinedAt ?? 0;
     const rank = ({ state }: FoundChat): number => PREFERENCE.indexOf(state);
     return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
   }
@@ -100,7 +100,7 @@ export class ChatFinder {
    * Whether the chat is with `contact`. The addressee named in the chat's first record is trusted only on the founder's own devices,
    * and not even there if the thief of a device may have written that record or used the invite.
    */
-  #isWith({ group, origin, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
+  #isWith({ session, origin, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
     const partner = partnerOf(status);
     if (partner !== null && isAliasOf(contact, aliases, { chat: origin, person: partner.key }))
@@ -110,7 +110,7 @@ export class ChatFinder {
       hexOf(terms.group) === contact.via.origin &&
       status.direct?.founder === selfOf(status) &&
       !status.members.some(({ key, retired }) => key === selfOf(status) && retired === true) &&
-      !this.#deps.devices.isUntrusted(group.ref)
+      !this.#deps.devices.isUntrusted(session.ref)
     );
   }
 
@@ -150,7 +150,7 @@ export class ChatFinder {
     const addressees = this.chats.flatMap((chat) =>
       stateOf(chat) === 'offered' &&
       !isOrphan(chat) &&
-      !this.#deps.devices.isUntrusted(chat.group.ref)
+      !this.#deps.devices.isUntrusted(chat.session.ref)
         ? (this.addresseeOf(chat) ?? [])
         : [],
     );

@@ -40,10 +40,10 @@ export async function createDirectChat(
   if (chat === null) return notReady(t.errors.notOpen);
   const begun = await begin(chat, contact);
   if (!begun.ok) {
-    await manager.leavePermanently(chat.group);
+    await manager.leavePermanently(chat.session);
     return notReady(t.errors.notOpen);
   }
-  const inviteReach = settings.group(via.group.ref)?.inviteReach;
+  const inviteReach = settings.group(via.session.ref)?.inviteReach;
   if (inviteReach !== undefined) settings.setInviteReach(ref, inviteReach);
   // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
   settings.updateGroupLater(ref, { isMailboxDecided: true });
@@ -96,7 +96,7 @@ export async function joinChat(
   return ok(ref);
 }
 
-function identityIn({ group, status }: OpenGroupSnapshot, settings: SettingsStore): NewIdentity {
-  const host = must(settings.group(group.ref), 'an open group is stored').host;
+function identityIn({ session, status }: OpenGroupSnapshot, settings: SettingsStore): NewIdentity {
+  const host = must(settings.group(session.ref), 'an open group is stored').host;
   return { id: null, name: nameOf(selfOf(status), status), host, port: 0 };
 }

@@ -100,7 +100,7 @@ export class DirectInbox {
     const isTheirs = finder
       .chatsWith(sender)
       .some((one) => one.origin === id && one.state === 'joined');
-    if (isTheirs) chat.group.trackPartnerLeft();
+    if (isTheirs) chat.session.trackPartnerLeft();
     // The chat's log may not show yet who the other person is.
     return isTheirs || stateOf(chat) === null ? 'done' : 'later';
   }

@@ -27,7 +27,7 @@ export class DirectPushes {
     note: MessageId,
   ): void {
     const isDue = (): boolean => {
-      const now = openSnapshotOf(chat.group);
+      const now = openSnapshotOf(chat.session);
       return now !== null && stateOf(now) === 'offered';
     };
     for (const device of devices) {
@@ -48,13 +48,13 @@ export class DirectPushes {
   notifyInviters(finder: ChatFinder): void {
     for (const { invitation, via } of finder.received) {
       const { author, chat, isAccepted, pushed } = invitation;
-      const group = isAccepted === true && pushed !== 'answered' ? finder.listed(chat) : null;
-      if (group === null) continue;
+      const session = isAccepted === true && pushed !== 'answered' ? finder.listed(chat) : null;
+      if (session === null) continue;
       const texts = (): readonly string[] => this.#settings.early(chat).map(({ text }) => text);
       const [text] = texts();
       const isDue = (): boolean =>
-        isUnopened(group) &&
-        finder.listed(chat) === group &&
+        isUnopened(session) &&
+        finder.listed(chat) === session &&
         invitation.isWithdrawn !== true &&
         (text === undefined || texts().includes(text));
       const step =

@@ -63,8 +63,8 @@ export interface DirectServiceDeps {
   readonly capabilities: Pick<Capabilities, 'listens' | 'retention'>;
   /** The page server for phones; null in a browser. */
   readonly pages: {
-    readonly isServing: (group: GroupRef) => boolean;
-    readonly serve: (group: GroupRef) => Promise<Result<string, PeerError>>;
+    readonly isServing: (ref: GroupRef) => boolean;
+    readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
   } | null;
   readonly logger: Logger;
 }
@@ -114,11 +114,11 @@ export class DirectService {
 
   openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
     return this.#command(async (finder) => {
-      const via = finder.groups.find((one) => one.group.ref === group);
+      const via = finder.groups.find((one) => one.session.ref === group);
       if (via === undefined) return notReady(t.errors.notOpen);
       const contact = { via, person: who };
       const [known] = finder.chatsWith(contact);
-      if (known !== undefined) return this.#show(ok(known.group.ref));
+      if (known !== undefined) return this.#show(ok(known.session.ref));
       const invited = finder.invitationsOf(contact).findLast((one) => finder.isUsable(one));
       return this.#show(
         await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
@@ -141,7 +141,7 @@ export class DirectService {
 
   unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
     return this.#command((finder) => {
-      const via = finder.groups.find((one) => one.group.ref === group);
+      const via = finder.groups.find((one) => one.session.ref === group);
       if (via === undefined) return notReady(t.errors.notOpen);
       for (const blocked of finder.blocksOn({ via, person: who })) {
         this.#inbox.setBlocked(blocked.via, blocked.person, false);
@@ -169,8 +169,8 @@ export class DirectService {
   }
 
   /** Call before the user deletes a chat. The other person may be offline, and would then never receive the chat's own departure record. */
-  async announceLeaving(group: GroupSession): Promise<void> {
-    const chat = openSnapshotOf(group);
+  async announceLeaving(session: GroupSession): Promise<void> {
+    const chat = openSnapshotOf(session);
     if (chat === null || stateOf(chat) !== 'joined') return;
     for (const { person, via } of this.#finder().partnersIn(chat)) {
       const to = currentDevicesOf(person, via.status).map(({ key }) => key);
@@ -199,12 +199,12 @@ export class DirectService {
 
   async #begin(contact: Contact): Promise<Result<GroupRef, PeerError>> {
     const { person, via } = contact;
-    const servesPage = this.#deps.pages?.isServing(via.group.ref) === true;
+    const servesPage = this.#deps.pages?.isServing(via.session.ref) === true;
     const obstacle = directObstacle(via.status, person, { ...this.#deps.capabilities, servesPage });
     if (obstacle !== null)
       return notReady(t.direct.obstacles[obstacle](nameOf(person, via.status)));
     const chat = await createDirectChat(this.#deps, contact);
-    return chat.ok ? ok(chat.value.group.ref) : chat;
+    return chat.ok ? ok(chat.value.session.ref) : chat;
   }
 
   async #accept(received: Received): Promise<Result<GroupRef, PeerError>> {
@@ -245,7 +245,7 @@ export class DirectService {
       ({ origin, state }) =>
         state === 'joined' || (state === 'offered' && (origin < chat.origin || isOrphan(chat))),
     );
-    if (better !== undefined) return this.#merge(chat, openSnapshotOf(better.group));
+    if (better !== undefined) return this.#merge(chat, openSnapshotOf(better.session));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
     const rivals = finder.invitationsOf(contact).filter((one) => finder.isUsable(one));
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
@@ -269,8 +269,8 @@ export class DirectService {
     });
     const devices = currentDevicesOf(person, via.status);
     const { pages } = this.#deps;
-    if (pages?.isServing(via.group.ref) === true && devices.some(({ learner }) => learner)) {
-      await pages.serve(chat.group.ref);
+    if (pages?.isServing(via.session.ref) === true && devices.some(({ learner }) => learner)) {
+      await pages.serve(chat.session.ref);
     }
     // The rival invitations will soon be withdrawn, and must not prompt the user once the addressee has joined this chat.
     for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
@@ -294,7 +294,7 @@ export class DirectService {
     }
     await sendFirstTexts(chat, via, offer);
     if (offer.unsent === undefined || !isHandedOff(via, offer)) return;
-    this.#deps.settings.updateGroupNow(chat.group.ref, { sentAhead: offer.unsent });
+    this.#deps.settings.updateGroupNow(chat.session.ref, { sentAhead: offer.unsent });
     this.#deps.manager.changed();
     delete offer.unsent;
   }
@@ -324,15 +324,15 @@ export class DirectService {
   /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
   async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
     if (to === null) return;
-    const [window, { ref }] = [this.#deps.window(), from.group];
+    const [window, { ref }] = [this.#deps.window(), from.session];
     const draft = (): string => window.composer.textOf(ref, undefined);
     this.#isMerging = true;
-    if (window.selected === ref && draft() === '') window.select(to.group.ref);
+    if (window.selected === ref && draft() === '') window.select(to.session.ref);
     const isMoved = await moveMessages(from, to, this.#store);
-    const now = openSnapshotOf(from.group);
+    const now = openSnapshotOf(from.session);
     if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'offered') return;
-    if (draft() !== '') window.composer.returnToDraft({ group: to.group.ref, text: draft() });
-    await this.#deps.manager.leavePermanently(from.group);
+    if (draft() !== '') window.composer.returnToDraft({ group: to.session.ref, text: draft() });
+    await this.#deps.manager.leavePermanently(from.session);
   }
 
   async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
@@ -360,7 +360,7 @@ export class DirectService {
       const early = settings.early(chat);
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
-        window().composer.queueEarlyMessage({ group: other?.group.ref ?? '', text });
+        window().composer.queueEarlyMessage({ group: other?.session.ref ?? '', text });
       settings.saveEarly(chat, []);
       await manager.drop(joining);
     }
@@ -381,7 +381,7 @@ export class DirectService {
     const [sender, now] = [`${via.origin} ${person}`, monotonicNow()];
     if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_MS) return;
     this.#notifiedAt.set(sender, now);
-    this.#deps.notifier.onChatInvitation(via.group.ref, nameOf(person, via.status));
+    this.#deps.notifier.onChatInvitation(via.session.ref, nameOf(person, via.status));
   }
 
   #updateView(): void {

@@ -17,7 +17,7 @@ export function directViewOf(finder: ChatFinder): DirectView {
   return {
     invitations: finder.unanswered().map(withTexts),
     chats: [...chats.values()],
-    blocked: finder.blocked().map(({ person, via }) => ({ group: via.group.ref, person })),
+    blocked: finder.blocked().map(({ person, via }) => ({ group: via.session.ref, person })),
   };
 }
 
@@ -32,7 +32,7 @@ function withTexts(received: Received): DirectChatView {
 function viewOf(chat: string, contact: Contact): DirectChatView {
   const { via } = contact;
   const own = faceOf({ via, person: selfOf(via.status) });
-  return { ...faceOf(contact), chat, group: via.group.ref, own, texts: [] };
+  return { ...faceOf(contact), chat, group: via.session.ref, own, texts: [] };
 }
 
 function faceOf({ person, via: { status } }: Contact): ChatFace {

@@ -12,7 +12,10 @@ test('first texts are not sealed for a device that was retired after its invitat
   const chat = {
     origin: 'ab'.repeat(16),
     status: { key: ada },
-    group: { open: { queries: { loadRows: async () => rows } }, snapshot: () => ({ pending: [] }) },
+    session: {
+      open: { queries: { loadRows: async () => rows } },
+      snapshot: () => ({ pending: [] }),
+    },
     peer: { history: { find: async () => ({ author: ada }) } },
   };
   const write = vi.fn<(...args: unknown[]) => Promise<unknown>>(async () => ok('note'));

@@ -22,7 +22,7 @@ export async function sendFirstTexts(
   via: OpenGroupSnapshot,
   offer: ChatOffer,
 ): Promise<void> {
-  const { open } = chat.group;
+  const { open } = chat.session;
   if (open === null) return;
   const first = (await ownTextsIn(chat, open))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)

@@ -19,7 +19,7 @@ export async function moveMessages(
   to: OpenGroupSnapshot,
   store: DirectStore,
 ): Promise<boolean> {
-  const [source, target] = [from.group.open, to.group.open];
+  const [source, target] = [from.session.open, to.session.open];
   if (source === null || target === null) return false;
   const moved = (store.data.moved[from.origin] ??= []);
   await from.peer.files.loaded;
@@ -37,11 +37,11 @@ export async function moveMessages(
 
 /** This device's texts, with edits applied and deleted texts left out. Each of the user's devices moves its own. */
 export async function ownTextsIn(
-  { group, peer, status }: OpenGroupSnapshot,
+  { session, peer, status }: OpenGroupSnapshot,
   source: OpenGroup,
 ): Promise<Text[]> {
   // The pending messages are read first: a message that becomes final meanwhile is then found twice, and not missed.
-  const { pending } = group.snapshot();
+  const { pending } = session.snapshot();
   const texts = new Map<MessageId, Text>();
   for (let from = 1; ; from += PAGE_ROWS) {
     const rows = await source.queries.loadRows({ from, limit: PAGE_ROWS });

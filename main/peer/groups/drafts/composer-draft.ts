@@ -17,15 +17,11 @@ export class ComposerDraft {
   #rejected: readonly string[] = [];
   #text: string;
 
-  constructor(
-    drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>,
-    group: GroupRef,
-    topic?: TopicId,
-  ) {
+  constructor(drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>, ref: GroupRef, topic?: TopicId) {
     this.#drafts = drafts;
-    this.#group = group;
+    this.#group = ref;
     this.#topic = topic;
-    this.#text = drafts.draft(group, topic);
+    this.#text = drafts.draft(ref, topic);
   }
 
   /** The text that the composer should show. */

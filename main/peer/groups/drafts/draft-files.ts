@@ -28,13 +28,13 @@ export function createDraftFiles(
 
   /** Serialises requests. Returns `failed` for an unknown group, and on any disk error. */
   function enqueue<Value>(
-    group: GroupRef,
+    ref: GroupRef,
     failed: Value,
     work: (folder: string) => Promise<Value>,
   ): Promise<Value> {
-    const folder = files.join(groups.folderOf(group), 'drafts');
+    const folder = files.join(groups.folderOf(ref), 'drafts');
     const done = queue
-      .then(() => (groups.group(group) === null ? failed : work(folder)))
+      .then(() => (groups.group(ref) === null ? failed : work(folder)))
       .catch(() => failed);
     queue = done;
     return done;
@@ -99,14 +99,14 @@ async function readPiece(path: string, at: number): Promise<Uint8Array | null> {
 }
 
 /** Also removes what a crash has left: partial copies, and bytes without readable metadata. */
-async function listAndTidy(folder: string, group: GroupRef): Promise<StoredDraftFile[]> {
+async function listAndTidy(folder: string, ref: GroupRef): Promise<StoredDraftFile[]> {
   const names = (await files.list(folder)).map(({ name }) => name);
   const stored: StoredDraftFile[] = [];
   for (const name of names.filter((one) => /^\d+\.json$/.test(one))) {
     const key = Number.parseInt(name);
     const file = await readMetadata(folder, key).catch(() => null);
     const { size } = await files.stat(files.join(folder, String(key))).catch(() => ({ size: 0 }));
-    if (file !== null) stored.push({ ...file, group, isWhole: size === file.size });
+    if (file !== null) stored.push({ ...file, group: ref, isWhole: size === file.size });
   }
   const kept = new Set(
     stored.flatMap(({ isWhole, key }) => [`${key}.json`, ...(isWhole ? [String(key)] : [])]),

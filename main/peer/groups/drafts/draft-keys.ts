@@ -2,8 +2,8 @@
 import type { GroupRef } from '../../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../../shared/model.ts';
 
-export function draftKey(group: GroupRef, topic: TopicId | undefined): string {
-  return topic === undefined ? group : `${group}/${topic}`;
+export function draftKey(ref: GroupRef, topic: TopicId | undefined): string {
+  return topic === undefined ? ref : `${ref}/${topic}`;
 }
 
 /** The topics of a group that have an entry; undefined stands for the view of all topics. */

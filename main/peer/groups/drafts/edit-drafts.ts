@@ -18,13 +18,13 @@ export function mayIncludeDeletion(event: GroupEvent): boolean {
  */
 export async function dropDeletedEdits(
   store: SettingsStore,
-  group: GroupSession | null,
+  session: GroupSession | null,
 ): Promise<void> {
-  if (group === null) return;
-  const { ref } = group;
+  if (session === null) return;
+  const { ref } = session;
   for (const topic of store.draftTopics(ref)) {
     const draftTarget = store.draftTarget(ref, topic);
-    if (draftTarget?.kind !== 'edit' || !(await isDeleted(group, draftTarget.message))) continue;
+    if (draftTarget?.kind !== 'edit' || !(await isDeleted(session, draftTarget.message))) continue;
     // Meanwhile the user may have started editing another message.
     if (store.draftTarget(ref, topic)?.message !== draftTarget.message) continue;
     store.saveDraftTarget(ref, null, topic);
@@ -32,8 +32,8 @@ export async function dropDeletedEdits(
   }
 }
 
-async function isDeleted(group: GroupSession, message: MessageId): Promise<boolean> {
-  const pending = foldPending(group.snapshot().pending).rows;
-  const final = (await group.open?.queries.findMessages({ messages: [message] })) ?? [];
+async function isDeleted(session: GroupSession, message: MessageId): Promise<boolean> {
+  const pending = foldPending(session.snapshot().pending).rows;
+  const final = (await session.open?.queries.findMessages({ messages: [message] })) ?? [];
   return [...pending, ...final].some(({ id, kind }) => id === message && kind === 'erased');
 }

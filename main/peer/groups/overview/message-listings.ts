@@ -70,7 +70,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
     return this.#watched(async () => {
       const groups = this.#deps.manager.list();
       const found = await Promise.all(
-        groups.map((group) => searchInGroup(group, query, limit + 1)),
+        groups.map((session) => searchInGroup(session, query, limit + 1)),
       );
       const messages = found.flatMap((one) => one.messages).sort((a, b) => b.sentAt - a.sentAt);
       const listing = listingOf(messages, limit, groups);
@@ -81,12 +81,12 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   /** The messages of these bookmarks, in their order. Removes the bookmarks of deleted messages. */
   async #read(bookmarks: readonly Bookmark[]): Promise<readonly ListedMessage[]> {
     const found = new Map<string, ListedMessage>();
-    const read = async (group: GroupSession): Promise<void> => {
-      const ids = bookmarks.flatMap((one) => (one.group === group.ref ? [one.message] : []));
+    const read = async (session: GroupSession): Promise<void> => {
+      const ids = bookmarks.flatMap((one) => (one.group === session.ref ? [one.message] : []));
       if (ids.length === 0) return;
-      const { erased, messages } = await findInGroup(group, ids);
-      group.overview.removeBookmarks(erased);
-      for (const message of messages) found.set(`${group.ref} ${message.id}`, message);
+      const { erased, messages } = await findInGroup(session, ids);
+      session.overview.removeBookmarks(erased);
+      for (const message of messages) found.set(`${session.ref} ${message.id}`, message);
     };
     await Promise.all(this.#deps.manager.list().map(read));
     return bookmarks.flatMap(({ group, message }) => found.get(`${group} ${message}`) ?? []);

@@ -10,16 +10,16 @@ import type { SettingsStore } from '../settings-store.ts';
 import { rejectionText, notReady } from '../error-text.ts';
 
 export async function rekeyCopy(
-  group: GroupSession,
+  session: GroupSession,
   settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
 ): Promise<Result<null, PeerError>> {
-  const { lastStatus: last, phase, ref } = group;
+  const { lastStatus: last, phase, ref } = session;
   const stored = settings.group(ref);
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
   if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);
   const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
   if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
-  await group.opener.stopPeer();
+  await session.opener.stopPeer();
   const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
   if (!id.ok) return notReady(rejectionText(id.error));
   settings.rememberGroup({ ...stored, id: id.value });

@@ -15,8 +15,8 @@ import type { KnownRecoveryFile } from './recovery-store.ts';
  * Why a recovery file could not restore this group, or null if it could. A restored device needs another device of the group to
  * admit it and send it the history, and all other devices must support `FEATURE.devices`.
  */
-export function obstacleToRecovery({ group, status }: OpenGroupSnapshot): UncoveredGroup | null {
-  const { name } = group.card();
+export function obstacleToRecovery({ session, status }: OpenGroupSnapshot): UncoveredGroup | null {
+  const { name } = session.card();
   const others = status.members.filter(
     (member) => member.key !== status.key && isCurrentMember(member) && isAdmittedMember(member),
   );

@@ -98,18 +98,18 @@ export class FileMaker {
 }
 
 async function inviteTo(
-  { group, origin, peer, status }: OpenGroupSnapshot,
+  { session, origin, peer, status }: OpenGroupSnapshot,
   devices: Devices,
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });
   if (!made.ok) return null;
   const [title, name] = [
-    groupTitleOf(status) || group.card().name,
+    groupTitleOf(status) || session.card().name,
     ownMemberOf(status)?.name ?? '',
   ];
   const [{ key, link }, offeredBy] = [
     made.value,
-    [...(devices.linked?.offeredBy(group.ref) ?? [])],
+    [...(devices.linked?.offeredBy(session.ref) ?? [])],
   ];
   return { invite: key, entry: { group: origin, title, name, link, offeredBy } };
 }

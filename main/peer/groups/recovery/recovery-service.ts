@@ -158,17 +158,17 @@ export class RecoveryService {
     group: ref,
   }: Args<'reopenAsNewDevice'>): Promise<Answer<'reopenAsNewDevice'>> {
     return this.#reconciler.command(async () => {
-      const group = this.#deps.manager.get(ref);
-      if (group === null) return notReady(t.errors.notOpen);
+      const session = this.#deps.manager.get(ref);
+      if (session === null) return notReady(t.errors.notOpen);
       const adopted = await (
         await import('./copied-folder.ts')
-      ).rekeyCopy(group, this.#deps.settings);
+      ).rekeyCopy(session, this.#deps.settings);
       if (!adopted.ok) return adopted;
       // The device id is renewed only once, not for each group.
       if (this.#store.data.isCopy !== true) this.#deps.devices.linked?.renewId();
       this.#store.data.isCopy = true;
       // If that fails, the group's card says why.
-      await group.opener.reopen();
+      await session.opener.reopen();
       return adopted;
     });
   }
@@ -207,7 +207,7 @@ export class RecoveryService {
       // During a restore, a missing carrier group may still arrive.
       const isCovered = reach.has(running.origin) || running.origin in (restoring?.groups ?? {});
       if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
-      if (file.withheld?.includes(running.group.ref) === true) continue;
+      if (file.withheld?.includes(running.session.ref) === true) continue;
       if (opened.length > 0) await (await this.#maker()).announce(file, running, opened);
     }
   }
@@ -219,7 +219,7 @@ export class RecoveryService {
     const all = this.#all();
     const reach = this.#reach(all);
     const namesOf = (groups: readonly OpenGroupSnapshot[]): string[] =>
-      groups.map(({ group }) => group.card().name).sort();
+      groups.map(({ session }) => session.card().name).sort();
     const opens = namesOf(all.filter(({ origin }) => reach.has(origin)));
     const view: RecoveryView = {
       file: file === null || reach.size === 0 ? null : { madeAt: file.madeAt, opens },

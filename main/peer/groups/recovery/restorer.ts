@@ -105,7 +105,7 @@ export class Restorer {
     cameWith: string,
     restoring: Restoring,
   ): Promise<boolean> {
-    const { group, origin, peer, status } = running;
+    const { session, origin, peer, status } = running;
     const self = ownMemberOf(status);
     if (self === null || status.commit === 0 || status.progress !== null) return false;
     const near = status.peers.filter(isLive);
@@ -124,7 +124,7 @@ export class Restorer {
       earlier.every(({ departed }) => departed === true)
     ) {
       // The user has left the group since the file was made.
-      await this.#deps.manager.leavePermanently(group);
+      await this.#deps.manager.leavePermanently(session);
       return true;
     }
     if (!restoring.retires) return isCaughtUp;

@@ -43,7 +43,7 @@ export function openConversation(
     self,
     views,
     folder: session.store.folderOf(session.ref),
-    group: bytesOfHex(origin),
+    origin: bytesOfHex(origin),
     wasTruncated: session.attempt?.params.fork !== undefined,
 
     // The log

@@ -36,7 +36,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
     cursor,
     heard,
     notes,
-    listen: () => bus.listen([{ group, origin: 'id', peer, status }]),
+    listen: () => bus.listen([{ session: group, origin: 'id', peer, status }]),
   };
 }
 

@@ -56,12 +56,12 @@ export class NoteBus<Content> {
   /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
   async listen(groups: readonly OpenGroupSnapshot[]): Promise<void> {
     for (const [ref, { peer, stop }] of this.#subscriptions) {
-      if (groups.some((one) => one.group.ref === ref && one.peer === peer)) continue;
+      if (groups.some((one) => one.session.ref === ref && one.peer === peer)) continue;
       stop?.();
       this.#subscriptions.delete(ref);
     }
     for (const via of groups) {
-      const known = this.#subscriptions.get(via.group.ref);
+      const known = this.#subscriptions.get(via.session.ref);
       if (known?.stop === undefined) await this.#subscribe(via);
       else for (const note of known.held.values()) this.#deliver(via, note);
     }
@@ -76,13 +76,13 @@ export class NoteBus<Content> {
 
   async #subscribe(via: OpenGroupSnapshot): Promise<void> {
     const { channel, onNews, onRead } = this.#deps;
-    const { group, peer } = via;
+    const { session, peer } = via;
     const subscription: Subscription = { peer, held: new Map() };
-    this.#subscriptions.set(group.ref, subscription);
+    this.#subscriptions.set(session.ref, subscription);
     const { commit, groupId: fork = '' } = peer.status();
     const next = Math.max(this.#firstUnread(via), commit + 1);
     await this.catchUp(via);
-    if (peer.notes.isClosed || this.#subscriptions.get(group.ref) !== subscription) return;
+    if (peer.notes.isClosed || this.#subscriptions.get(session.ref) !== subscription) return;
     const held = [...subscription.held.values()].map(({ seq }) => seq ?? next);
     onRead(via, { from: Math.min(next, ...held), fork });
     const handle = (note: Note): void => {
@@ -97,9 +97,9 @@ export class NoteBus<Content> {
     return (fork ?? via.origin) === via.status.groupId ? from : 1;
   }
 
-  #deliver({ group }: OpenGroupSnapshot, note: Note): void {
-    const held = this.#subscriptions.get(group.ref)?.held;
-    if (this.#handle(openSnapshotOf(group), note) === 'done') held?.delete(note.id);
+  #deliver({ session }: OpenGroupSnapshot, note: Note): void {
+    const held = this.#subscriptions.get(session.ref)?.held;
+    if (this.#handle(openSnapshotOf(session), note) === 'done') held?.delete(note.id);
     else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
       held.set(note.id, note);
   }

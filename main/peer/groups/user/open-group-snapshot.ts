@@ -7,7 +7,7 @@ import type { GroupSession } from '../session/group-session.ts';
 
 /** An open group with a snapshot of its peer and status. */
 export interface OpenGroupSnapshot {
-  readonly group: GroupSession;
+  readonly session: GroupSession;
   /** The group's id before any fork, hex. */
   readonly origin: string;
   /** Replaced after each suspension and each reopening. */
@@ -17,19 +17,19 @@ export interface OpenGroupSnapshot {
 
 /** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
 export function openSnapshotOf(
-  group: GroupSession | null,
+  session: GroupSession | null,
   reported?: PeerStatus | null,
 ): OpenGroupSnapshot | null {
-  const handle = group?.peer ?? null;
-  if (group?.phase.kind !== 'open' || handle === null || group.hasMembershipEnded) return null;
-  const status = reported ?? group.completeStatus(handle.status());
-  return { group, origin: group.phase.group, peer: handle.latestInstance, status };
+  const handle = session?.peer ?? null;
+  if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
+  const status = reported ?? session.completeStatus(handle.status());
+  return { session, origin: session.phase.group, peer: handle.latestInstance, status };
 }
 
 export function allOpenSnapshots(
   manager: Pick<GroupManager, 'list'>,
 ): readonly OpenGroupSnapshot[] {
-  return manager.list().flatMap((group) => openSnapshotOf(group) ?? []);
+  return manager.list().flatMap((session) => openSnapshotOf(session) ?? []);
 }
 
 export function personCountOf({ status }: Pick<OpenGroupSnapshot, 'status'>): number {

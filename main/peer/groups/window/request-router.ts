@@ -41,12 +41,12 @@ const ROUTES: readonly Route[] = [
   inApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
   inApp(ipc.LISTING_REQUESTS, (handlers) => handlers.windowSession.listings),
   inApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
-  inGroup(ipc.GROUP_REQUESTS, (group) => group),
-  inGroup(ipc.REACHABILITY_REQUESTS, (group) => group.reachability),
-  inGroup(ipc.TURNED_AWAY_REQUESTS, (group) => group.turnedAway),
-  inGroup(ipc.READ_STATE_REQUESTS, (group) => group.readTracker.state),
-  inGroup(ipc.OVERVIEW_STATE_REQUESTS, (group) => group.overview),
-  inGroup(ipc.MAILBOX_REQUESTS, (group) => group.mailbox),
+  inGroup(ipc.GROUP_REQUESTS, (session) => session),
+  inGroup(ipc.REACHABILITY_REQUESTS, (session) => session.reachability),
+  inGroup(ipc.TURNED_AWAY_REQUESTS, (session) => session.turnedAway),
+  inGroup(ipc.READ_STATE_REQUESTS, (session) => session.readTracker.state),
+  inGroup(ipc.OVERVIEW_STATE_REQUESTS, (session) => session.overview),
+  inGroup(ipc.MAILBOX_REQUESTS, (session) => session.mailbox),
   inOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
   inOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),
   inOpenGroup(ipc.QUERY_REQUESTS, (open) => open.queries),
@@ -93,7 +93,10 @@ function inApp<Table extends Partial<typeof ipc.REQUESTS>>(
 type HandlerOf<Owner, Table> = (owner: Owner) => NoInfer<HandlersInGroup<Table>>;
 
 function inGroup<Table>(table: Table, handlerOf: HandlerOf<GroupSession, Table>): Route<Table> {
-  return { table, answer: withGroup((group, name, args) => call(handlerOf(group), name, args)) };
+  return {
+    table,
+    answer: withGroup((session, name, args) => call(handlerOf(session), name, args)),
+  };
 }
 
 function inOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>): Route<Table> {
@@ -110,10 +113,10 @@ function inPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<T
 function withGroup(answer: Answerer<GroupSession>): Answerer<RequestHandlers> {
   return ({ groups }, name, args) => {
     const { group: ref, ...others } = args as { readonly group: GroupRef };
-    const group = groups.get(ref);
-    return group === null
+    const session = groups.get(ref);
+    return session === null
       ? ipc.REQUESTS[name].fallback(t.errors.notInGroup)
-      : answer(group, name, others);
+      : answer(session, name, others);
   };
 }
 

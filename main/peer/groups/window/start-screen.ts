@@ -106,11 +106,11 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Returns to the start screen with the values that the user had entered. */
   async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
-    const group = this.#deps.manager.get(ref);
-    if (group?.phase.kind !== 'joining') return null;
-    group.earlyMessages.write([]);
-    if (this.#window.selected === ref) this.showForm(group.opener.prefill ?? {});
-    await this.#deps.manager.drop(group);
+    const session = this.#deps.manager.get(ref);
+    if (session?.phase.kind !== 'joining') return null;
+    session.earlyMessages.write([]);
+    if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
+    await this.#deps.manager.drop(session);
     return null;
   }
 
@@ -183,10 +183,10 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   /** Returns to the form after a failed join, with the error at its field. */
-  backToForm(group: GroupSession): void {
-    const { failure } = group.opener;
+  backToForm(session: GroupSession): void {
+    const { failure } = session.opener;
     if (failure !== null) this.showForm(failure.prefill, failure.error);
-    void this.#deps.manager.drop(group);
+    void this.#deps.manager.drop(session);
   }
 
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
@@ -258,10 +258,10 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * with the invite's seeds.
    */
   async #showGroupOf({ link, text }: JoinRoute): Promise<boolean> {
-    const group = this.#deps.manager.findByInvite(text ?? '');
-    if (group === null) return false;
-    this.#window.select(group.ref);
-    if (!group.hasConnectedPeer) await group.opener.reopen({ seeds: link?.seeds ?? [] });
+    const session = this.#deps.manager.findByInvite(text ?? '');
+    if (session === null) return false;
+    this.#window.select(session.ref);
+    if (!session.hasConnectedPeer) await session.opener.reopen({ seeds: link?.seeds ?? [] });
     return true;
   }
 
@@ -269,8 +269,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   #endJoins(route: JoinRoute): void {
     const { manager } = this.#deps;
     for (const { ref } of this.#joinsTo(route)) {
-      const group = manager.get(ref);
-      if (group !== null) void manager.drop(group);
+      const session = manager.get(ref);
+      if (session !== null) void manager.drop(session);
     }
   }
 

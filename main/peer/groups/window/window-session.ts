@@ -125,7 +125,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     return {
       groups: manager
         .list()
-        .map((group) => ({ ...group.card(), ...this.composer.cardFieldsOf(group) })),
+        .map((session) => ({ ...session.card(), ...this.composer.cardFieldsOf(session) })),
       selected: this.#selected,
       ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
       settings: store.settings(),
@@ -199,8 +199,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   }
 
   async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
-    const group = this.#deps.manager.get(ref);
-    if (group !== null) await this.#deps.user.announceAndLeave(group);
+    const session = this.#deps.manager.get(ref);
+    if (session !== null) await this.#deps.user.announceAndLeave(session);
     return null;
   }
 
@@ -212,10 +212,10 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   /** Selects a group, or the start screen for null. The other groups stay open. */
   select(ref: GroupRef | null, invitation: DirectChatView | null = null): void {
     const { store, manager } = this.#deps;
-    const group = ref === null ? null : manager.get(ref);
-    if ((ref !== null && group === null) || manager.hasEnded) return;
-    if (group !== null && group.opener.failure !== null) {
-      this.startScreen.backToForm(group);
+    const session = ref === null ? null : manager.get(ref);
+    if ((ref !== null && session === null) || manager.hasEnded) return;
+    if (session !== null && session.opener.failure !== null) {
+      this.startScreen.backToForm(session);
       return;
     }
     this.#selected = ref;
@@ -293,8 +293,8 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       this.select(this.#deps.manager.get(shown.group)?.ref ?? null);
   }
 
-  onOpenFailed(group: GroupSession): void {
-    if (this.#selected === group.ref) this.startScreen.backToForm(group);
+  onOpenFailed(session: GroupSession): void {
+    if (this.#selected === session.ref) this.startScreen.backToForm(session);
   }
 
   onRemoved(ref: GroupRef): void {

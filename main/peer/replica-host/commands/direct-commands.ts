@@ -60,8 +60,8 @@ export class DirectCommands {
     const invites = this.#deps.membership.invites();
     const read = readInvite(invites.find(({ key }) => key === this.terms?.invite)?.link ?? '');
     // A direct chat is identified by its original group id, also after a fork.
-    const group = this.#deps.group.known?.origin;
-    return read.ok && group !== undefined ? formatInvite({ ...read.value, group }) : null;
+    const origin = this.#deps.group.known?.origin;
+    return read.ok && origin !== undefined ? formatInvite({ ...read.value, group: origin }) : null;
   }
 
   /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */

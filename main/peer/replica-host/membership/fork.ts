@@ -85,7 +85,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
     firstVoterSet.push(
       { kind: 'promise', epoch: entry.epoch },
       { kind: 'append', entries: [entry] },
-      { kind: 'mark', seq: entry.seq },
+      { kind: 'commit', seq: entry.seq },
     );
   }
   const voterEntries = await readAllEntries(store, { from: 1, to: keep, only: 'voters' });
@@ -96,7 +96,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
     { kind: 'cut', after: keep },
     ...firstVoterSet,
     ...knownPeersInFork(durable.known, voterEntries).map((peer): WriteOp => ({
-      kind: 'know',
+      kind: 'known-peer',
       peer,
     })),
   ];

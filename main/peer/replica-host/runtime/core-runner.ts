@@ -139,7 +139,7 @@ export class CoreRunner {
 
   #persist({ status, write }: Ready): void {
     if (write !== null) {
-      for (const op of write.ops) if (op.kind === 'know') this.#trackPeer(op.peer);
+      for (const op of write.ops) if (op.kind === 'known-peer') this.#trackPeer(op.peer);
       this.#store.write(write);
       this.#lastWrite = write.number;
       if (write.urgent) this.#lastUrgentWrite = write.number;

@@ -227,7 +227,7 @@ export class PeerNetwork {
     if (!metadata.current.anywhere) return network.createTransport();
     const { bootstrap = null } = options;
     const { privateKey } = identity;
-    return network.createTransport({ privateKey, bootstrap, group: () => group.id });
+    return network.createTransport({ privateKey, bootstrap, groupId: () => group.id });
   }
 
   #handlers(): ConnectionHandlers {
