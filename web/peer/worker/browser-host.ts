@@ -244,9 +244,9 @@ export class BrowserHost {
    */
   async #openShown(ref: GroupRef): Promise<null> {
     await this.#shown;
-    const opener = this.#manager.get(ref)?.opener;
+    const session = this.#manager.get(ref);
     if (this.#session.selected !== ref) this.#session.select(ref);
-    await (opener?.isIdle === true ? opener.reopen() : opener?.attempt?.started);
+    await (session?.opener.isIdle === true ? session.opener.reopen() : session?.attempt?.started);
     return null;
   }
 
