@@ -77,7 +77,12 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
     return;
   }
   access.applyRemovals(messagesIn(verified));
-  if (verified.kind === 'heartbeat' && !wasNeverVoter) online.trackReachable(from, verified.hears);
+  if (
+    verified.kind === 'heartbeat' &&
+    !wasNeverVoter &&
+    online.trackReachable(from, verified.hears)
+  )
+    deps.status.invalidate();
   if ('commitIndex' in verified && !wasNeverVoter)
     deps.recent.trackCommit(from, verified.commitIndex);
   core.input({ kind: 'message', from, message: verified });

@@ -36,8 +36,8 @@ export class ReadyDispatcher {
     if (status.isDirty) infoDirectory.refresh();
     if (committed.length > 0 && !lifecycle.isClosingOrFailed)
       lifecycle.emit({ kind: 'final', entries: committed });
-    status.flush(ready.status);
-    mailbox.afterTurn(ready);
+    const hasStatusChanged = status.flush(ready.status);
+    mailbox.afterTurn(ready, hasStatusChanged);
     push.afterTurn(ready);
   }
 

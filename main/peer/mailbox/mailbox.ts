@@ -232,13 +232,13 @@ export class Mailbox {
     });
   }
 
-  /** Called after each turn of the replica. */
-  afterTurn({ committed, events, status }: Ready): void {
+  /** Called after each turn of the replica. What is due depends on the whole status, also on the parts that the replica does not know. */
+  afterTurn({ committed, events, status }: Ready, hasStatusChanged: boolean): void {
     if (this.#deps.directories.mail.isEmpty && this.#state === null) return;
     // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
     // the next check, because a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
-    if (committed.length === 0 && events.length === 0 && status === null) return;
+    if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
     const service = this.#service;
     const deliveries = this.#state?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);

@@ -211,3 +211,26 @@ test.each([true, false])(
     expect(pendingIds(peer)).toContain(text);
   },
 );
+
+test('a text is posted for a member who has just gone, although another member still reported it as online', async () => {
+  const world = await World.create();
+  // Ben's last heartbeat stays the newest for a while.
+  const slow = { heartbeatMs: 3_000, evictAfterMs: 60_000 };
+  const ada = await world.person(3, 'Ada').start(slow);
+  const invite = valueOf(await ada.membership.makeInvite({ until: 0, uses: 2 })).link;
+  const ben = await world.person(2, 'Ben').start({ ...slow, invite });
+  const cleo = world.person(1, 'Cleo');
+  const phone = await cleo.start({ ...slow, invite, learner: true });
+  await until(async () => {
+    await ada.mailbox.flush();
+    const { commit, mailbox, members, peers } = ada.status();
+    expect([members.length, mailbox?.unreachable]).toEqual([3, []]);
+    expect(peers.map((peer) => peer.commit)).toEqual([commit, commit]);
+    expect(ben.status().peers.map((peer) => peer.commit)).toEqual([commit, commit]);
+  });
+  const posted = world.watch();
+  await phone.close();
+  await ada.messages.sendText({ text: 'You have just missed it' });
+  const keys = await cleo.keys();
+  await until(() => expect(openedWith(keys, posted()).join()).toContain('You have just missed it'));
+});

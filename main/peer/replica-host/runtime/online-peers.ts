@@ -52,10 +52,17 @@ export class OnlinePeers {
     return key;
   }
 
-  /** Records the peers that a member's heartbeat reports as reachable. They are up, so their dial backoff is reset. */
-  trackReachable(via: PeerId, ids: readonly PeerId[]): void {
+  /**
+   * Records the peers that a member's heartbeat reports as reachable. They are up, so their dial backoff is reset. Returns whether the
+   * member's report has changed for a peer that is not connected here.
+   */
+  trackReachable(via: PeerId, ids: readonly PeerId[]): boolean {
+    const before = this.#reachableVia.get(via) ?? [];
     this.#reachableVia.set(via, ids);
     this.#network.connections?.resetBackoff(ids);
+    const indirect = (all: readonly PeerId[]): string =>
+      all.filter((id) => !this.#connected.has(id)).join();
+    return indirect(before) !== indirect(ids);
   }
 
   /** Without a quorum the voters are dialled without backoff, since nothing signals the end of a partition. */

@@ -70,11 +70,12 @@ export class StatusReporter {
     return mailbox === null ? {} : { mailbox };
   }
 
-  /** Emits a status event if anything has changed. `changed` is the replica's new status, or null if that is unchanged. */
-  flush(changed: ReplicaStatus | null): void {
+  /** Emits a status event if anything has changed, and returns whether it has. `changed` is the replica's new status, or null if that is unchanged. */
+  flush(changed: ReplicaStatus | null): boolean {
     const { core, lifecycle } = this.#deps;
     const status = changed ?? (this.#isDirty ? core.replica?.status() : undefined);
     this.#isDirty = false;
     if (status !== undefined) lifecycle.emit({ kind: 'status', status: this.extend(status) });
+    return status !== undefined;
   }
 }
