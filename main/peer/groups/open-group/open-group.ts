@@ -1,5 +1,5 @@
 /** The parts of a group that exist only while it is open: its conversation, and the handlers of the requests that need a peer. */
-import type { PeerError } from '../../../../shared/model.ts';
+import type { PeerError, TopicId } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import type { Conversation } from '../conversation.ts';
@@ -29,6 +29,13 @@ export class OpenGroup {
     this.invites = new GroupInvites({ ...options, run: (command) => this.run(command) });
     this.queries = new ConversationQueries({ ...options, files: this.files });
     this.verification = new KeyVerification(options);
+  }
+
+  /** Loads the conversation, and selects `topic`, unless a fork has dropped it. */
+  async load(topic: TopicId | undefined): Promise<void> {
+    const { conversation, peer } = this;
+    await conversation.begin(peer.latestInstance.history.pending());
+    await conversation.show(peer.status().topics?.find(({ id }) => id === topic)?.id ?? null);
   }
 
   /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */

@@ -3,28 +3,24 @@
  * under a new id after an id collision or a rollback. Only the current attempt counts: peer events of a cancelled one
  * are dropped.
  */
-import { network } from '#platform/network';
 import { t } from '../../../../shared/i18n/texts.ts';
-import type { FormError, GroupPhase, PeerProfile } from '../../../../shared/ipc/contract.ts';
-import type { PeerError, PeerId, PersonKey, Seq } from '../../../../shared/model.ts';
+import type { FormError, GroupPhase } from '../../../../shared/ipc/contract.ts';
+import type { PeerError, PeerId, PeerStatus, PersonKey, Seq } from '../../../../shared/model.ts';
 import type { PeerEvent } from '../../peer-event.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { wallNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../../replica-host/membership/fork.ts';
 import { randomJoinerId } from '../../replica-host/membership/ids.ts';
 import type { StopMode, openPeer } from '../../assembly/peer.ts';
-import { withTimeout } from '../../with-timeout.ts';
 import type { EarlyMessages } from '../drafts/early-messages.ts';
-import { ownMemberOf } from '../group-card.ts';
 import { removeFolder } from '../group-folders.ts';
 import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './opening.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import { warningText } from '../error-text.ts';
-import type { OpeningAttempt, PeerReadyEvent } from './attempt.ts';
-import { formErrorFor } from './form-errors.ts';
-import { JoinProgress } from './join-progress.ts';
+import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';
+import { type OpenFailure, openFailureOf } from './open-failure.ts';
+import { rememberGroup } from './remember-group.ts';
 import { joinRouteOf, peerOptionsOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 import type { SessionContext } from '../session/session-context.ts';
@@ -63,16 +59,6 @@ export interface GroupOpenerListener {
   readonly onStopping: (peer: PeerHandle) => void;
 }
 
-/** Why starting or joining failed, with the values that the user entered. */
-export interface OpenFailure {
-  readonly error: FormError;
-  readonly prefill: Prefill;
-  /** The device link, if this device tried to join with one; otherwise null. */
-  readonly deviceLink: string | null;
-}
-
-/** Longest graceful leave; the peer promises 3 s, the rest is for closing files. */
-const LEAVE_MAX_MS = 3_500;
 const DATA_IS_GONE: PeerError = {
   code: 'CORRUPT',
   message:
@@ -113,16 +99,7 @@ export class GroupOpener {
 
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
   open(params: OpenParams): Promise<Result<null, FormError>> {
-    const attempt: OpeningAttempt = {
-      params,
-      started: Promise.resolve(),
-      peer: null,
-      ready: null,
-      openGroup: null,
-      isShown: false,
-      fatalError: null,
-      joinProgress: new JoinProgress(params),
-    };
+    const attempt = new OpeningAttempt(params);
     this.#session.attempt = attempt;
     this.#failure = null;
     const invitedTo = params.route.kind === 'invite' ? params.route.groupId : null;
@@ -151,31 +128,23 @@ export class GroupOpener {
     return this.open(reopenParams(stored, overrides));
   }
 
-  /**
-   * Stops the peer with `Peer.stop`, gracefully if the others answer in time. Also waits for peers that are
-   * still starting or closing.
-   */
+  /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
   async stopPeer(mode?: StopMode): Promise<void> {
-    const attempt = this.#session.attempt;
+    const { attempt } = this.#session;
     this.#session.attempt = null;
-    await this.#trackShutdown(this.#stopPeerOf(attempt, mode));
+    await this.#trackShutdown(this.#stop(attempt, mode));
   }
 
-  async #stopPeerOf(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
-    if (attempt === null) return;
-    const { started, openGroup, peer, ready } = attempt;
-    // `#start` notices the cancellation and closes the peer.
-    if (peer === null) return withTimeout(started, LEAVE_MAX_MS);
-    if (ready === null) return this.#discard(attempt, this.#awaitsWelcome());
-    this.#listener.onStopping(peer);
-    await withTimeout(
-      Promise.all([
-        openGroup?.files.discardFileImport(),
-        peer.stop(mode),
-        openGroup?.conversation.close(),
-      ]),
-      LEAVE_MAX_MS,
-    );
+  async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
+    if (attempt?.stage.kind === 'joining') return this.#discard(attempt, this.#awaitsWelcome());
+    if (attempt?.peer) this.#listener.onStopping(attempt.peer);
+    // If the peer is still starting, `#start` notices the cancellation and closes it.
+    await attempt?.stop(mode);
+  }
+
+  /** False once the attempt was cancelled, replaced or ended. */
+  #isCurrent(attempt: OpeningAttempt): boolean {
+    return attempt === this.#session.attempt;
   }
 
   #trackShutdown(work: Promise<void>): Promise<unknown> {
@@ -205,17 +174,15 @@ export class GroupOpener {
       (event) => this.#onPeerEvent(attempt, event),
     );
     if (!opened.ok) return this.#fail(attempt, opened.error);
-    attempt.peer = opened.value;
-    this.#listener.onStarted(attempt.peer);
-    if (this.#session.attempt !== attempt) {
-      // Cancelled, or left, while the peer was starting.
-      await this.#discard(attempt, this.#awaitsWelcome());
-      return ok(null);
-    }
-    if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
-    if (attempt.ready !== null) await this.#becomeOpen(attempt, attempt.peer, attempt.ready);
+    const peer = opened.value;
+    const ready = attempt.stage.kind === 'starting' ? attempt.stage.ready : null;
+    attempt.stage = { kind: ready === null ? 'joining' : 'ready', peer };
+    this.#listener.onStarted(peer);
+    if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
+    else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
+    else if (ready !== null) await this.#load(attempt, peer, ready);
     else {
-      attempt.joinProgress.applyMailboxStatus(attempt.peer.status().mailbox);
+      attempt.joinProgress.applyMailboxStatus(peer.status().mailbox);
       this.#setPhase(attempt.joinProgress.phase);
     }
     return ok(null);
@@ -228,26 +195,40 @@ export class GroupOpener {
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
-    if (attempt !== this.#session.attempt) return;
-    if (
-      event.kind === 'status' &&
-      this.#session.phase.kind === 'joining' &&
-      attempt.ready === null
-    ) {
-      const { joinProgress } = attempt;
-      if (joinProgress.applyMailboxStatus(event.status.mailbox)) this.#setPhase(joinProgress.phase);
+    if (!this.#isCurrent(attempt)) return;
+    switch (event.kind) {
+      case 'ready':
+        return this.#onReady(attempt, event);
+      case 'error':
+        return event.error.fatal || event.error.code === 'ROLLED_BACK'
+          ? this.#onFatal(attempt, event.error)
+          : this.#onWarning(attempt, event.error);
+      case 'closed':
+        return this.#onClosed(attempt);
+      case 'fork-offered':
+        return this.#onForkOffered(event);
+      default:
+        if (event.kind === 'status') this.#showJoinProgress(attempt, event.status);
+        this.#listener.onEvent(event);
     }
-    if (event.kind === 'ready') {
-      attempt.ready = event;
-      if (attempt.peer !== null) void this.#becomeOpen(attempt, attempt.peer, event);
-    } else if (event.kind === 'error') {
-      if (event.error.fatal || event.error.code === 'ROLLED_BACK')
-        this.#onFatal(attempt, event.error);
-      else this.#onWarning(attempt, event.error);
-    } else if (event.kind === 'closed') {
-      if (attempt.ready !== null && attempt.fatalError === null) this.#becomeEnded();
-    } else if (event.kind === 'fork-offered') this.#onForkOffered(event);
-    else this.#listener.onEvent(event);
+  }
+
+  #onReady(attempt: OpeningAttempt, ready: PeerReadyEvent): void {
+    const { peer } = attempt;
+    attempt.stage = peer === null ? { kind: 'starting', ready } : { kind: 'ready', peer };
+    if (peer !== null) void this.#load(attempt, peer, ready);
+  }
+
+  #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
+    const isWaiting = stage.kind === 'joining' && this.#session.phase.kind === 'joining';
+    if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
+  }
+
+  #onClosed(attempt: OpeningAttempt): void {
+    if (!attempt.knowsGroup || attempt.fatalError !== null) return;
+    void attempt.openGroup?.conversation.close();
+    this.#session.attempt = null;
+    this.#setPhase({ kind: 'ended', error: null });
   }
 
   /** Follows the fork automatically if this peer was online when it was made; otherwise asks the user. */
@@ -282,7 +263,7 @@ export class GroupOpener {
     if (attempt.fatalError !== null) return;
     attempt.fatalError = error;
     // While the peer is starting, `#start` handles the error.
-    if (attempt.peer !== null) void this.#retryOrFail(attempt, error);
+    if (attempt.stage.kind !== 'starting') void this.#retryOrFail(attempt, error);
   }
 
   #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
@@ -298,18 +279,17 @@ export class GroupOpener {
    * peer keeps its own messages, and the window keeps its content meanwhile.
    */
   async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
-    const { openGroup, params, peer } = attempt;
+    const { params } = attempt;
     this.#deps.logger.info('another-id', { id: params.profile.id });
-    await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
-    if (this.#session.attempt !== attempt) return ok(null);
+    await attempt.close();
+    if (!this.#isCurrent(attempt)) return ok(null);
     const profile = { ...params.profile, id, name: null };
     return this.open({ ...params, profile });
   }
 
   /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
-    const { params } = attempt;
-    const isCurrent = this.#session.attempt === attempt;
+    const isCurrent = this.#isCurrent(attempt);
     const isStored = this.#session.settings !== null;
     if (isCurrent) {
       this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
@@ -317,90 +297,58 @@ export class GroupOpener {
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
     await this.#trackShutdown(this.#discard(attempt));
-    const { host, port } = params.profile;
-    const isPortInUse = error.code === 'PORT_IN_USE';
-    const freePort = isPortInUse ? await network.nextFreePort(host, port + 1) : null;
-    const context = {
-      byInvite: params.route.kind !== 'address',
-      withCode: params.route.code !== null,
-      known: isStored,
-    };
-    const formError = formErrorFor(error, params.profile, context, freePort);
+    const failure = await openFailureOf(attempt.params, error, isStored);
     if (isCurrent && !isStored) {
       // No phase event: the window returns to the form, and never shows this group as ended.
       this.#session.phase = { kind: 'ended', error };
-      this.#failure = {
-        error: formError,
-        prefill: prefillOf(params),
-        deviceLink: params.route.kind === 'device' ? params.route.text : null,
-      };
+      this.#failure = failure;
       this.#deps.onOpenFailed();
     }
-    return err(formError);
+    return err(failure.error);
   }
 
-  async #becomeOpen(
-    attempt: OpeningAttempt,
-    peer: PeerHandle,
-    ready: PeerReadyEvent,
-  ): Promise<void> {
-    const { group: origin, host, id, key, port } = ready;
+  /** Takes an attempt from `ready` to `shown`, unless it ends meanwhile. */
+  async #load(attempt: OpeningAttempt, peer: PeerHandle, ready: PeerReadyEvent): Promise<void> {
+    const hasEnded = (): boolean => !this.#isCurrent(attempt) || attempt.fatalError !== null;
     // A greeting (a text in the join request) can be final before this peer has stored it, and would then also stay in the
     // pending list.
     await peer.latestInstance.greetings.whenStored();
-    if (attempt !== this.#session.attempt || attempt.fatalError !== null) return;
+    if (hasEnded()) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
     const stored = this.#session.settings;
-    if (stored !== null && stored.group !== origin) {
+    if (stored !== null && stored.group !== ready.group) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.fatalError = DATA_IS_GONE;
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
-    const openedAt = wallNow();
-    const self = (this.#session.self = ready.person ?? key);
-    attempt.openGroup = this.#deps.createOpenGroup(peer, { origin, self }, (error) =>
+    const self = (this.#session.self = ready.person ?? ready.key);
+    const openGroup = this.#deps.createOpenGroup(peer, { origin: ready.group, self }, (error) =>
       this.#onFatal(attempt, error),
     );
-    const { conversation } = attempt.openGroup;
-    await conversation.begin(peer.latestInstance.history.pending());
-    // A fork may have dropped the topic that was selected last.
-    await conversation.show(
-      peer.status().topics?.find(({ id }) => id === stored?.topic)?.id ?? null,
-    );
-    if (attempt !== this.#session.attempt || attempt.fatalError !== null) return;
-    const name =
-      attempt.params.profile.name ?? ownMemberOf(peer.status())?.name ?? stored?.name ?? '';
-    const profile: PeerProfile = { id, name, host, port };
-    this.#session.store.rememberGroup({
-      // The user may have muted or pinned the group while it was opening.
-      ...(this.#session.settings ?? {
-        ...NEW_GROUP_SETTINGS,
-        title: attempt.params.route.link?.name ?? '',
-        openedAt,
-        activeAt: openedAt,
-        joinedAt: openedAt,
-      }),
-      ...profile,
-      ref: this.#session.ref,
-      group: origin,
-    });
-    this.#deps.logger.info('group-open', { group: origin, id, port });
-    const hasWaited =
-      stored === null &&
-      this.#session.phase.kind === 'joining' &&
-      attempt.params.route.kind !== 'device';
-    // On this phase change the renderer requests a snapshot, which covers all earlier events.
-    attempt.isShown = true;
-    const { person } = peer.status();
-    this.#setPhase({ kind: 'open', self: profile, key, ...(person && { person }), group: origin });
-    this.#listener.onOpened(peer, hasWaited);
+    attempt.stage = { kind: 'loading', peer, openGroup };
+    await openGroup.load(stored?.topic);
+    if (hasEnded()) return;
+    attempt.stage = { kind: 'shown', peer, openGroup };
+    this.#show(attempt.params, peer, ready);
   }
 
-  #becomeEnded(): void {
-    void this.#session.attempt?.openGroup?.conversation.close();
-    this.#session.attempt = null;
-    this.#setPhase({ kind: 'ended', error: null });
+  #show(params: OpenParams, peer: PeerHandle, ready: PeerReadyEvent): void {
+    const { phase, settings } = this.#session;
+    const hasWaited =
+      settings === null && phase.kind === 'joining' && params.route.kind !== 'device';
+    const [{ group, id, key, port }, status] = [ready, peer.status()];
+    const self = rememberGroup(this.#session, params, ready, status);
+    this.#deps.logger.info('group-open', { group, id, port });
+    // On this phase change the renderer requests a snapshot, which covers all earlier events.
+    this.#setPhase({
+      kind: 'open',
+      self,
+      key,
+      ...(status.person && { person: status.person }),
+      group,
+    });
+    this.#listener.onOpened(peer, hasWaited);
   }
 
   #setPhase(phase: GroupPhase): void {
@@ -410,18 +358,10 @@ export class GroupOpener {
   }
 
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
-  async #discard({ openGroup, peer }: OpeningAttempt, keepsFolder = false): Promise<void> {
+  async #discard(attempt: OpeningAttempt, keepsFolder = false): Promise<void> {
     const { ref, store } = this.#session;
-    await withTimeout(Promise.all([peer?.close(), openGroup?.conversation.close()]), LEAVE_MAX_MS);
+    await attempt.close();
     if (this.#session.settings === null && !keepsFolder)
       await removeFolder(store.folderOf(ref), this.#deps.logger);
   }
 }
-
-const NEW_GROUP_SETTINGS = {
-  readTo: null,
-  notificationLevel: null,
-  people: {},
-  verifiedKeys: [],
-  diverged: false,
-} as const;

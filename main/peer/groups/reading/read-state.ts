@@ -36,7 +36,8 @@ export class ReadState implements ReadStateHandlers {
 
   /** While the group is being reopened, the sequence numbers on screen may belong to other messages by now. */
   get #isRendererStale(): boolean {
-    return this.#session.attempt?.isShown === false;
+    const { attempt } = this.#session;
+    return attempt !== null && attempt.stage.kind !== 'shown';
   }
 
   markRead({ seq, topic }: GroupArgs<'markRead'>): null {

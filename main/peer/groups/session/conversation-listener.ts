@@ -25,7 +25,7 @@ export function createConversationListener(
   return {
     onRowsChanged: (change) => {
       // The windows may show the conversation of an earlier or later attempt.
-      if (attempt !== session.attempt || attempt?.isShown !== true) return;
+      if (attempt !== session.attempt || attempt?.stage.kind !== 'shown') return;
       emit({ kind: 'rows-changed', payload: change });
       overview.onActivity(session.conversation?.newest ?? null);
     },
