@@ -29,7 +29,7 @@ const root = new URL('..', import.meta.url);
 const read = (file: string): string => readFileSync(new URL(file, root), 'utf8');
 
 function sourcesOfPage(kind: RegExp): Map<string, string> {
-  const files = ['web/peer', 'main/peer', 'renderer', 'shared'].flatMap((folder) =>
+  const files = ['web/peer', 'main/groups', 'main/peer', 'renderer', 'shared'].flatMap((folder) =>
     readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' }).map(
       (file) => `${folder}/${file.replaceAll('\\', '/')}`,
     ),

@@ -31,7 +31,7 @@ export const FEATURE = {
   devices: 9,
   /** Opens sealed notes (main/peer/notes/). Older apps only store and forward them. */
   notes: 10,
-  /** Answers invitations to a direct chat (main/peer/groups/direct/). */
+  /** Answers invitations to a direct chat (main/groups/direct/). */
   direct: 11,
   /** Reads ENTRIES frames in their compact encoding (main/peer/network/compact-entries.ts). */
   compactEntries: 16,

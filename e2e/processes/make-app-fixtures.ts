@@ -2,14 +2,14 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { linkedApp, TestApp } from '../../main/peer/groups/devices/testing/apps.ts';
+import { linkedApp, TestApp } from '../../main/groups/devices/testing/apps.ts';
 import {
   answer,
   invitersAt,
   meet,
   untilChatting,
   writeTo,
-} from '../../main/peer/groups/direct/testing/chats.ts';
+} from '../../main/groups/direct/testing/chats.ts';
 import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
 import { temporaryFolder, until, valueOf } from '../../main/peer/replica-host/testing/peers.ts';
 import { pack } from '../../main/platform/testing/tarballs.ts';

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { TestApp } from '../../main/peer/groups/devices/testing/apps.ts';
-import { untilChatting, writeTo } from '../../main/peer/groups/direct/testing/chats.ts';
+import { TestApp } from '../../main/groups/devices/testing/apps.ts';
+import { untilChatting, writeTo } from '../../main/groups/direct/testing/chats.ts';
 import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
 import { finalTexts, pendingTexts, quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';

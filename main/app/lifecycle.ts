@@ -14,11 +14,11 @@ import {
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { quitWarning, unfinishedFilesWarning } from '../peer/groups/window/quit-warning.ts';
-import type { SettingsStore } from '../peer/groups/settings-store.ts';
-import type { AppDiscovery } from '../peer/groups/discovery.ts';
-import type { GroupManager } from '../peer/groups/group-manager.ts';
-import type { WindowSession } from '../peer/groups/window/window-session.ts';
+import { quitWarning, unfinishedFilesWarning } from '../groups/window/quit-warning.ts';
+import type { SettingsStore } from '../groups/settings-store.ts';
+import type { AppDiscovery } from '../groups/discovery.ts';
+import type { GroupManager } from '../groups/group-manager.ts';
+import type { WindowSession } from '../groups/window/window-session.ts';
 import { withTimeout } from '../peer/with-timeout.ts';
 import type { ViewClient } from '../peer/view/views.ts';
 import type { Notifications } from './system/notifications.ts';

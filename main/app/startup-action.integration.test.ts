@@ -8,13 +8,13 @@ import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
 import { readCommandLine } from './command-line.ts';
 import { prefillFrom, runStartupAction } from './startup-action.ts';
-import { openSettingsStore, type SettingsStore } from '../peer/groups/settings-store.ts';
-import type { GroupManager } from '../peer/groups/group-manager.ts';
+import { openSettingsStore, type SettingsStore } from '../groups/settings-store.ts';
+import type { GroupManager } from '../groups/group-manager.ts';
 import { FIRST_PROPOSED_PORT } from '../peer/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
-import { createGroupFixture } from '../peer/groups/testing/group-fixture.ts';
-import { FakePeer, ready } from '../peer/groups/testing/fake-peer.ts';
-import type { WindowSession } from '../peer/groups/window/window-session.ts';
+import { createGroupFixture } from '../groups/testing/group-fixture.ts';
+import { FakePeer, ready } from '../groups/testing/fake-peer.ts';
+import type { WindowSession } from '../groups/window/window-session.ts';
 
 const logger = createLogger({ level: 'silent' });
 const link = 'lockstep://join/x';

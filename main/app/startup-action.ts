@@ -10,12 +10,12 @@ import type { FormError } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/result.ts';
 import { startsOrJoins, type AppCommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
-import type { SettingsStore } from '../peer/groups/settings-store.ts';
-import type { GroupManager } from '../peer/groups/group-manager.ts';
-import type { WindowSession } from '../peer/groups/window/window-session.ts';
+import type { SettingsStore } from '../groups/settings-store.ts';
+import type { GroupManager } from '../groups/group-manager.ts';
+import type { WindowSession } from '../groups/window/window-session.ts';
 import { accountName } from '../platform/account-name.ts';
-import { joinRouteOf } from '../peer/groups/opening/join-route.ts';
-import type { Prefill } from '../peer/groups/opening/onboarding-defaults.ts';
+import { joinRouteOf } from '../groups/opening/join-route.ts';
+import type { Prefill } from '../groups/opening/onboarding-defaults.ts';
 
 /** Form values from the command line. */
 export function prefillFrom(line: AppCommandLine): Prefill {

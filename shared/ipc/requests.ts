@@ -112,7 +112,7 @@ const orThrow = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
-/** Handled by main/peer/groups/session/reachability.ts. */
+/** Handled by main/groups/session/reachability.ts. */
 export const REACHABILITY_REQUESTS = {
   /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
   setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
@@ -122,13 +122,13 @@ export const REACHABILITY_REQUESTS = {
   setNatTraversal: inGroup({ isOn: v.boolean() }, formOutcome<null>),
 };
 
-/** Handled by main/peer/groups/session/turned-away.ts. */
+/** Handled by main/groups/session/turned-away.ts. */
 export const TURNED_AWAY_REQUESTS = {
   /** Clears `GroupCard.turnedAway`: see `TURNED_AWAY_STATES`. */
   dismissTurnedAway: inGroup({ state: v.picklist(['answered', 'muted']) }, done),
 };
 
-/** Requests about a group, open or not; handled by main/peer/groups/session/group-session.ts. */
+/** Requests about a group, open or not; handled by main/groups/session/group-session.ts. */
 export const GROUP_REQUESTS = {
   /** Retries opening a group that has ended. */
   reopenGroup: inGroup({}, formOutcome<null>),
@@ -149,7 +149,7 @@ export const GROUP_REQUESTS = {
   forkGroup: inGroup({ how: v.picklist(['create', 'follow']) }, formOutcome<null>),
 };
 
-/** Read state of a group; handled by main/peer/groups/reading/read-state.ts. */
+/** Read state of a group; handled by main/groups/reading/read-state.ts. */
 export const READ_STATE_REQUESTS = {
   /** Marks everything up to `seq`, and all pending messages, as read; with `topic`, only that topic's messages. */
   markRead: inGroup({ seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) }, done),
@@ -163,7 +163,7 @@ export const READ_STATE_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** Pinning, archiving and bookmarks; handled by main/peer/groups/overview/overview-state.ts. */
+/** Pinning, archiving and bookmarks; handled by main/groups/overview/overview-state.ts. */
 export const OVERVIEW_STATE_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
@@ -175,7 +175,7 @@ export const OVERVIEW_STATE_REQUESTS = {
   bookmarkMessage: inGroup({ message, isOn: v.boolean() }, (): boolean => true),
 };
 
-/** Direct chats; handled by main/peer/groups/direct/direct-service.ts. */
+/** Direct chats; handled by main/groups/direct/direct-service.ts. */
 export const DIRECT_REQUESTS = {
   /** Selects the direct chat with a member of this group. If none exists, accepts that member's invitation or starts a new chat. */
   openDirectChat: inGroup({ who: key }, outcome<null>),
@@ -189,7 +189,7 @@ export const DIRECT_REQUESTS = {
 
 const recoveryFile = bytes(RECOVERY_FILE_BYTES_MAX);
 
-/** The recovery file; handled by main/peer/groups/recovery/recovery-service.ts. */
+/** The recovery file; handled by main/groups/recovery/recovery-service.ts. */
 export const RECOVERY_REQUESTS = {
   /** Recomputes `AppView.recovery`. */
   checkRecovery: ask({}, done),
@@ -210,7 +210,7 @@ export const RECOVERY_REQUESTS = {
   reopenAsNewDevice: inGroup({}, outcome<null>),
 };
 
-/** The user's own devices; handled by main/peer/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
+/** The user's own devices; handled by main/groups/devices/own-devices.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
   offerPairingLink: ask({ route: v.picklist(LINK_ROUTES) }, done),
@@ -234,7 +234,7 @@ export const DEVICE_REQUESTS = {
   retireSelf: ask({ isOn: v.boolean() }, done),
 };
 
-/** Queries across all groups; handled by main/peer/groups/overview/message-listings.ts. */
+/** Queries across all groups; handled by main/groups/overview/message-listings.ts. */
 export const LISTING_REQUESTS = {
   /** The saved messages, the last saved first. */
   getBookmarks: ask({ limit: integer(1, BOOKMARKS_MAX) }, (): MessageListing => EMPTY_LISTING),
@@ -245,7 +245,7 @@ export const LISTING_REQUESTS = {
   ),
 };
 
-/** A group's mailbox; handled by main/peer/groups/mailbox/mailbox-setup.ts. */
+/** A group's mailbox; handled by main/groups/mailbox/mailbox-setup.ts. */
 export const MAILBOX_REQUESTS = {
   /**
    * Probes relays, and sets those that pass as the group's relays, which switches the mailbox on. `own`: addresses as
@@ -352,7 +352,7 @@ export const MEMBERSHIP_REQUESTS = {
   allowBrowsers: inGroup({ isAllowed: v.boolean() }, outcome<MessageId>),
 };
 
-/** Invites to an open group; handled by main/peer/groups/open-group/group-invites.ts. */
+/** Invites to an open group; handled by main/groups/open-group/group-invites.ts. */
 export const INVITE_REQUESTS = {
   makeInvite: inGroup(
     { until: integer(0, TIME_MAX), uses: integer(0, INVITE_USES_MAX) },
@@ -362,7 +362,7 @@ export const INVITE_REQUESTS = {
   getInvites: inGroup({}, orNull<readonly InviteView[]>),
 };
 
-/** Handled by main/peer/groups/open-group/key-verification.ts. */
+/** Handled by main/groups/open-group/key-verification.ts. */
 export const SAFETY_NUMBER_REQUESTS = {
   /** The safety number, which members compare to verify each other's keys; null while the group is not open. */
   getSafetyNumber: inGroup({}, orNull<SafetyNumber>),
@@ -373,7 +373,7 @@ export const SAFETY_NUMBER_REQUESTS = {
   confirmSafetyNumber: inGroup({ digits: listOf(line, 6) }, orNull<readonly PeerKey[]>),
 };
 
-/** Reading the conversation; handled by main/peer/groups/open-group/conversation-queries.ts. */
+/** Reading the conversation; handled by main/groups/open-group/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
   /** Final rows from a position on; with `topic`, by their positions within that topic. */
   loadRows: inGroup(
@@ -400,7 +400,7 @@ export const QUERY_REQUESTS = {
   findRowIndex: inGroup({ seq: positiveInteger, topic: v.optional(topic) }, (): RowIndex => 1),
 };
 
-/** Sending and downloading attachments in an open group; handled by main/peer/groups/open-group/group-files.ts. */
+/** Sending and downloading attachments in an open group; handled by main/groups/open-group/group-files.ts. */
 export const FILE_REQUESTS = {
   /** Begins importing a file of this size. An earlier import that was not sent is discarded. */
   beginFileImport: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
@@ -437,7 +437,7 @@ export const FILE_REQUESTS = {
   evictFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
 
-/** Sending and drafts; handled by main/peer/groups/window/composer-state.ts. */
+/** Sending and drafts; handled by main/groups/window/composer-state.ts. */
 export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
   sendText: inGroup(
@@ -458,7 +458,7 @@ export const COMPOSER_REQUESTS = {
   returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
 };
 
-/** What the window shows; handled by main/peer/groups/window/window-session.ts. */
+/** What the window shows; handled by main/groups/window/window-session.ts. */
 export const WINDOW_REQUESTS = {
   getApp: ask({}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
@@ -473,7 +473,7 @@ export const WINDOW_REQUESTS = {
   dismissDamage: ask({}, done),
 };
 
-/** Starting and joining; handled by main/peer/groups/window/start-screen.ts. */
+/** Starting and joining; handled by main/groups/window/start-screen.ts. */
 export const START_SCREEN_REQUESTS = {
   startGroup: ask(startForm.entries, formOutcome<null>),
   joinGroup: ask(joinForm.entries, formOutcome<null>),
@@ -484,7 +484,7 @@ export const START_SCREEN_REQUESTS = {
   readInvite: ask({ link }, formOutcome<InviteLinkInfo>),
 };
 
-/** Groups on the local network; handled by main/peer/groups/window/nearby-requests.ts. */
+/** Groups on the local network; handled by main/groups/window/nearby-requests.ts. */
 export const NEARBY_REQUESTS = {
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   advertiseNearby: inGroup({ isOn: v.boolean() }, done),

@@ -6,9 +6,9 @@ import * as v from 'valibot';
 import type { WebContents } from 'electron';
 import { register } from 'node:module';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
-import type { PeerOpener } from '../../../main/peer/groups/peer-handle.ts';
-import type { GroupSettings, SettingsContent } from '../../../main/peer/groups/settings-schema.ts';
-import { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
+import type { PeerOpener } from '../../../main/groups/peer-handle.ts';
+import type { GroupSettings, SettingsContent } from '../../../main/groups/settings-schema.ts';
+import { SettingsStore } from '../../../main/groups/settings-store.ts';
 import {
   fakeListsAndTopics,
   fakeMembership,
@@ -18,7 +18,7 @@ import {
   NO_NOTES,
   NOT_DIRECT,
   UNUSED_MAILBOX,
-} from '../../../main/peer/groups/testing/fake-peer.ts';
+} from '../../../main/groups/testing/fake-peer.ts';
 import { checkOptions } from '../../../main/peer/replica-host/peer-options.ts';
 import { joiningStatus } from '../../../main/peer/replica-host/runtime/status.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
@@ -56,7 +56,7 @@ const resolve = `export const resolve = (name, context, next) =>
     ? { url: ${stand}, shortCircuit: true }
     : next(name, context);`;
 register(`data:text/javascript,${encodeURIComponent(resolve)}`);
-const { createGroupFixture } = await import('../../../main/peer/groups/testing/group-fixture.ts');
+const { createGroupFixture } = await import('../../../main/groups/testing/group-fixture.ts');
 const { createSystemHandlers } = await import('../../../main/app/system-requests.ts');
 const { serveRequests } = await import('../../../main/app/ipc-server.ts');
 const { openExternalLink, PAGE_URL } = await import('../../../main/app/security/hardening.ts');

@@ -1,13 +1,13 @@
 /** Fuzzes sealed notes, what direct chats and recovery files put into them, and the recovery file's reader. The first byte selects one. */
 import { isDeepStrictEqual } from 'node:util';
-import { type DirectNote, directNote } from '../../../main/peer/groups/direct/direct-note.ts';
+import { type DirectNote, directNote } from '../../../main/groups/direct/direct-note.ts';
 import {
   parseRecoveryWords,
   readRecoveryFile,
   sealRecoveryFile,
-} from '../../../main/peer/groups/recovery/recovery-file.ts';
-import { openRecoveryNote } from '../../../main/peer/groups/recovery/recovery-note.ts';
-import { decodeNote, encodeNote } from '../../../main/peer/groups/user/note-format.ts';
+} from '../../../main/groups/recovery/recovery-file.ts';
+import { openRecoveryNote } from '../../../main/groups/recovery/recovery-note.ts';
+import { decodeNote, encodeNote } from '../../../main/groups/user/note-format.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { Sealer } from '../../../main/peer/mailbox/envelope.ts';
 import { x25519PublicKeyOf, NoteSealer } from '../../../main/peer/notes/note-sealer.ts';

@@ -17,7 +17,7 @@ import type { Logger } from '../../peer/logger.ts';
 import { askPath, writeTo } from '../files/save-dialog.ts';
 import { recordTrace, type TraceSource } from './trace-recording.ts';
 import { confineRenderer, pagePreferences, INSPECTOR_URL } from '../security/hardening.ts';
-import type { GroupManager } from '../../peer/groups/group-manager.ts';
+import type { GroupManager } from '../../groups/group-manager.ts';
 import { background, focusWindow } from '../window/window.ts';
 
 /** Maximum delivery skew between simultaneous trace events from different local processes. */

@@ -1,4 +1,4 @@
-/** Persists draft attachments (main/peer/groups/drafts/draft-files.ts), and restores them at the next start. */
+/** Persists draft attachments (main/groups/drafts/draft-files.ts), and restores them at the next start. */
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { IpcRequests } from '../requests.ts';

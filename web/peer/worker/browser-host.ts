@@ -1,18 +1,15 @@
 /** Hosts the user's groups in the worker, as main/index.ts does in the app: wiring only. */
 import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
-import { GroupManager } from '../../../main/peer/groups/group-manager.ts';
-import { RelayProvider } from '../../../main/peer/groups/mailbox/relay-provider.ts';
-import { Notifier } from '../../../main/peer/groups/notifier.ts';
-import { openSettingsStore, type SettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import { SuspendablePeers } from '../../../main/peer/groups/suspendable-peer.ts';
-import {
-  answerRequest,
-  type RequestHandlers,
-} from '../../../main/peer/groups/window/request-router.ts';
+import { GroupManager } from '../../../main/groups/group-manager.ts';
+import { RelayProvider } from '../../../main/groups/mailbox/relay-provider.ts';
+import { Notifier } from '../../../main/groups/notifier.ts';
+import { openSettingsStore, type SettingsStore } from '../../../main/groups/settings-store.ts';
+import { SuspendablePeers } from '../../../main/groups/suspendable-peer.ts';
+import { answerRequest, type RequestHandlers } from '../../../main/groups/window/request-router.ts';
 import {
   WindowSession,
   type WindowSessionDeps,
-} from '../../../main/peer/groups/window/window-session.ts';
+} from '../../../main/groups/window/window-session.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
@@ -41,7 +38,7 @@ import { isMetered } from './metered.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
-import { UserState } from '../../../main/peer/groups/user-state.ts';
+import { UserState } from '../../../main/groups/user-state.ts';
 import { describeBrowser } from './browser-name.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */

@@ -3,10 +3,10 @@ import { type CompleteFile, streamChunks } from '../../../main/peer/files/comple
 import type { DiskQuota } from '../../../main/peer/files/disk-quota.ts';
 import { isAnimated } from '../../../main/peer/files/first-frame.ts';
 import { viewableFile } from '../../../main/peer/files/viewable-file.ts';
-import { createDraftFiles } from '../../../main/peer/groups/drafts/draft-files.ts';
-import type { GroupManager } from '../../../main/peer/groups/group-manager.ts';
-import type { SettingsStore } from '../../../main/peer/groups/settings-store.ts';
-import type { WindowSession } from '../../../main/peer/groups/window/window-session.ts';
+import { createDraftFiles } from '../../../main/groups/drafts/draft-files.ts';
+import type { GroupManager } from '../../../main/groups/group-manager.ts';
+import type { SettingsStore } from '../../../main/groups/settings-store.ts';
+import type { WindowSession } from '../../../main/groups/window/window-session.ts';
 import { portableFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { type Handlers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';

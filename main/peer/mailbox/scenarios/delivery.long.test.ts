@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Peer } from '../../assembly/peer.ts';
-import { PresenceTracker } from '../../groups/session/presence.ts';
-import { fakeSession } from '../../groups/testing/fake-session.ts';
+import { PresenceTracker } from '../../../groups/session/presence.ts';
+import { fakeSession } from '../../../groups/testing/fake-session.ts';
 import { until, valueOf } from '../../replica-host/testing/peers.ts';
 import {
   DAY_MS,

@@ -1,8 +1,8 @@
 /** What a joining peer writes before its admission travels with its request. */
 import { expect, test } from 'vitest';
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
-import { TestApp } from '../../groups/devices/testing/apps.ts';
-import { RelayProvider } from '../../groups/mailbox/relay-provider.ts';
+import { TestApp } from '../../../groups/devices/testing/apps.ts';
+import { RelayProvider } from '../../../groups/mailbox/relay-provider.ts';
 import { finalAt, linkOf, SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
 import {
   finalTexts,

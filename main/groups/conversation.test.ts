@@ -1,0 +1,146 @@
+/** How a conversation tracks pending messages. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { idOf, keyOf } from '../../shared/protocol/testing/entries.ts';
+import { NO_VERDICTS } from '../../shared/view/fold.ts';
+import { BY_POSITION } from '../../shared/view/pending-order.ts';
+import { says, story } from '../../shared/view/testing/log-builder.ts';
+import { NO_CLOCKS } from '../../shared/view/written-at.ts';
+import { packEntries } from '../peer/storage/write-codec.ts';
+import { Conversation } from './conversation.ts';
+import { localViews } from './testing/local-views.ts';
+
+function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...options } = {}) {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));
+  const conversation = new Conversation({
+    folder,
+    origin: new Uint8Array(16).fill(7),
+    self: keyOf(1),
+    commit: 1,
+    readTo: 1,
+    wasTruncated: false,
+    joined: () => 1,
+    order: () => BY_POSITION,
+    isBehind: () => false,
+    views: localViews,
+    read: async (from) => ({
+      packed: packEntries(log.slice(from - 1, final())),
+      verdicts: NO_VERDICTS,
+      clocks: NO_CLOCKS,
+    }),
+    clocks: () => NO_CLOCKS,
+    topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),
+    isAdmin: () => false,
+    onFailed: ({ message }) => expect.unreachable(message),
+    ...options,
+    listener: {
+      onRowsChanged,
+      onCounted: () => undefined,
+      onUnread,
+      onCorrection: () => undefined,
+      onListNotice: () => undefined,
+    },
+  });
+  onTestFinished(async () => {
+    await conversation.close();
+    rmSync(folder, { recursive: true });
+  });
+  return conversation;
+}
+
+test('a message stays pending until it is final, even if the leader reuses its id for another entry', async () => {
+  const log = story([1], [1, 2], says(7, 2, 'Who comes?')).map((entry) =>
+    entry.seq === 2 ? { ...entry, id: idOf(7) } : entry,
+  );
+  let final = 1;
+  const conversation = open(log, () => final);
+  const payload = { kind: 'text', text: 'Who comes?' } as const;
+  const waiting = { id: idOf(7), author: keyOf(2), sentAt: 7, provisionalSeq: null, payload };
+  await conversation.begin([waiting]);
+  for (const [seq, left] of [
+    [2, 1],
+    [3, 0],
+  ] as const) {
+    final = seq;
+    conversation.addFinal(log.slice(seq - 1, seq));
+    await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(seq));
+    expect(conversation.pending).toHaveLength(left);
+  }
+});
+
+test('a log that is fetched again is new only beyond the read mark, also in a large batch', async () => {
+  const texts = Array.from({ length: 900 }, (_, i) => says(i + 7, 2, `text ${i}`));
+  const log = story([1], [1, 2], ...texts);
+  const [changed, heard] = [vi.fn(), vi.fn()];
+  const options = {
+    commit: 0,
+    readTo: 102,
+    onRowsChanged: changed,
+    onUnread: heard,
+    joinedAt: () => 0,
+  };
+  let final = 2;
+  const conversation = open(log, () => final, options);
+  await conversation.begin([]);
+  conversation.addFinal(log.slice(0, 2));
+  await vi.waitFor(() => expect(changed).toHaveBeenCalled());
+  final = log.length;
+  conversation.addFinal(log.slice(2));
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
+  await conversation.unread.recount();
+  const changes = changed.mock.calls.map(([change]) => change);
+  expect(changes.at(-1).readTo).toBe(102);
+  expect(changes.find(({ skipped }) => skipped)?.skipped.first).toBe(
+    conversation.unread.inView?.first,
+  );
+  expect(heard).toHaveBeenCalledTimes(800);
+});
+
+test('messages that were read while pending stay read when a lost log gets them again', async () => {
+  const readPending = { [keyOf(2)]: idOf(7) };
+  const conversation = open([], () => 0, { commit: 0, readPending, joinedAt: () => 0 });
+  await conversation.begin([]);
+  const payload = { kind: 'text', text: 'Who comes?' } as const;
+  const shown = [7, 8].map((n) =>
+    conversation.addPending({
+      id: idOf(n),
+      author: keyOf(2),
+      sentAt: n,
+      provisionalSeq: null,
+      payload,
+    }),
+  );
+  expect(shown.map((message) => message?.isRead)).toEqual([true, undefined]);
+  expect(conversation.unread.inView?.pending).toEqual([idOf(8)]);
+});
+
+test('the earlier rows stay when the log is read in several parts', async () => {
+  const log = story([1], [1, 2], ...['a', 'b', 'c'].map((text, i) => says(i + 7, 2, text)));
+  const read = async (from) => ({
+    packed: packEntries(log.slice(from - 1, from + 1)),
+    verdicts: NO_VERDICTS,
+    clocks: NO_CLOCKS,
+  });
+  const conversation = open(log, () => 0, { commit: 3, read });
+  await conversation.begin([]);
+  conversation.addFinal(log.slice(3));
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(log.length));
+  expect(conversation.allTopics.rows.flatMap((row) => row.text ?? [])).toEqual(['a', 'b', 'c']);
+});
+
+test('a new text is never all read, not even before it is counted', async () => {
+  const log = story([1], [1, 2], says(7, 2, 'Who comes?'));
+  let [final, wasAllRead] = [1, null];
+  const onRowsChanged = () => (wasAllRead = conversation.unread.isAllRead);
+  const conversation = open(log, () => final, { onRowsChanged, joinedAt: () => 0 });
+  await conversation.begin([]);
+  final = 3;
+  conversation.addFinal(log.slice(1));
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(3));
+  expect(wasAllRead).toBe(false);
+  conversation.unread.markRead(3);
+  await conversation.unread.recount();
+  expect(conversation.unread.isAllRead).toBe(true);
+});

@@ -1,0 +1,366 @@
+/**
+ * One group's conversation as the window needs it: the newest rows, and the pending messages below them.
+ * Rows come from the projection. A message stays in the pending list until its row exists, even if it is
+ * already final, so that it never disappears from the screen.
+ */
+import type { ConversationView, ListNotice, RowsChange } from '../../shared/ipc/contract.ts';
+import type {
+  MessageId,
+  PeerKey,
+  PendingMessage,
+  PersonKey,
+  Seq,
+  TopicId,
+} from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { pendingMessageOf } from '../../shared/record/payload.ts';
+import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
+import { type FoldedPending, foldPending, rowAfter } from '../../shared/view/changes.ts';
+import { type ArrivalContext, lateArrival } from '../../shared/view/late-arrival.ts';
+import { orderPending, type PendingOrder } from '../../shared/view/pending-order.ts';
+import { messageSummaryOf } from '../../shared/view/row-text.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
+import { type Clocks, writtenAt } from '../../shared/view/written-at.ts';
+import type { TopicChange, ViewChange } from '../peer/view/view-messages.ts';
+import type { View, ViewClient, ViewOptions } from '../peer/view/views.ts';
+import {
+  IncomingMessages,
+  type IncomingMessagesDeps,
+  type MessageSummary,
+} from './reading/incoming-messages.ts';
+import { UnreadTracker, type UnreadTrackerDeps } from './reading/unread-tracker.ts';
+
+/** Rows cached here: a few screens, so that a snapshot needs no further query. */
+const CACHED_ROWS_MAX = 200;
+
+/** The view before any row is loaded. */
+export const EMPTY_CONVERSATION_VIEW: ConversationView = {
+  rowGeneration: 0,
+  seq: 0,
+  rowCount: 0,
+  end: null,
+  rows: [],
+};
+
+export interface ConversationDeps
+  extends Omit<ViewOptions, 'onChange'>, UnreadTrackerDeps, IncomingMessagesDeps {
+  readonly views: Pick<ViewClient, 'open'>;
+  readonly order: () => PendingOrder;
+  /** The person who owns a device. */
+  readonly personOf: (device: PeerKey) => PersonKey;
+  /** The authors' clock offsets. */
+  readonly clocks: () => Clocks;
+  readonly listener: ConversationListener;
+}
+
+export type ConversationListener = UnreadTrackerDeps['listener'] &
+  IncomingMessagesDeps['listener'] & {
+    readonly onRowsChanged: (change: RowsChange) => void;
+    readonly onListNotice: (notice: ListNotice) => void;
+  };
+
+interface OrderedPending extends FoldedPending {
+  readonly order: PendingOrder;
+  readonly messages: readonly PendingMessage[];
+}
+
+/** The `rowGeneration` of the first conversation that the app opens. A generation identifies one numbering of the rows. */
+export const FIRST_ROW_GENERATION = 1;
+
+/** App-wide counter, so that every row generation has a unique id. */
+let rowGenerations = FIRST_ROW_GENERATION - 1;
+
+function newRowGeneration(): number {
+  rowGenerations += 1;
+  return rowGenerations;
+}
+
+export class Conversation {
+  readonly unread: UnreadTracker;
+  readonly #deps: ConversationDeps;
+  readonly #incoming: IncomingMessages;
+  readonly #view: View;
+  readonly #pending = new Map<MessageId, PendingMessage>();
+  /** `#pending` in order and folded; null after a change, until it is needed. */
+  #ordered: OrderedPending | null = null;
+  /** Sequence numbers of messages that are final but not yet projected. */
+  readonly #unprojected = new Map<MessageId, Seq>();
+  #allTopics = EMPTY_CONVERSATION_VIEW;
+  /**
+   * The newest rows that the projection has reported, from which the rows of `#allTopics` are rebuilt. During a catch-up they don't
+   * reach the last row yet: `#allTopics` then has no rows, and these are kept until the missing ones arrive.
+   */
+  #emitted: readonly Row[] = [];
+  /** The selected topic's rows; null in the all-topics view. */
+  #topic: ConversationView | null = null;
+  /** Topic assignments that arrived before their messages. */
+  readonly #topicAssignments: TopicAssignments = {};
+  /** See {@link RowsChange.missedTo}. */
+  #missedTo: Seq = 0;
+  #newest: Row | null = null;
+  #onProjected: () => void = () => undefined;
+  #closing: Promise<void> | null = null;
+
+  constructor(deps: ConversationDeps) {
+    const { folder, origin, wasTruncated, onFailed, self, views } = deps;
+    this.#deps = deps;
+    this.unread = new UnreadTracker(deps, {
+      pending: this.#pending,
+      unprojected: this.#unprojected,
+      folded: () => this.#folded,
+      topic: () => this.#topic?.topic,
+      view: () => this.#view,
+    });
+    this.#incoming = new IncomingMessages(deps, {
+      unread: this.unread,
+      authorOf: (id) => this.#authorOf(id),
+      isPending: (id) => this.#pending.has(id),
+      showsTopic: (topic) => this.#topic === null || this.#topic.topic === topic,
+      isClosed: () => this.#closing !== null,
+    });
+    const onChange = (change: ViewChange): void => this.#onChange(change);
+    const read: ViewOptions['read'] = async (from) => ({
+      ...(await deps.read(from)),
+      arrivals: this.#arrivalContext,
+      readTo: this.unread.unreadAfterSeq,
+    });
+    this.#view = views.open({ folder, origin, wasTruncated, self, read, onChange, onFailed });
+  }
+
+  /**
+   * Loads the messages that are already pending. Resolves when the newest rows are loaded, or the conversation is
+   * closed.
+   */
+  async begin(pending: readonly PendingMessage[]): Promise<void> {
+    const { commit } = this.#deps;
+    this.unread.applyPendingMarks(pending);
+    for (const message of pending) this.#pending.set(message.id, this.#registerArrival(message));
+    this.#ordered = null;
+    this.#view.commitTo(commit);
+    this.#applyPendingDeletions(pending);
+    while (this.#allTopics.seq < commit && this.#closing === null) {
+      await new Promise<void>((resolve) => {
+        this.#onProjected = resolve;
+      });
+    }
+    await this.unread.recount();
+  }
+
+  /** Handles entries that have just become final, in log order. */
+  addFinal(entries: readonly Entry[]): void {
+    const { unreadAfterSeq } = this.unread;
+    for (const entry of entries) {
+      // A malicious leader can give other entries the ids of pending messages.
+      if (entry.kind !== 'message') continue;
+      if (this.#pending.has(entry.id)) this.#unprojected.set(entry.id, entry.seq);
+      else if (entry.seq > unreadAfterSeq)
+        this.#incoming.report(
+          this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#deps.personOf)),
+        );
+    }
+    const last = entries.at(-1);
+    if (last === undefined) return;
+    if (this.#deps.isBehind()) this.#missedTo = last.seq;
+    this.#view.commitTo(last.seq);
+  }
+
+  /**
+   * Adds a pending message or updates its provisional position. Returns it ready for display; null if nothing changed.
+   */
+  addPending(incoming: PendingMessage): PendingMessage | null {
+    const known = this.#pending.get(incoming.id);
+    if (
+      known !== undefined &&
+      known.provisionalSeq === incoming.provisionalSeq &&
+      known.isDetached === incoming.isDetached
+    )
+      return null;
+    const { isDetached: _, ...kept } = known ?? this.#registerLiveArrival(incoming);
+    const message = { ...kept, ...this.#withCorrectedTime(incoming) };
+    this.#pending.set(message.id, message);
+    this.#ordered = null;
+    if (known === undefined) {
+      this.#applyPendingDeletions([message]);
+      if (message.isRead === true) this.unread.trackSeen(message);
+      else this.#incoming.report(message);
+    }
+    this.unread.recountSoon();
+    return message;
+  }
+
+  /** Applies pending deletions to the view. They need no quorum: the log has already erased the content of their target messages. */
+  #applyPendingDeletions(pending: readonly PendingMessage[]): void {
+    const deletions = pending.flatMap(({ author, payload }) =>
+      payload.kind === 'deletion' ? [{ ...payload, author }] : [],
+    );
+    if (deletions.length > 0) this.#view.erase(deletions);
+  }
+
+  /** Corrects a newly seen message's time and assigns its topic. */
+  #registerArrival(message: PendingMessage): PendingMessage {
+    const { payload } = message;
+    const topic = topicOf(
+      this.#topicAssignments,
+      message,
+      payload.kind === 'topic-assignment' ? payload.topic : null,
+    );
+    const corrected = {
+      ...this.#withCorrectedTime(message),
+      ...(topic !== undefined && { topic }),
+    };
+    this.unread.trackArrived(corrected);
+    return corrected;
+  }
+
+  /** Like `#registerArrival`, for a message received since the group was opened: only then is its arrival time known. */
+  #registerLiveArrival(message: PendingMessage): PendingMessage {
+    const { clocks, self } = this.#deps;
+    const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
+    const arrived = this.#registerArrival(message);
+    if (this.unread.wasShownEarlier(arrived)) return { ...arrived, isRead: true };
+    return arrivedAt === undefined || this.unread.isAlreadySeen(message.id)
+      ? arrived
+      : { ...arrived, arrivedAt };
+  }
+
+  get #arrivalContext(): ArrivalContext {
+    const shownWhilePending = [...this.#unprojected.keys()].map(
+      (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
+    );
+    return {
+      joined: this.unread.joined,
+      self: this.#deps.self,
+      shownWhilePending: new Map(shownWhilePending),
+    };
+  }
+
+  /** Corrects `sentAt` for the author's clock skew. */
+  #withCorrectedTime(message: PendingMessage): PendingMessage {
+    const sentAt = writtenAt(message, this.#deps.clocks());
+    return sentAt === message.sentAt ? message : { ...message, sentAt, signedAt: message.sentAt };
+  }
+
+  /** The newest final rows of all topics. */
+  get allTopics(): ConversationView {
+    return this.#allTopics;
+  }
+
+  /** The newest final rows of the selected topic, or of all topics if none is selected. */
+  get shown(): ConversationView {
+    return this.#topic ?? this.#allTopics;
+  }
+
+  /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
+  async show(topic: TopicId | null): Promise<void> {
+    if (topic !== null || this.#topic !== null) await this.#view.query({ kind: 'show', topic });
+  }
+
+  /** The pending and detached messages, in the order in which they are shown. */
+  get pending(): readonly PendingMessage[] {
+    return this.#folded.messages;
+  }
+
+  get #folded(): OrderedPending {
+    const order = this.#deps.order();
+    if (this.#ordered?.order.kind !== order.kind) {
+      const messages = orderPending([...this.#pending.values()], order);
+      this.#ordered = { ...foldPending(messages), messages, order };
+    }
+    return this.#ordered;
+  }
+
+  /** The newest text message with its edits applied; null if there is none. */
+  get newest(): MessageSummary | null {
+    const { changes, rows } = this.#folded;
+    const last = rows.findLast(({ kind }) => kind === 'text');
+    if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
+    const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
+    return row?.kind === 'text' ? { ...row, text: messageSummaryOf(row) } : null;
+  }
+
+  /** Queries the projection of the final rows. */
+  get query(): View['query'] {
+    return this.#view.query;
+  }
+
+  /** Idempotent. No callback is called afterwards. */
+  close(): Promise<void> {
+    this.unread.close();
+    this.#closing ??= this.#view.close();
+    this.#onProjected();
+    return this.#closing;
+  }
+
+  async #authorOf(id: MessageId): Promise<PersonKey | null> {
+    const known = this.#pending.get(id) ?? (await this.#view.query({ kind: 'find', ids: [id] }))[0];
+    return known?.author ?? null;
+  }
+
+  #onChange({
+    end,
+    isFresh,
+    newest,
+    rowCount,
+    rows,
+    seq,
+    shown,
+    skipped,
+    listNotices,
+  }: ViewChange): void {
+    const finalized = [...this.#unprojected].flatMap(([id, at]) => (at <= seq ? [id] : []));
+    for (const id of finalized) {
+      this.#unprojected.delete(id);
+      this.#pending.delete(id);
+      this.#ordered = null;
+      this.unread.trackFinalized(id);
+    }
+    // A renderer that switches from a topic back to the all-topics view has none of these rows.
+    const isNew = isFresh || (shown === null && this.#topic !== null);
+    const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
+    const known = isFresh ? rows : [...this.#emitted, ...rows];
+    this.#allTopics = { rowGeneration, seq, rowCount, end, rows: lastRows(known, rowCount) };
+    const isBehind = this.#allTopics.rows.length === 0;
+    this.#emitted = isBehind
+      ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
+      : this.#allTopics.rows;
+    if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
+    this.#newest = newest;
+    if (shown === null) this.#topic = null;
+    const update =
+      shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
+    const marks = { missedTo: this.#missedTo, readTo: this.unread.unreadAfterSeq };
+    this.#deps.listener.onRowsChanged({ ...update, finalized, ...marks });
+    for (const notice of listNotices) this.#deps.listener.onListNotice(notice);
+    this.unread.recountSoon();
+    this.#onProjected();
+  }
+
+  /** Applies a change to the selected topic, and returns the update for the renderer. */
+  #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'finalized'> {
+    const { isFresh, isShifted, rowCount, rows, skipped, topic } = change;
+    const before = isFresh ? null : this.#topic;
+    const known = before === null || isShifted ? rows : [...before.rows, ...rows];
+    const rowGeneration = before?.rowGeneration ?? newRowGeneration();
+    this.#topic = {
+      rowGeneration,
+      topic,
+      seq,
+      rowCount,
+      end: null,
+      rows: lastRows(known, rowCount),
+    };
+    return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };
+  }
+}
+
+/** The last contiguous rows. Of two rows with the same index, the later one wins. */
+function lastRows(known: readonly Row[], rowCount: RowIndex): readonly Row[] {
+  const byRowIndex = new Map(known.map((row) => [row.rowIndex, row]));
+  const rows: Row[] = [];
+  for (let rowIndex = rowCount; rows.length < CACHED_ROWS_MAX; rowIndex -= 1) {
+    const row = byRowIndex.get(rowIndex);
+    if (row === undefined) break;
+    rows.push(row);
+  }
+  return rows.reverse();
+}

@@ -1,0 +1,56 @@
+/**
+ * Device links that the user copies and pastes, one for each group, to set up an iPhone's Home Screen app. That app never runs at the
+ * same time as the Safari tab, so the two can't pair interactively. Any member admits a device that presents such a link, and there is
+ * no confirmation step.
+ */
+import { hasDeviceInvite } from '../../../shared/invites/link.ts';
+import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
+import { hexOf } from '../../peer/bytes.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
+import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
+import type { Membership } from './memberships.ts';
+
+const VALID_MS = 3_600_000;
+/** The link's field for `GroupOffer.offeredBy`. */
+const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
+
+/**
+ * Makes a device link and revokes this device's earlier copied ones, so that no forgotten link stays valid. Null if the
+ * group refuses.
+ */
+export async function makeCopiedLink({ peer, state, status }: Membership): Promise<string | null> {
+  for (const invite of peer.devices.invites()) {
+    const isCopied = invite.device === 'link' && invite.until > 0;
+    if (isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, wallNow()))
+      await peer.membership.revokeInvite({ invite: invite.key });
+  }
+  const until = wallNow() + VALID_MS;
+  const made = await peer.devices.makeInvite({ kind: 'link', until, uses: 1 });
+  if (!made.ok) return null;
+  const via = state.offeredBy.length === 0 ? '' : `&via=${state.offeredBy.join()}`;
+  return made.value.link.replace('&group=', `${via}&group=`);
+}
+
+export function linksIn(pasted: string): readonly string[] {
+  return pasted.split(/(?=lockstep:\/\/device)/i).filter(hasDeviceInvite);
+}
+
+/** The offers in pasted links. `name` is the fallback for a link without the user's name. */
+export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
+  return linksIn(pasted).flatMap((text) => {
+    const link = parseDeviceLink(text);
+    if (!link.ok) return [];
+    const { by = name, group } = link.value;
+    const offeredBy = (OFFERED_BY.exec(text)?.[1]?.match(/[\da-f]{64}/g) ?? []).slice(
+      -OFFERED_BY_MAX,
+    );
+    return { group: hexOf(group), invite: formatInvite(link.value), name: by, offeredBy };
+  });
+}
+
+/** Only copied links expire; those in notes and recovery files don't. */
+export function isCopiedLink(text: string): boolean {
+  const link = parseDeviceLink(text);
+  return link.ok && link.value.ticket.invite.until > 0;
+}

@@ -1,0 +1,33 @@
+/** The dependencies that the multi-device code gets from its host. */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceKind } from '../../../shared/ipc/devices.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { Logger } from '../../peer/logger.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
+import type { SettingsStore } from '../settings-store.ts';
+
+/** The pairing's folder, beside the groups' folders. A valid ref has no dot, so no request can name it, and backups skip it. */
+export const PAIRING_REF: GroupRef = 'pairing.tmp';
+
+/** The file of the `DeviceStore`, beside the groups' folders. */
+export const DEVICES_FILE = 'devices.json';
+
+export interface DeviceHostDeps {
+  readonly manager: GroupManager;
+  readonly store: SettingsStore;
+  readonly openPeerHandle: PeerOpener<PeerHandle>;
+  readonly logger: Logger;
+  readonly kind: DeviceKind;
+  /** This device's name until the user chooses one. */
+  readonly defaultName: string;
+  /** The URL of the website that serves the browser peer; null if there is none. In a browser, the site that it was loaded from. */
+  readonly site: () => string | null;
+  /** The interface that new peers listen on; all if left out. */
+  readonly host?: string;
+  /** Serves the web app through which phones connect to a group, and resolves with its URL. Not available in a browser. */
+  readonly servePage?: (ref: GroupRef) => Promise<Result<string, PeerError>>;
+  /** This device has begun to join a group by itself. */
+  readonly onJoining: (ref: GroupRef) => void;
+}

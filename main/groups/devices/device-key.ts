@@ -1,0 +1,39 @@
+/**
+ * Besides its key in each group, a device has a device key, whose public half is its id. It signs a claim to each of
+ * its group keys, so that neither another device nor a group forged by a thief can impersonate it.
+ */
+import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { base64UrlOf, bytesOfBase64Url, bytesOfHex, concatBytes, hexOf } from '../../peer/bytes.ts';
+import {
+  createIdentity,
+  identityFromPrivateKey,
+  verifySignature,
+} from '../../peer/keys/identity.ts';
+import type { DeviceClaim } from './device-note.ts';
+
+/** `secret` is the Ed25519 private key, hex. */
+export interface DeviceKey {
+  readonly id: DeviceId;
+  readonly secret: string;
+}
+
+export function createDeviceKey(): DeviceKey {
+  const { privateKey, publicKey } = createIdentity();
+  return { id: publicKey, secret: hexOf(privateKey) };
+}
+
+/** `origin` is `GroupSettings.group`. */
+function signedBytes(origin: string, key: PeerKey): Uint8Array {
+  return concatBytes(encodeUtf8('lockstep device key\0'), bytesOfHex(key + origin));
+}
+
+export function signClaim(secret: string, origin: string, key: PeerKey): DeviceClaim {
+  const { publicKey, sign } = identityFromPrivateKey(bytesOfHex(secret));
+  return { id: publicKey, proof: base64UrlOf(sign(signedBytes(origin, key))) };
+}
+
+export function isValidClaim({ id, proof }: DeviceClaim, origin: string, key: PeerKey): boolean {
+  return verifySignature(id, signedBytes(origin, key), bytesOfBase64Url(proof));
+}

@@ -1,0 +1,81 @@
+/** Builds the rows of *My devices* from the rosters of all groups. A device is listed even if it has sent no profile. */
+import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
+import { isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
+import type { DeviceState } from './device-store.ts';
+import { isConnected, type Membership } from './memberships.ts';
+
+export interface DeviceListSource {
+  readonly state: DeviceState;
+  readonly all: readonly Membership[];
+  readonly retired: ReadonlySet<DeviceId>;
+  readonly now: number;
+}
+
+/** This device, then the others by age. A retired one stays listed while it is still a member somewhere. */
+export function listDevices(source: DeviceListSource): readonly DeviceView[] {
+  const { all, now, retired, state } = source;
+  const awaited = all.flatMap((membership) => invitedDevicesIn(membership, now));
+  const members = all.flatMap(({ siblings }) => siblings.map(({ device }) => device));
+  const ids = new Set([...members, ...awaited.filter((id) => !retired.has(id))]);
+  const ancestors = all.flatMap(ancestorsIn);
+  const rowOf = (id: DeviceId): DeviceView => {
+    const known = state.devices[id];
+    const profile = id === state.self.id ? state.self : known;
+    const entries = all.flatMap((membership) =>
+      membership.own
+        .filter((member) => member.device === id && isCurrentMember(member))
+        .map((member) => ({ ...membership, member })),
+    );
+    return {
+      id,
+      name: profile?.name ?? '',
+      kind: profile?.kind ?? null,
+      isSelf: id === state.self.id,
+      isOnline: entries.some(({ member, status }) => isConnected(status, member.key)),
+      linkedAt: profile?.linkedAt ?? null,
+      groups: entries.map(({ session }) => ({ ref: session.ref, name: session.card().name })),
+      awaited: awaited.filter((each) => each === id).length,
+      descendants: descendantsOf(id, all).filter((each) => ids.has(each)),
+      isVouched: known?.isVouched === true || ancestors.includes(id),
+      openInvites: entries.flatMap(({ member, peer }) => peer.devices.invitationsOf(member.key))
+        .length,
+    };
+  };
+  const others = [...ids].map(rowOf).sort((a, b) => (a.linkedAt ?? 0) - (b.linkedAt ?? 0));
+  return [rowOf(state.self.id), ...others];
+}
+
+/** The devices that this device has invited to the group, and that are not members yet. */
+export function invitedDevicesIn(
+  { own, peer, state }: Membership,
+  now: number,
+): readonly DeviceId[] {
+  if (Object.keys(state.issued).length === 0) return [];
+  const open = peer.devices.invites().filter((one) => one.used > 0 || isInviteUsable(one, now));
+  const ids = new Set(open.flatMap(({ key }) => state.issued[key] ?? []));
+  return [...ids].filter((id) => !own.some(({ device }) => device === id));
+}
+
+/**
+ * This device, the device that linked it, the one that linked that, and so on. Empty unless the user has requested the group on this
+ * device, with a link or a recovery file.
+ */
+function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
+  if (state.offeredBy.length > 0) return [];
+  const line = new Set([status.key]);
+  for (const at of line) line.add(own.find(({ key }) => key === at)?.linkedBy ?? at);
+  return own.filter(({ key }) => line.has(key)).map(({ device }) => device);
+}
+
+/** The devices that a device has linked, transitively. The search stops at this device, whose links the user has confirmed. */
+function descendantsOf(id: DeviceId, all: readonly Membership[]): readonly DeviceId[] {
+  const found = new Set([id]);
+  for (const maker of found) {
+    for (const { own, siblings } of all) {
+      const keys = own.filter(({ device }) => device === maker).map(({ key }) => key);
+      for (const { device, linkedBy = '' } of siblings)
+        if (keys.includes(linkedBy)) found.add(device);
+    }
+  }
+  return [...found].slice(1);
+}

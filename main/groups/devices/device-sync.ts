@@ -1,0 +1,174 @@
+/** Multi-device sync: handles the other devices' notes in every shared group, and reconciles after each change. */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { Alarm } from '../../peer/clock.ts';
+import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
+import { Reconciler } from '../user/reconciler.ts';
+import { addOffers, advanceOffers } from './offered-groups.ts';
+import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
+import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
+import type { DeviceDeps, Membership } from './memberships.ts';
+import { abandonedKeysIn, type Retirement } from './retirement.ts';
+import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
+
+/** Debounce of the reconciliation. */
+const RECONCILE_DEBOUNCE_MS = 200;
+/** Delay before read marks are sent in a note, unless the device sleeps or quits first; milliseconds. */
+const READ_MARKS_DELAY_MS = 2 * 3_600_000;
+/** Interval at which a retiring device polls whether another device has caught up. */
+const HAND_OVER_MS = 500;
+
+/** The longest that one task blocks the queue, since a group's disk may hang; milliseconds. */
+const TASK_MAX_MS = 10_000;
+
+export class DeviceSync {
+  readonly #deps: DeviceDeps;
+  readonly #retirement: Retirement;
+  readonly #notes: NoteBus<DeviceNote>;
+  readonly #reconciler: Reconciler;
+  readonly #served = new Set<GroupRef>();
+  /** The sets of abandoned keys whose retirement was attempted: each is tried once per run of the app. */
+  readonly #abandoned = new Set<string>();
+  readonly #reconcileDue = new Alarm(() => this.#reconciler.reconcile());
+  readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
+
+  constructor(deps: DeviceDeps, retirement: Retirement) {
+    const { deviceStore, logger, store } = deps;
+    this.#deps = deps;
+    this.#retirement = retirement;
+    this.#reconciler = new Reconciler({
+      reconcile: () => this.#reconcile(),
+      turnMs: TASK_MAX_MS,
+      logger,
+    });
+    this.#notes = new NoteBus({
+      channel: 'devices',
+      schema: deviceNote,
+      cursorOf: ({ session }) => {
+        const { fork, notesFrom } = deviceStore.group(session.ref);
+        return { fork, from: notesFrom };
+      },
+      onRead: ({ session }, { fork, from }) => {
+        // The settings hold the read marks from these notes, and must be durable before the cursor.
+        store.flush();
+        Object.assign(deviceStore.group(session.ref), { fork, notesFrom: from });
+        deviceStore.save();
+      },
+      handle: ({ session }, note) => this.#onNote(session.ref, note),
+      logger,
+    });
+  }
+
+  /** Schedules a reconciliation. */
+  scheduleReconcile(delayMs = RECONCILE_DEBOUNCE_MS): void {
+    if (!this.#deps.manager.hasEnded) this.#reconcileDue.within(delayMs);
+  }
+
+  /** Runs one piece of work at a time, so that no invite is made twice. */
+  run<Value>(work: () => Promise<Value>): Promise<Value> {
+    return this.#reconciler.command(work);
+  }
+
+  /** Sends the read marks and choices that the other devices lack. Resolves with whether a note was written. */
+  async sendReadMarks(): Promise<boolean> {
+    const { deviceStore, memberships } = this.#deps;
+    this.#readMarksDue.clear();
+    const sent = await Promise.all(
+      memberships.all().map((one) => sendStateIfDue(this.#deps, one, true)),
+    );
+    deviceStore.save();
+    return sent.includes(true);
+  }
+
+  close(): void {
+    this.#reconcileDue.clear();
+    this.#readMarksDue.clear();
+    void this.#notes.listen([]);
+  }
+
+  async #reconcile(): Promise<void> {
+    const deps = this.#deps;
+    const { deviceStore, manager, memberships } = deps;
+    if (manager.hasEnded) return;
+    await this.#notes.listen(memberships.all().filter(({ own }) => own.length > 1));
+    await this.#retireAbandoned(memberships.all());
+    await this.#followLeaving();
+    await this.#retirement.enforce(memberships.allIncludingUnshared());
+    await advanceOffers(deps, memberships.all());
+    await this.#servePhones();
+    await revokeUnneededInvites(deps, memberships.all());
+    await inviteMissingDevices(deps, memberships.all());
+    await Promise.all(memberships.all().map((one) => sendStateIfDue(deps, one, false)));
+    const unsent = memberships.all().filter((one) => hasUnsentReadMarks(deps, one));
+    if (unsent.length > 0 && !manager.hasEnded) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
+    if (!deviceStore.state.isMoving) return;
+    await this.#retirement.handOver(memberships.all());
+    const isAnyConnected = memberships.all().some(({ session }) => session.hasConnectedPeer);
+    if (isAnyConnected) this.scheduleReconcile(HAND_OVER_MS);
+  }
+
+  #onNote(ref: GroupRef, parsed: ParsedNote<DeviceNote>): 'done' | 'later' {
+    const { author: key, content: note } = parsed;
+    const { deviceStore, manager, memberships } = this.#deps;
+    const membership = memberships.get(ref);
+    if (membership === null) return 'later';
+    const { own, status } = membership;
+    // Any member can seal a note for this device, so the author must be a device of the user. A departed one still counts.
+    const author = own.find((one) => one.key === key && one.removed !== true);
+    if (author === undefined)
+      return status.members.some((one) => one.key === key) ? 'done' : 'later';
+    if (memberships.trust().retired.has(author.device)) return 'done';
+    if (note.kind === 'state') trackClaim(membership, key, note);
+    // In an untrusted group, notes from a key are applied only once the key is proven to belong to a device known from elsewhere.
+    if (!memberships.trust().trusts(key)) return 'later';
+    if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });
+    else if (note.kind === 'groups')
+      addOffers(
+        this.#deps,
+        note.groups.map((offer) => withProvenance(author.device, offer)),
+      );
+    else if (note.kind === 'left')
+      deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
+    deviceStore.save();
+    manager.changed();
+    return 'done';
+  }
+
+  /** Retires the keys of departed devices. Their last notes are read first, since a retired device's notes are ignored. */
+  async #retireAbandoned(all: readonly Membership[]): Promise<void> {
+    for (const membership of all) {
+      const { peer, status } = membership;
+      const keys = abandonedKeysIn(membership, all);
+      if (keys.length === 0 || status.progress !== null || this.#abandoned.has(keys.join()))
+        continue;
+      this.#abandoned.add(keys.join());
+      await this.#notes.catchUp(membership);
+      if (this.#deps.deviceStore.state.leaving.includes(status.key)) continue;
+      for (const device of keys) await peer.devices.retire({ device });
+    }
+  }
+
+  async #followLeaving(): Promise<void> {
+    const { deviceStore, manager, memberships } = this.#deps;
+    for (const { session, status } of memberships.all()) {
+      if (!deviceStore.state.leaving.includes(status.key)) continue;
+      await manager.leavePermanently(session);
+      deviceStore.state.leaving = deviceStore.state.leaving.filter((key) => key !== status.key);
+    }
+  }
+
+  /** Makes the groups reachable for the phones that load the web app from this app's page server. */
+  async #servePhones(): Promise<void> {
+    const { deviceStore, memberships, servePage } = this.#deps;
+    const phones = Object.values(deviceStore.state.devices).filter(
+      ({ isAtPage }) => isAtPage === true,
+    );
+    if (servePage === undefined || phones.length === 0) return;
+    const all = memberships.all();
+    const { retired } = memberships.trust(all);
+    if (phones.every(({ id }) => retired.has(id))) return;
+    for (const { ref } of all.filter(({ ref }) => !this.#served.has(ref))) {
+      this.#served.add(ref);
+      await servePage(ref);
+    }
+  }
+}

@@ -1,0 +1,155 @@
+/**
+ * Invites the user's other devices to this device's groups, and notifies them when the user leaves one.
+ * offered-groups.ts is the receiving side.
+ */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import { isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { rankedForDelivery, personCountOf } from '../user/open-group-snapshot.ts';
+import { invitedDevicesIn } from './device-list.ts';
+import {
+  type DeviceNote,
+  type DeviceProfile,
+  type GroupOffer,
+  notesWithOffers,
+} from './device-note.ts';
+import {
+  type DeviceDeps,
+  hasLeftAllGroups,
+  joinObstacleFor,
+  type Membership,
+} from './memberships.ts';
+import { marksAndChoicesIn, ownClaimIn } from './state-notes.ts';
+
+/** How many other groups carry a note about one group. */
+const CARRIERS = 2;
+
+/**
+ * Invites a device to each of these groups that it can join. The invites don't expire, since the device may be offline
+ * for weeks.
+ */
+export async function makeOffers(
+  deps: DeviceDeps,
+  device: DeviceProfile,
+  groups: readonly Membership[],
+): Promise<readonly GroupOffer[]> {
+  const offers = await Promise.all(
+    groups
+      .filter((membership) => joinObstacleFor(device, membership) === null)
+      .map(async (membership): Promise<GroupOffer[]> => {
+        const { peer, stored, state, status } = membership;
+        const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
+        if (!made.ok) return [];
+        state.issued[made.value.key] = device.id;
+        const keys = { ...state.keys, [status.key]: ownClaimIn(deps, membership) };
+        const [{ group, name }, { offeredBy }] = [stored, state];
+        const current = marksAndChoicesIn(deps, membership);
+        return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
+      }),
+  );
+  return offers.flat();
+}
+
+/**
+ * In each group, the user's oldest device invites those of the user's devices that have never been members. The invites are recorded
+ * as issued only after the notes are written, so a crash in between only repeats the offer.
+ */
+export async function inviteMissingDevices(
+  deps: DeviceDeps,
+  all: readonly Membership[],
+): Promise<void> {
+  const { deviceStore, memberships } = deps;
+  const { devices, isMoving, self } = deviceStore.state;
+  const { trusts, retired } = memberships.trust(all);
+  if (retired.has(self.id)) return;
+  for (const device of Object.values(devices)) {
+    const carriers = carriersTo(device.id, all);
+    if (!trusts(device.id) || carriers.length === 0) continue;
+    const missing = all.filter(
+      (membership) =>
+        (isMoving || isInviter(membership, device.id)) &&
+        !membership.own.some((member) => member.device === device.id) &&
+        !invitedDevicesIn(membership, wallNow()).includes(device.id),
+    );
+    const offers = await makeOffers(deps, device, missing);
+    if (offers.length === 0) continue;
+    for (const note of notesWithOffers(offers)) await send(note, device.id, carriers);
+    deviceStore.save();
+  }
+}
+
+/** Revokes the invites that their device no longer needs or may no longer use. */
+export async function revokeUnneededInvites(
+  deps: DeviceDeps,
+  all: readonly Membership[],
+): Promise<void> {
+  const { trusts } = deps.memberships.trust(all);
+  for (const membership of all) {
+    const isIn = (id: DeviceId, invite: string): boolean =>
+      membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
+    await revokeIssued(
+      membership,
+      (id, invite) => !trusts(id) || isIn(id, invite) || hasLeftAllGroups(id, all),
+    );
+  }
+}
+
+/**
+ * Makes the user's other devices leave a group too. Skipped if the group has no other person, since nobody could then invite
+ * the user again.
+ */
+export async function announceLeaving({ memberships }: DeviceDeps, ref: GroupRef): Promise<void> {
+  const left = memberships.get(ref);
+  if (left === null) return;
+  await revokeIssued(left, () => true);
+  if (personCountOf(left) <= 1) return;
+  const others = memberships.all().filter((membership) => membership.ref !== ref);
+  for (const { device, key } of left.siblings) {
+    const note: DeviceNote = { kind: 'left', group: left.stored.group, keys: [key] };
+    await send(note, device, [left, ...carriersTo(device, others)]);
+  }
+}
+
+export async function revokeIssued(
+  { peer, state }: Membership,
+  shouldRevoke: (device: DeviceId, invite: string) => boolean,
+): Promise<void> {
+  if (Object.keys(state.issued).length === 0) return;
+  for (const invite of peer.devices.invites()) {
+    const device = state.issued[invite.key];
+    if (
+      device !== undefined &&
+      isInviteUsable(invite, wallNow()) &&
+      shouldRevoke(device, invite.key)
+    )
+      await peer.membership.revokeInvite({ invite: invite.key });
+  }
+}
+
+/**
+ * Whether this device must invite `device`. That is so if this device is the user's oldest in the group, or has invited `device`
+ * before: the oldest device may not know of `device`.
+ */
+function isInviter({ own, state, status }: Membership, device: DeviceId): boolean {
+  return (
+    own.find(isCurrentMember)?.key === status.key || Object.values(state.issued).includes(device)
+  );
+}
+
+function carriersTo(id: DeviceId, all: readonly Membership[]): readonly Membership[] {
+  const shared = all.filter(({ siblings }) => siblings.some(({ device }) => device === id));
+  return rankedForDelivery(shared).slice(0, CARRIERS);
+}
+
+async function send(
+  note: DeviceNote,
+  id: DeviceId,
+  carriers: readonly Membership[],
+): Promise<void> {
+  for (const { peer, siblings } of carriers) {
+    const to = siblings.flatMap(({ device, key }) => (device === id ? key : []));
+    await writeNote(peer, 'devices', note, to);
+  }
+}

@@ -1,0 +1,173 @@
+/**
+ * Linking, on the new device. It opens no connection until the user has confirmed that the link is their own. It then
+ * accepts notes only from the link's maker, so another holder of the link can send it neither a number nor a group.
+ */
+import { t } from '../../../shared/i18n/texts.ts';
+import { inviteInPairingLink, linksDevice } from '../../../shared/invites/pairing-link.ts';
+import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
+import type { PeerError, PeerKey } from '../../../shared/model.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { Alarm, wallNow } from '../../peer/clock.ts';
+import {
+  formatInvite,
+  type ParsedInviteLink,
+  parseDeviceLink,
+  parseInvite,
+} from '../../peer/keys/invite.ts';
+import { hasDhtAddress } from '../../peer/addresses.ts';
+import { rejectionText } from '../error-text.ts';
+import { linksIn, offersIn } from './copied-links.ts';
+import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';
+import { type Pairing, PAIRING_MS } from './pairing.ts';
+
+/** Timeout for the other device's confirmation number; tripled if the pairing goes through the mailbox. */
+const SILENT_MS = 10_000;
+const ENDED: readonly string[] = [
+  'INVITE_EXPIRED',
+  'INVITE_REVOKED',
+  'INVITE_USED',
+  'NOT_INVITED',
+] satisfies PeerError['code'][];
+
+type Links = readonly [ParsedInviteLink, ...ParsedInviteLink[]];
+
+/** Whether a refusal means that a link has expired, or was revoked or used. */
+export function hasEnded(code: string): boolean {
+  return ENDED.includes(code);
+}
+
+/** A pairing link, or device links to one group each. The error is worded for the user. */
+export function readLinksOfDevice(text: string): Result<Links, string> {
+  const { damaged, isInvitation } = t.devices.request;
+  if (!linksDevice(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
+  const pairing = inviteInPairingLink(text);
+  const read = pairing === null ? linksIn(text).map(parseDeviceLink) : [parseInvite(pairing)];
+  const [first, ...rest] = read.flatMap((one) => (one.ok ? [one.value] : []));
+  const isWhole = first !== undefined && read.every((one) => one.ok);
+  return isWhole ? ok([first, ...rest]) : err(damaged);
+}
+
+/** Durably makes this device one of the user's, with these groups to join. False if that could not be saved. */
+type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffer[]) => boolean;
+
+export interface LinkRequestDeps {
+  readonly pairing: Pairing;
+  /** The pasted text, from which `links` were parsed. */
+  readonly text: string;
+  readonly links: Links;
+  readonly changed: () => void;
+}
+
+export class LinkRequest {
+  readonly #deps: LinkRequestDeps;
+  readonly #silence = new Alarm(() => this.#onSilence());
+  readonly #deadline = new Alarm(() => this.#fail(t.devices.request.expired));
+  readonly #offers: GroupOffer[] = [];
+  #view: LinkRequestView | null;
+  #grant: Extract<DeviceNote, { kind: 'grant' }> | null = null;
+
+  constructor(deps: LinkRequestDeps) {
+    this.#deps = deps;
+    const usesInternet = deps.links.some(
+      ({ relays, seeds }) => relays !== undefined || seeds.some(hasDhtAddress),
+    );
+    this.#view = { kind: 'question', usesInternet };
+  }
+
+  /** Null once the device is linked, or the request has ended. */
+  get view(): LinkRequestView | null {
+    return this.#view;
+  }
+
+  async accept(self: DeviceProfile, onGranted: OnGranted): Promise<void> {
+    const { links, pairing } = this.#deps;
+    const [link] = links;
+    if (this.#view?.kind !== 'question') return;
+    if (link.person !== undefined) {
+      const offers = offersIn(this.#deps.text, self.name);
+      this.#show(
+        onGranted([], offers) ? null : { kind: 'failed', message: t.devices.request.notSaved },
+      );
+      return;
+    }
+    this.#show({ kind: 'waiting', number: null, isSilent: false });
+    this.#silence.within((link.relays === undefined ? 1 : 3) * SILENT_MS);
+    this.#deadline.within(PAIRING_MS);
+    const opened = await pairing.open({
+      invite: formatInvite(link),
+      anywhere: null,
+      onEvent: (event) => this.#onEvent(event, self),
+      onNote: (note, author) => {
+        if (author === this.#maker) void this.#onNote(note, onGranted);
+      },
+    });
+    if (!opened.ok) this.#onError(opened.error);
+  }
+
+  /** Ends the pairing. Sends `last` if the other device has shown its number. */
+  async end(last: DeviceNote = { kind: 'refusal' }): Promise<void> {
+    const view = this.#view;
+    this.#view = null;
+    this.#silence.clear();
+    this.#deadline.clear();
+    if (view?.kind !== 'waiting') return;
+    if (view.number !== null) await this.#deps.pairing.send(last, this.#maker);
+    await this.#deps.pairing.close();
+  }
+
+  get #maker(): PeerKey {
+    return this.#deps.links[0].ticket.invite.maker;
+  }
+
+  #onEvent(event: PeerEvent, device: DeviceProfile): void {
+    const view = this.#view;
+    if (view?.kind !== 'waiting') return;
+    if (event.kind === 'ready')
+      void this.#deps.pairing.send({ kind: 'hello', device }, this.#maker);
+    else if (event.kind === 'error' && event.error.fatal) this.#onError(event.error);
+    else if (event.kind === 'status' && view.number !== null) {
+      const { mailbox, peers } = event.status;
+      const isSilent = mailbox === undefined && !peers.some(({ connected }) => connected);
+      if (isSilent !== view.isSilent) this.#show({ ...view, isSilent });
+    }
+  }
+
+  async #onNote(note: DeviceNote, onGranted: OnGranted): Promise<void> {
+    if (this.#view?.kind !== 'waiting') return;
+    if (note.kind === 'number')
+      this.#show({ kind: 'waiting', number: note.number, isSilent: false });
+    else if (note.kind === 'refusal') this.#fail(t.devices.request.refused);
+    else if (note.kind === 'groups') this.#offers.push(...note.groups);
+    else if (note.kind === 'grant') this.#grant = note;
+    // Mail may arrive out of order.
+    if (this.#grant === null || this.#offers.length < this.#grant.groups) return;
+    if (!onGranted(this.#grant.devices, this.#offers))
+      return this.#fail(t.devices.request.notSaved);
+    const ended = this.end({ kind: 'done' });
+    this.#deps.changed();
+    await ended;
+  }
+
+  /** An expired link gets no answer, because its pairing group is deleted. */
+  #onSilence(): void {
+    if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
+    if (wallNow() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);
+    else this.#show({ ...this.#view, isSilent: true });
+  }
+
+  #onError(error: PeerError): void {
+    this.#fail(hasEnded(error.code) ? t.devices.request.expired : rejectionText(error));
+  }
+
+  #fail(message: string): void {
+    if (this.#view?.kind !== 'waiting') return;
+    void this.end();
+    this.#show({ kind: 'failed', message });
+  }
+
+  #show(view: LinkRequestView | null): void {
+    this.#view = view;
+    this.#deps.changed();
+  }
+}

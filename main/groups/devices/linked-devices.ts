@@ -1,0 +1,163 @@
+/** Wires up the multi-device components, and builds their view for the UI. own-devices.ts loads this module lazily. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceId, DevicesView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import { ALL_INTERFACES } from '../opening/onboarding-defaults.ts';
+import { notReady } from '../error-text.ts';
+import { addOffersAllowingReuse } from './offered-groups.ts';
+import { listDevices } from './device-list.ts';
+import type { DeviceProfile, GroupOffer } from './device-note.ts';
+import type { DeviceHostDeps } from './device-host-deps.ts';
+import { DeviceStore, freshDeviceState } from './device-store.ts';
+import { DeviceSync } from './device-sync.ts';
+import { announceLeaving } from './group-offers.ts';
+import { Linking, newSelf } from './linking.ts';
+import { type DeviceDeps, joinObstacleFor, type Membership, Memberships } from './memberships.ts';
+import { Pairing } from './pairing.ts';
+import { Retirement } from './retirement.ts';
+
+export class LinkedDevices {
+  readonly linking: Linking;
+  readonly sync: DeviceSync;
+  readonly #deps: DeviceDeps;
+  readonly #store: DeviceStore;
+  readonly #retirement: Retirement;
+  readonly #pairing: Pairing;
+
+  constructor(options: DeviceHostDeps) {
+    const { defaultName, host = ALL_INTERFACES, logger, store } = options;
+    this.#store = new DeviceStore(store, newSelf(options, defaultName), logger);
+    const base = { ...options, host, deviceStore: this.#store };
+    this.#deps = { ...base, memberships: new Memberships(base) };
+    this.#retirement = new Retirement(this.#deps);
+    this.sync = new DeviceSync(this.#deps, this.#retirement);
+    this.#pairing = new Pairing(this.#deps);
+    this.linking = new Linking({ ...this.#deps, sync: this.sync, pairing: this.#pairing });
+    // Removes a pairing that a crash has left.
+    void this.#pairing.close();
+  }
+
+  view(): Omit<DevicesView, 'routes'> {
+    const { manager, memberships } = this.#deps;
+    const { state } = this.#store;
+    const everywhere = memberships.allIncludingUnshared();
+    const all = everywhere.filter(({ ref }) => memberships.isShared(ref));
+    const { retired } = memberships.trust(all);
+    const list = listDevices({ state, all: everywhere, retired, now: wallNow() });
+    const { offer, request } = this.linking.view;
+    const isBeforeGrant = offer !== null && offer.kind !== 'linked';
+    const targets = isBeforeGrant
+      ? [
+          {
+            kind: offer.route === 'computer' ? 'computer' : 'phone',
+            isOnSite: offer.route === 'site',
+          } as const,
+        ]
+      : list.flatMap(({ id }) => state.devices[id] ?? []);
+    return {
+      list,
+      offer,
+      request,
+      leftOut: this.#leftOut(all, targets),
+      withheld: state.withheld.flatMap((ref) => manager.get(ref)?.card().name ?? []),
+      handingOver: state.isMoving ? all.map(({ session }) => session.card().name) : null,
+    };
+  }
+
+  isUntrusted(ref: GroupRef): boolean {
+    return !this.offeredBy(ref).every(this.#deps.memberships.trust().trusts);
+  }
+
+  /** See `GroupOffer.offeredBy`. */
+  offeredBy(ref: GroupRef): readonly DeviceId[] {
+    return this.#store.state.groups[ref]?.offeredBy ?? [];
+  }
+
+  joinGroups(offers: readonly GroupOffer[]): boolean {
+    addOffersAllowingReuse(this.#deps, offers);
+    this.sync.scheduleReconcile(0);
+    return this.#store.save();
+  }
+
+  /** Gives this device a new id, because its data are a copy of another device's. */
+  renewId(): void {
+    Object.assign(this.#store.state, newSelf(this.#deps, this.#deps.defaultName));
+    this.#commit();
+  }
+
+  shareGroups(): void {
+    this.#store.state.withheld = [];
+    void this.linking.end();
+    this.#commit();
+  }
+
+  rename(name: string): void {
+    const { self } = this.#store.state;
+    this.#store.state.self = { ...self, name, version: (self.version ?? 0) + 1 };
+    this.#commit();
+  }
+
+  async retire(ids: readonly DeviceId[]): Promise<Result<null, PeerError>> {
+    const refused = await this.sync.run(() => this.#retirement.retire(ids));
+    this.#commit();
+    if (refused.length === 0) return ok(null);
+    return notReady(t.devices.retire.failed(refused.map(({ session }) => session.card().name)));
+  }
+
+  retireSelf(isOn: boolean): void {
+    this.#store.state.isMoving = isOn;
+    this.#retirement.stopHandingOver();
+    this.#commit();
+  }
+
+  /** Call before the user leaves a group permanently, so that their other devices leave it too. */
+  announceLeaving(ref: GroupRef): Promise<void> {
+    return this.sync.run(() => announceLeaving(this.#deps, ref));
+  }
+
+  /** Forgets a group that was removed from the list. A device that has handed over its last group gets a fresh identity. */
+  forget(ref: GroupRef): void {
+    const { state } = this.#store;
+    delete state.groups[ref];
+    state.withheld = state.withheld.filter((each) => each !== ref);
+    const isKept = ({ hasMembershipEnded, ref }: GroupSession): boolean =>
+      !hasMembershipEnded && !state.withheld.includes(ref);
+    if (state.isMoving && !this.#deps.manager.list().some(isKept))
+      this.#store.replace(freshDeviceState(newSelf(this.#deps, state.self.name)));
+    this.#commit();
+  }
+
+  async close(): Promise<void> {
+    this.sync.close();
+    await Promise.all([this.sync.sendReadMarks(), this.linking.close()]);
+    await this.#pairing.close();
+  }
+
+  #commit(): void {
+    this.#store.save();
+    this.#deps.manager.changed();
+  }
+
+  /** The groups that one of `targets` is not in and can't join, and those that have failed to open here. */
+  #leftOut(
+    all: readonly Membership[],
+    targets: readonly (Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>)[],
+  ): readonly LeftOutGroup[] {
+    if (targets.length === 0) return [];
+    const blocked = all.flatMap((membership) =>
+      targets
+        .filter(({ id }) => !membership.own.some(({ device }) => device === id))
+        .flatMap((device) => joinObstacleFor(device, membership) ?? [])
+        .slice(0, 1),
+    );
+    const closed = this.#deps.manager
+      .list()
+      .filter(({ hasMembershipEnded, phase }) => phase.kind === 'ended' && !hasMembershipEnded)
+      .map((session) => ({ name: session.card().name, why: 'not-open' }) as const);
+    return [...blocked, ...closed];
+  }
+}

@@ -1,0 +1,243 @@
+/** The device linking in progress, on either side, and its effects on this device's state. */
+import * as v from 'valibot';
+import { network } from '#platform/network';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/devices.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { notReady } from '../error-text.ts';
+import { addOffers } from './offered-groups.ts';
+import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
+import { createDeviceKey } from './device-key.ts';
+import {
+  type DeviceProfile,
+  type GroupOffer,
+  type VouchedProfile,
+  vouchedSchema,
+} from './device-note.ts';
+import { type DeviceHostDeps, PAIRING_REF } from './device-host-deps.ts';
+import { freshDeviceState, type LocalDevice } from './device-store.ts';
+import type { DeviceSync } from './device-sync.ts';
+import { makeOffers } from './group-offers.ts';
+import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
+import { hasEnded, LinkRequest, readLinksOfDevice } from './link-request.ts';
+import { type DeviceDeps, joinObstacleFor, type Membership } from './memberships.ts';
+import type { Pairing } from './pairing.ts';
+
+export interface LinkingDeps extends DeviceDeps {
+  readonly sync: Pick<DeviceSync, 'scheduleReconcile' | 'run'>;
+  readonly pairing: Pairing;
+}
+
+/** Creates this device's key and profile. The id is new, so that a device that was retired can be linked again. */
+export function newSelf(
+  { kind, site }: Pick<DeviceHostDeps, 'kind' | 'site'>,
+  name: string,
+): LocalDevice {
+  const isOnSite = kind !== 'computer' && site() !== null;
+  const { id, secret } = createDeviceKey();
+  return { secret, self: { id, name, kind, ...(isOnSite && { isOnSite }) } };
+}
+
+export class Linking {
+  readonly #deps: LinkingDeps;
+  #offer: LinkOffer | null = null;
+  #request: LinkRequest | null = null;
+  /** Shown while there is no request: why a link was refused at once, or the prompt to share this device's groups. */
+  #notice: DevicesView['request'] = null;
+
+  constructor(deps: LinkingDeps) {
+    this.#deps = deps;
+  }
+
+  get view(): Pick<DevicesView, 'offer' | 'request'> {
+    return { offer: this.#offer?.view ?? null, request: this.#request?.view ?? this.#notice };
+  }
+
+  async offer(route: LinkRoute): Promise<void> {
+    const { deviceStore, manager, pairing } = this.#deps;
+    const ended = this.end();
+    const offer = new LinkOffer({
+      pairing,
+      route,
+      reach: this.#reachFor(route),
+      prefix: () => this.#prefixFor(route),
+      grant: (device) => this.#grant(device, route),
+      changed: () => manager.changed(),
+    });
+    this.#offer = offer;
+    // Saving the store lets the next start remove a pairing that a crash has left.
+    deviceStore.save();
+    await ended;
+    if (this.#offer === offer) await offer.start();
+  }
+
+  async confirm(number: string): Promise<void> {
+    await this.#offer?.confirm(number);
+  }
+
+  /** Creates one device link per group, to be pasted into the Home Screen app: see copied-links.ts. */
+  async makeLinks(): Promise<DeviceLinks> {
+    const { deviceStore, manager, memberships, sync } = this.#deps;
+    const linkTo = async (membership: Membership | null): Promise<string | null> =>
+      membership === null || joinObstacleFor(deviceStore.state.self, membership) !== null
+        ? null
+        : makeCopiedLink(membership);
+    const refs = this.#presentGroups();
+    const links = await sync.run(() =>
+      Promise.all(refs.map((ref) => linkTo(memberships.get(ref)))),
+    );
+    const left = refs.filter((_, index) => links[index] === null);
+    return {
+      text: links.filter((link) => link !== null).join(' '),
+      leftOut: left.flatMap((ref) => manager.get(ref)?.card().name ?? []),
+    };
+  }
+
+  /** Shows the refusal of a pasted link. A link from a note fails silently, since its group is offered again. */
+  onOpenFailed(link: string, { code, message }: FormError): void {
+    if (!isCopiedLink(link)) return;
+    this.#showError(hasEnded(code) ? t.devices.request.expired : message);
+  }
+
+  #showError(message: string): void {
+    this.#notice = { kind: 'failed', message };
+    this.#deps.manager.changed();
+  }
+
+  /** Asks the user to confirm a link. A linking in progress is never interrupted, since any program can open a link. */
+  open(text: string): Result<null, FormError> {
+    const { manager, pairing } = this.#deps;
+    const links = readLinksOfDevice(text);
+    if (!links.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: links.error });
+    const { offer, request } = this.view;
+    if (request?.kind === 'waiting') return ok(null);
+    const isOffering = offer !== null && offer.kind !== 'linked' && offer.kind !== 'failed';
+    this.#request = null;
+    if (isOffering || this.#isLinked) {
+      const { alreadyLinked, isOffering: offering } = t.devices.request;
+      this.#notice = { kind: 'failed', message: isOffering ? offering : alreadyLinked };
+    } else {
+      this.#notice = null;
+      this.#request = new LinkRequest({
+        pairing,
+        text,
+        links: links.value,
+        changed: () => manager.changed(),
+      });
+    }
+    manager.changed();
+    return ok(null);
+  }
+
+  async accept(name: string): Promise<void> {
+    if (this.#request?.view?.kind !== 'question') return;
+    // Checked again: if the link launched the app, it was handled before the groups opened, and only they show whether this device is
+    // already linked.
+    if (this.#isLinked) {
+      this.#request = null;
+      return this.#showError(t.devices.request.alreadyLinked);
+    }
+    this.#deps.deviceStore.save();
+    const fresh = newSelf(this.#deps, name);
+    await this.#request.accept(fresh.self, (...granted) => this.#becomeLinked(fresh, ...granted));
+  }
+
+  /**
+   * Call before joining with invites that may come from a stranger: stops sharing this device's current groups until the user confirms.
+   * Returns false if this device is already linked, since the user's other devices would share the groups anyway.
+   */
+  withholdGroups(): boolean {
+    if (this.#isLinked) return false;
+    const withheld = this.#presentGroups();
+    this.#deps.deviceStore.state.withheld = withheld;
+    if (withheld.length > 0) this.#notice = { kind: 'sharing' };
+    return true;
+  }
+
+  #presentGroups(): GroupRef[] {
+    const { manager, store } = this.#deps;
+    return store.refs().filter((ref) => manager.get(ref)?.hasMembershipEnded === false);
+  }
+
+  get #isLinked(): boolean {
+    return this.#deps.memberships
+      .allIncludingUnshared()
+      .some(({ siblings }) => siblings.length > 0);
+  }
+
+  /** Dismisses the error about an opened link or, without one, cancels the linking. */
+  async end(): Promise<void> {
+    const hadError = this.#notice?.kind === 'failed';
+    this.#notice = null;
+    this.#deps.manager.changed();
+    if (!hadError) await this.close();
+  }
+
+  async close(): Promise<void> {
+    const [offer, request] = [this.#offer, this.#request];
+    [this.#offer, this.#request] = [null, null];
+    await Promise.all([offer?.end(), request?.end()]);
+  }
+
+  /** The pairing contacts only the kinds of public servers that the user's groups use already. */
+  #reachFor(route: LinkRoute): LinkOfferDeps['reach'] {
+    const statuses = this.#deps.memberships.all().map(({ status }) => status);
+    const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;
+    const relays = (mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
+    return {
+      anywhere: route === 'computer' && statuses.some(({ anywhere }) => anywhere !== 'off'),
+      relays: route === 'wifi' ? [] : relays.map(({ url }) => url),
+    };
+  }
+
+  async #prefixFor(route: LinkRoute): Promise<Result<string, PeerError>> {
+    const { servePage } = this.#deps;
+    const site = this.#deps.site();
+    if (route === 'site' && site !== null) return ok(`${site.replace(/\/$/, '')}/app/#`);
+    if (route !== 'wifi' || servePage === undefined) return ok('');
+    if (network.machineHosts().length === 0) return notReady(t.devices.offer.noNetwork);
+    const page = await servePage(PAIRING_REF);
+    return page.ok ? ok(`${page.value}#`) : page;
+  }
+
+  /** The device is persisted before its invites are sent, so that it can be retired whatever happens next. */
+  #grant(device: DeviceProfile, route: LinkRoute): ReturnType<LinkOfferDeps['grant']> {
+    const { deviceStore, memberships, sync } = this.#deps;
+    return sync.run(async () => {
+      const { devices, self } = deviceStore.state;
+      const { trusts } = memberships.trust();
+      const others = Object.values(devices).filter(({ id }) => trusts(id));
+      const isAtPage = route === 'wifi';
+      devices[device.id] = { ...device, linkedAt: wallNow(), isVouched: true, isAtPage };
+      const made = await makeOffers(this.#deps, device, memberships.all());
+      deviceStore.save();
+      // Parsing drops the fields that are local to this device, such as `isAtPage`.
+      const known = [{ ...self, isVouched: true }, ...others];
+      return { offers: made, devices: known.map((one) => v.parse(vouchedSchema, one)) };
+    });
+  }
+
+  #becomeLinked(
+    { secret, self }: LocalDevice,
+    devices: readonly VouchedProfile[],
+    offers: readonly GroupOffer[],
+  ): boolean {
+    const { deviceStore, sync } = this.#deps;
+    const before = deviceStore.replace({
+      ...freshDeviceState({ secret, self: { ...self, linkedAt: wallNow() } }),
+      devices: Object.fromEntries(devices.map((one) => [one.id, one])),
+      withheld: this.#presentGroups(),
+    });
+    addOffers(this.#deps, offers);
+    if (!deviceStore.save()) {
+      deviceStore.replace(before);
+      return false;
+    }
+    if (deviceStore.state.withheld.length > 0) this.#notice = { kind: 'sharing' };
+    sync.scheduleReconcile(0);
+    return true;
+  }
+}

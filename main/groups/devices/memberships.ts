@@ -1,0 +1,126 @@
+/** The user's open groups as the device code sees them: which member is which of the user's devices. */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
+import {
+  isCurrentMember,
+  isLive,
+  type MemberDevice,
+  type PeerKey,
+  type PeerStatus,
+} from '../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import type { GroupSettings } from '../settings-schema.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import type { DeviceProfile } from './device-note.ts';
+import type { DeviceHostDeps } from './device-host-deps.ts';
+import type { DeviceStore, SharedGroup } from './device-store.ts';
+import { type Trust, trustOf } from './trust.ts';
+
+/** One of the user's devices in one group. */
+export interface OwnMember extends MemberDevice {
+  /** The device's id; the member's key until the device is identified. */
+  readonly device: DeviceId;
+}
+
+export interface Membership extends OpenGroupSnapshot {
+  readonly ref: GroupRef;
+  readonly stored: GroupSettings;
+  readonly state: SharedGroup;
+  /** This device and all others that the user has ever had in this group, oldest first. */
+  readonly own: readonly OwnMember[];
+  /** The user's other devices that are members now. */
+  readonly siblings: readonly OwnMember[];
+}
+
+/** What every part of the multi-device code works with. */
+export interface DeviceDeps extends DeviceHostDeps {
+  readonly host: string;
+  readonly deviceStore: DeviceStore;
+  readonly memberships: Memberships;
+}
+
+export class Memberships {
+  readonly #deps: Omit<DeviceDeps, 'memberships'>;
+
+  constructor(deps: Omit<DeviceDeps, 'memberships'>) {
+    this.#deps = deps;
+  }
+
+  /** The open groups that the user shares with their other devices. */
+  all(): readonly Membership[] {
+    return this.#deps.manager.list().flatMap(({ ref }) => this.get(ref) ?? []);
+  }
+
+  /** Like {@link all}, plus the unshared groups that already have another of the user's devices, so that no device is hidden. */
+  allIncludingUnshared(): readonly Membership[] {
+    const open = this.#deps.manager.list().flatMap(({ ref }) => this.#of(ref) ?? []);
+    return open.filter(({ ref, siblings }) => siblings.length > 0 || this.isShared(ref));
+  }
+
+  /** Null unless the group is open and shared, and this device is a member. */
+  get(ref: GroupRef): Membership | null {
+    return this.isShared(ref) ? this.#of(ref) : null;
+  }
+
+  isShared(ref: GroupRef): boolean {
+    return !this.#deps.deviceStore.state.withheld.includes(ref);
+  }
+
+  #of(ref: GroupRef): Membership | null {
+    const { deviceStore, manager, store } = this.#deps;
+    const session = manager.get(ref);
+    const [running, stored] = [openSnapshotOf(session, session?.status), store.group(ref)];
+    if (running === null || stored === null) return null;
+    const { status } = running;
+    const state = deviceStore.group(ref);
+    const own = identify(status, state, deviceStore.state.self.id);
+    const siblings = own.filter((member) => member.key !== status.key && isCurrentMember(member));
+    return { ...running, ref, stored, state, own, siblings };
+  }
+
+  trust(all: readonly Membership[] = this.all()): Trust {
+    return trustOf(this.#deps.deviceStore.state, all);
+  }
+}
+
+/**
+ * Maps the user's members to devices. The oldest current member that claims an id gets it, so two members never appear
+ * as one device.
+ */
+function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): readonly OwnMember[] {
+  const taken = new Set([self]);
+  const last = Number.MAX_SAFE_INTEGER;
+  return devicesOf(selfOf(status), status.members)
+    .toSorted((a, b) => (a.joined ?? last) - (b.joined ?? last))
+    .map((member) => {
+      const { invitedWith = '', key } = member;
+      if (key === status.key) return { ...member, device: self };
+      const claimed = state.issued[invitedWith] ?? state.keys[key]?.id ?? key;
+      const device = taken.has(claimed) ? key : claimed;
+      if (isCurrentMember(member)) taken.add(device);
+      return { ...member, device };
+    });
+}
+
+/** Whether a device has left every group that it was in. */
+export function hasLeftAllGroups(id: DeviceId, all: readonly Membership[]): boolean {
+  const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
+  return entries.length > 0 && entries.every(({ departed }) => departed === true);
+}
+
+/** Why a device of this kind can't join this group now; null if it can. */
+export function joinObstacleFor(
+  { kind, isOnSite }: Pick<DeviceProfile, 'kind' | 'isOnSite'>,
+  { session, status }: Membership,
+): LeftOutGroup | null {
+  const { name } = session.card();
+  const members = membersWithout(FEATURE.devices, status.members).map((member) => member.name);
+  if (members.length > 0) return { name, why: 'too-old', members };
+  if (kind !== 'computer' && status.browsersForbidden === true) return { name, why: 'no-browsers' };
+  return isOnSite === true && status.mailbox === undefined ? { name, why: 'no-mailbox' } : null;
+}
+
+export function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
+  return peers.some((peer) => peer.key === key && isLive(peer));
+}

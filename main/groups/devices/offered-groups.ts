@@ -1,0 +1,125 @@
+/** Joins the groups that another of the user's devices has offered. group-offers.ts is the sending side. */
+import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
+import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
+import { joinParams } from '../opening/opening.ts';
+import { isValidClaim } from './device-key.ts';
+import type { GroupOffer } from './device-note.ts';
+import { revokeIssued } from './group-offers.ts';
+import type { DeviceDeps, Membership } from './memberships.ts';
+import { adoptMarksAndChoices } from './state-notes.ts';
+
+/** The most spent invites that are remembered, which is more than a person has groups. */
+const SPENT_MAX = 1_000;
+
+/** A newer offer replaces an older one, and is used if a join with the older one is refused. */
+export function addOffers(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
+  const { groupsToJoin, state } = deps.deviceStore;
+  for (const offer of offers) {
+    const link = parseDeviceLink(offer.invite);
+    if (link.ok && !state.spent.includes(link.value.ticket.invite.key))
+      groupsToJoin[offer.group] = offer;
+  }
+}
+
+/** Like {@link addOffers}, but also accepts invites that were used here before: a recovery file can be restored twice. */
+export function addOffersAllowingReuse(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
+  const { state } = deps.deviceStore;
+  const links = offers.map(({ invite }) => parseDeviceLink(invite));
+  const keys = new Set(links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])));
+  state.spent = state.spent.filter((key) => !keys.has(key));
+  addOffers(deps, offers);
+}
+
+/** Takes each offer one step further. */
+export async function advanceOffers(deps: DeviceDeps, all: readonly Membership[]): Promise<void> {
+  const { deviceStore } = deps;
+  for (const offer of Object.values(deviceStore.groupsToJoin)) {
+    const link = parseDeviceLink(offer.invite);
+    const here = all.filter(({ stored }) => stored.group === offer.group);
+    if (link.ok && !(await advance(deps, offer, link.value, here))) continue;
+    if (link.ok) spend(deps, link.value);
+    if (deviceStore.groupsToJoin[offer.group] === offer)
+      delete deviceStore.groupsToJoin[offer.group];
+    deviceStore.save();
+  }
+}
+
+/** Resolves with whether the offer needs no further attempt. */
+async function advance(
+  deps: DeviceDeps,
+  offer: GroupOffer,
+  link: ParsedInviteLink,
+  here: readonly Membership[],
+): Promise<boolean> {
+  const { deviceStore, manager, memberships, store } = deps;
+  const person = link.person ?? '';
+  const membership = here.find(({ status }) => selfOf(status) === person);
+  const isTrusted = (offer.offeredBy ?? []).every(memberships.trust().trusts);
+  if (membership !== undefined) {
+    for (const [key, claim] of Object.entries(offer.keys ?? {}))
+      if (isValidClaim(claim, offer.group, key)) membership.state.keys[key] ??= claim;
+    if (!isTrusted) return true;
+    adoptMarksAndChoices(deps, membership, offer);
+    for (const earlier of here)
+      if (earlier !== membership) await leaveReplaced(deps, earlier, person);
+    return true;
+  }
+  const stored = store
+    .groups()
+    .filter(
+      ({ group, ref }) => group === offer.group && manager.get(ref)?.hasMembershipEnded === false,
+    );
+  const id = joinRouteOf({ invite: offer.invite }).groupId;
+  const isJoining = store.joins().some((each) => joinRouteOf(each).groupId === id);
+  // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
+  if (isJoining || stored.length > here.length) return false;
+  // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
+  if (here.length > 0 && !isTrusted) return true;
+  // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
+  const isEarlier = ({ status }: Membership): boolean =>
+    joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);
+  if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key)) return true;
+  await join(deps, offer, link);
+  return false;
+}
+
+async function join(
+  deps: DeviceDeps,
+  { invite, name, offeredBy = [] }: GroupOffer,
+  link: ParsedInviteLink,
+): Promise<void> {
+  const { deviceStore, host, manager, onJoining, store } = deps;
+  const ref = store.newRef();
+  const requested = { id: null, name, host, port: 0 };
+  const route = joinRouteOf({ invite, isDevice: true });
+  const opening = joinParams(requested, route);
+  store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
+  deviceStore.group(ref).offeredBy = offeredBy;
+  spend(deps, link);
+  deviceStore.save();
+  if ((await manager.enter(ref, opening, true)).ok) onJoining(ref);
+}
+
+function spend(deps: DeviceDeps, { ticket }: ParsedInviteLink): void {
+  const { state } = deps.deviceStore;
+  state.spent = [...new Set([...state.spent, ticket.invite.key])].slice(-SPENT_MAX);
+}
+
+/** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */
+async function leaveReplaced(
+  deps: DeviceDeps,
+  earlier: Membership,
+  person: PersonKey,
+): Promise<void> {
+  const { session, own, peer } = earlier;
+  await revokeIssued(earlier, () => true);
+  if (own.some(({ admin }) => admin === true))
+    await peer.membership.setAdmin({ who: person, isAdmin: true });
+  await deps.manager.leavePermanently(session);
+}
+
+function joinedOf(person: PersonKey, members: readonly MemberDevice[]): number {
+  return Math.min(...devicesOf(person, members).map(({ joined = Infinity }) => joined));
+}

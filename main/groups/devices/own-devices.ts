@@ -1,0 +1,205 @@
+/**
+ * The user's devices across all groups (docs/devices.md): answers the window's requests about them. Most users have one
+ * device, so the code behind it (linked-devices.ts) is loaded only when a second one comes into play.
+ */
+import { files } from '#platform/files';
+import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/devices.ts';
+import type { Answer, Handlers, Args, DEVICE_REQUESTS } from '../../../shared/ipc/requests.ts';
+import { truncateToBytes } from '../../../shared/markup/truncate.ts';
+import { NAME_BYTES_MAX } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { withTimeout } from '../../peer/with-timeout.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { SuspendablePeers } from '../suspendable-peer.ts';
+import { OnDemand } from '../user/on-demand.ts';
+import type { GroupOffer } from './device-note.ts';
+import { type DeviceHostDeps, DEVICES_FILE } from './device-host-deps.ts';
+import type { LinkedDevices } from './linked-devices.ts';
+
+type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
+
+/** How long writing a read-mark note may delay system sleep. */
+const SLEEP_DELAY_MAX_MS = 500;
+/** The minimum interval between two notes that are triggered by the browser tab becoming hidden. */
+const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
+
+export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
+  readonly #deps: DeviceHostDeps;
+  readonly #service: OnDemand<LinkedDevices>;
+  #sentAt = 0;
+
+  constructor(options: DeviceHostDeps) {
+    const { store } = options;
+    this.#deps = options;
+    this.#service = new OnDemand(async () => {
+      const { LinkedDevices } = await import('./linked-devices.ts');
+      return new LinkedDevices(options);
+    });
+    if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#load();
+  }
+
+  /** Null until the multi-device code is loaded. */
+  get linked(): LinkedDevices | null {
+    return this.#service.loaded;
+  }
+
+  async #load(): Promise<LinkedDevices> {
+    const isNew = this.linked === null;
+    const linked = await this.#service.load();
+    if (isNew) this.#deps.manager.changed();
+    return linked;
+  }
+
+  view(): DevicesView {
+    const routes = this.#routes();
+    if (this.linked !== null) return { ...this.linked.view(), routes };
+    const { defaultName: name, kind } = this.#deps;
+    const self = {
+      id: '',
+      name,
+      kind,
+      isSelf: true,
+      isOnline: false,
+      linkedAt: null,
+      isVouched: false,
+      groups: [],
+      awaited: 0,
+      descendants: [],
+      openInvites: 0,
+    };
+    const idle = { leftOut: [], withheld: [], offer: null, request: null, handingOver: null };
+    return { list: [self], routes, ...idle };
+  }
+
+  /** Joins groups as a further device of the user, in the background. False if that could not be saved. */
+  async joinGroups(offers: readonly GroupOffer[]): Promise<boolean> {
+    return (await this.#load()).joinGroups(offers);
+  }
+
+  /** Whether the thief of a device may have fabricated this group. See trust.ts. */
+  isUntrusted(ref: GroupRef): boolean {
+    return this.linked?.isUntrusted(ref) ?? false;
+  }
+
+  /** See `Linking.withholdGroups`. */
+  async withholdGroups(): Promise<boolean> {
+    return (await this.#load()).linking.withholdGroups();
+  }
+
+  async offerPairingLink({ route }: Args<'offerPairingLink'>): Promise<null> {
+    if (this.#routes().includes(route)) await (await this.#load()).linking.offer(route);
+    return null;
+  }
+
+  /** Makes device links for an iPhone's Home Screen app, which never runs at the same time as Safari's tab. */
+  async makeLinks(): Promise<DeviceLinks> {
+    return (await this.#load()).linking.makeLinks();
+  }
+
+  async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {
+    await this.linked?.linking.confirm(number);
+    return null;
+  }
+
+  async openDeviceLink({ link }: Args<'openDeviceLink'>): Promise<Result<null, FormError>> {
+    return (await this.#load()).linking.open(link);
+  }
+
+  async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
+    await this.linked?.linking.accept(this.#nameFrom(name));
+    return null;
+  }
+
+  async endDeviceLink(): Promise<null> {
+    await this.linked?.linking.end();
+    return null;
+  }
+
+  shareGroups(): null {
+    this.linked?.shareGroups();
+    return null;
+  }
+
+  async renameDevice({ name }: Args<'renameDevice'>): Promise<null> {
+    (await this.#load()).rename(this.#nameFrom(name));
+    return null;
+  }
+
+  async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
+    return (await this.#load()).retire(ids);
+  }
+
+  async retireSelf({ isOn }: Args<'retireSelf'>): Promise<null> {
+    (await this.#load()).retireSelf(isOn);
+    return null;
+  }
+
+  /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
+  async sendReadMarks(): Promise<boolean> {
+    return (await this.linked?.sync.sendReadMarks()) ?? false;
+  }
+
+  /** Wraps `peers`, so that the read marks are sent before they are suspended. */
+  withReadMarkFlush(peers: Suspendable): Suspendable {
+    let isAsleep = false;
+    return {
+      suspend: async () => {
+        isAsleep = true;
+        if (this.linked !== null) await withTimeout(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
+        if (isAsleep) await peers.suspend();
+      },
+      resume: async () => {
+        isAsleep = false;
+        await peers.resume();
+      },
+    };
+  }
+
+  /**
+   * Sends the read marks, since a hidden browser tab may be frozen or closed without notice. Throttled, because on a phone the tab is
+   * hidden very often.
+   */
+  async onHidden(): Promise<void> {
+    if (Math.abs(wallNow() - this.#sentAt) < HIDDEN_NOTE_INTERVAL_MS) return;
+    if (await this.sendReadMarks()) this.#sentAt = wallNow();
+  }
+
+  scheduleReconcile(): void {
+    const hasSibling = ({ readTracker }: GroupSession): boolean => readTracker.sync.hasOtherDevice;
+    if (this.linked !== null) this.linked.sync.scheduleReconcile();
+    else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
+  }
+
+  /**
+   * The ways to link another device, best first. A browser can be reached only through the mailbox, and a phone on the site can
+   * only be in groups that have one.
+   */
+  #routes(): readonly LinkRoute[] {
+    const { kind, manager, servePage, site } = this.#deps;
+    const open = manager
+      .list()
+      .filter((session) => session.status !== null && !session.hasMembershipEnded);
+    const withMailbox = open.filter(({ status }) => status?.mailbox?.state === 'on');
+    const onSite: LinkRoute[] = site() !== null && withMailbox.length > 0 ? ['site'] : [];
+    if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
+    const inWifi: LinkRoute[] = servePage === undefined ? [] : ['wifi'];
+    const forPhone =
+      withMailbox.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
+    return [...forPhone, 'computer'];
+  }
+
+  #nameFrom(typed: string): string {
+    return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#deps.defaultName;
+  }
+}
+
+function isStored(path: string): boolean {
+  try {
+    return files.documents.read(path) !== null;
+  } catch {
+    // `DeviceStore` reports that it can't be read.
+    return true;
+  }
+}

@@ -1,0 +1,107 @@
+/**
+ * The channel over which two devices are linked: a temporary group of just these two, which has no chat messages and is not shown in
+ * the group list. It works over every route that a group can use. Its invite gives access to nothing else, so the pairing link alone
+ * reveals nothing.
+ */
+import type { PeerError, PeerKey } from '../../../shared/model.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { InviteStore } from '../../peer/keys/invite-store.ts';
+import { FOUNDER_ID, randomJoinerId } from '../../peer/replica-host/membership/ids.ts';
+import { removeFolder } from '../group-folders.ts';
+import type { PeerHandle } from '../peer-handle.ts';
+import { deviceNote, type DeviceNote } from './device-note.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { decodeNote } from '../user/note-format.ts';
+import { PAIRING_REF } from './device-host-deps.ts';
+import type { DeviceDeps } from './memberships.ts';
+
+/** How long a pairing link is valid. */
+export const PAIRING_MS = 10 * 60_000;
+
+/** An empty invite store, so that no other peer of this user can join the pairing by its address alone. */
+const NO_INVITES: InviteStore = {
+  put: () => Promise.resolve(ok(null)),
+  newest: () => Promise.resolve([]),
+};
+
+export interface PairingOptions {
+  /** The invite to join with; null founds the pairing group. */
+  readonly invite: string | null;
+  readonly anywhere: boolean | null;
+  readonly onEvent: (event: PeerEvent) => void;
+  readonly onNote: (note: DeviceNote, author: PeerKey) => void;
+}
+
+/** One pairing at a time: opening ends the one before, whose callbacks stop at once. */
+export class Pairing {
+  readonly #deps: DeviceDeps;
+  #current: PairingOptions | null = null;
+  #peer: PeerHandle | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(deps: DeviceDeps) {
+    this.#deps = deps;
+  }
+
+  open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
+    void this.close();
+    this.#current = options;
+    const opened = this.#queue.then(() => this.#open(options));
+    this.#queue = opened;
+    return opened;
+  }
+
+  /** Sends a note once the peer has started. False if the pairing has ended, or the note was not stored. */
+  async send(note: DeviceNote, to: PeerKey): Promise<boolean> {
+    const current = this.#current;
+    await this.#queue;
+    const peer = current === this.#current ? this.#peer : null;
+    return peer !== null && (await writeNote(peer.latestInstance, 'devices', note, [to])) !== null;
+  }
+
+  /** Leaves gracefully, so that the last note arrives, and deletes the group. */
+  close(): Promise<unknown> {
+    this.#current = null;
+    return (this.#queue = this.#queue.then(async () => {
+      const peer = this.#peer;
+      this.#peer = null;
+      await peer?.stop();
+      await removeFolder(this.#deps.store.folderOf(PAIRING_REF), this.#deps.logger);
+    }));
+  }
+
+  async #open(options: PairingOptions): Promise<Result<Peer, PeerError>> {
+    const { host, logger, openPeerHandle, store } = this.#deps;
+    const { anywhere, invite, onEvent, onNote } = options;
+    const id = invite === null ? FOUNDER_ID : randomJoinerId();
+    const opened = await openPeerHandle(
+      {
+        data: store.folderOf(PAIRING_REF),
+        id,
+        host,
+        port: 0,
+        name: 'device',
+        seeds: [],
+        invite,
+        code: null,
+        anywhere,
+        inviteStore: NO_INVITES,
+        logger,
+      },
+      (event) => {
+        if (options === this.#current) onEvent(event);
+      },
+    );
+    if (!opened.ok) return opened;
+    this.#peer = opened.value;
+    const seen = new Set<string>();
+    opened.value.latestInstance.notes.subscribe('devices', ({ author, content, id }) => {
+      const note = seen.has(id) ? null : decodeNote(deviceNote, content);
+      seen.add(id);
+      if (note !== null && options === this.#current) onNote(note, author);
+    });
+    return ok(opened.value.latestInstance);
+  }
+}

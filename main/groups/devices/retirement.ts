@@ -1,0 +1,177 @@
+/**
+ * Retires the user's devices in all groups: a lost device by writing a retirement record in each group, and this device by leaving
+ * them.
+ */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
+import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { viewQuorum } from '../../../shared/quorum-view.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { unreplicatedMessagesOf } from '../unreplicated.ts';
+import { personCountOf } from '../user/open-group-snapshot.ts';
+import { type DeviceDeps, hasLeftAllGroups, type Membership } from './memberships.ts';
+import { sendStateIfDue } from './state-notes.ts';
+
+/** An honest read mark is at most this many entries ahead of the local log. */
+const MARK_AHEAD_MAX = 1_000;
+
+export class Retirement {
+  readonly #deps: DeviceDeps;
+  /** The keys that were retired and the groups that were forked since the app started, so that neither is repeated. */
+  readonly #done = new Set<string>();
+  /** For each group, the commit index that another device must reach before this one leaves. */
+  readonly #targets = new Map<GroupRef, Seq>();
+
+  constructor(deps: DeviceDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Retires devices in all groups, and resolves with the groups that have refused. All open device links are revoked,
+   * since only its maker knows which device a link is for; the remaining devices get new ones.
+   */
+  async retire(ids: readonly DeviceId[]): Promise<readonly Membership[]> {
+    const { deviceStore, memberships } = this.#deps;
+    const { devices, retired, self } = deviceStore.state;
+    deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
+    const all = memberships.allIncludingUnshared();
+    // The user was asked about each device that is not vouched for, and chose to keep the remaining ones, so they are vouched for now.
+    for (const { device } of all.flatMap(({ siblings }) => siblings))
+      if (devices[device] !== undefined && !ids.includes(device)) devices[device].isVouched = true;
+    deviceStore.save();
+    const [refused] = await Promise.all([this.enforce(all), ...all.map(revokeLinks)]);
+    return refused;
+  }
+
+  /**
+   * Writes the missing retirements, also in groups that opened later or that lack the device on which the user gave the
+   * command. Resolves with the groups that have refused.
+   */
+  async enforce(all: readonly Membership[]): Promise<readonly Membership[]> {
+    const { retired } = this.#deps.memberships.trust(all);
+    const areDone = await Promise.all(
+      all.map((membership) => this.#enforceIn(membership, retired)),
+    );
+    return all.filter((_, index) => areDone[index] !== true);
+  }
+
+  async #enforceIn(membership: Membership, retired: ReadonlySet<DeviceId>): Promise<boolean> {
+    const { session, own, peer, ref, status } = membership;
+    // Departed devices are retired too, since they could come back.
+    const due = own.filter(
+      ({ device, key, removed }) =>
+        retired.has(device) && key !== status.key && removed !== true && !this.#done.has(key),
+    );
+    for (const { key } of due)
+      if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#done.add(key);
+    await revokeRecoveryOf(membership, this.#deps.deviceStore.state.retired);
+    rewindFalseMarks(membership);
+    const fork = `${ref} ${status.groupId ?? ''}`;
+    if (mustFork(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
+      this.#done.add(fork);
+      await session.forkGroup({ how: 'create' });
+    }
+    return due.every(({ key }) => this.#done.has(key));
+  }
+
+  /** While this device retires: leaves each group that another of the user's computers has caught up with. */
+  async handOver(all: readonly Membership[]): Promise<void> {
+    for (const membership of all) {
+      const { session, peer, stored, ref, siblings } = membership;
+      const { commit, peers } = peer.status();
+      if (!this.#targets.has(ref)) {
+        this.#targets.set(ref, commit);
+        await sendStateIfDue(this.#deps, membership, true);
+      }
+      const storedTo = (key: string): Seq =>
+        peers.find((each) => each.key === key && each.connected)?.commit ??
+        stored.people[key]?.storedTo ??
+        0;
+      const target = this.#targets.get(ref) ?? commit;
+      // A browser's storage may be erased at any time.
+      const hasSuccessor = siblings.some(
+        ({ key, learner }) => learner !== true && storedTo(key) >= target,
+      );
+      const isAllReplicated =
+        unreplicatedMessagesOf(session).messages + session.unreplicatedFiles === 0;
+      if (hasSuccessor && isAllReplicated && session.hasConnectedPeer)
+        await this.#deps.manager.leavePermanently(session);
+    }
+  }
+
+  stopHandingOver(): void {
+    this.#targets.clear();
+  }
+}
+
+/**
+ * The keys of devices that have left all groups, and have handed over their vote here. *My devices* no longer lists them, yet
+ * a copy of their data could come back.
+ */
+export function abandonedKeysIn(
+  { own, status }: Membership,
+  all: readonly Membership[],
+): readonly PeerKey[] {
+  const voters = status.lists.flat();
+  return own
+    .filter(
+      ({ id, key, removed }) => key !== status.key && removed !== true && !voters.includes(id),
+    )
+    .filter(({ device }) => hasLeftAllGroups(device, all))
+    .map(({ key }) => key);
+}
+
+/** A recovery invite outlives its maker's retirement, so a thief could return with one that the lost device has made or used. */
+async function revokeRecoveryOf(
+  { own, peer }: Membership,
+  ids: readonly DeviceId[],
+): Promise<void> {
+  const lost = own.filter(({ device }) => ids.includes(device));
+  if (lost.length === 0) return;
+  for (const invite of peer.devices.invites()) {
+    const isHeld = lost.some(
+      ({ invitedWith, key }) => key === invite.makerDevice || invitedWith === invite.key,
+    );
+    if (isHeld && invite.device === 'recovery' && isInviteUsable(invite, wallNow()))
+      await peer.membership.revokeInvite({ invite: invite.key });
+  }
+}
+
+/**
+ * Resets forged read marks. Marks only increase, so one that a device's thief has set far beyond the end of the log would make all
+ * future messages count as read.
+ */
+function rewindFalseMarks({ session, own, stored, status }: Membership): void {
+  if (
+    !own.some(({ retired }) => retired === true) ||
+    !status.established ||
+    status.progress !== null
+  )
+    return;
+  const highest = Math.max(stored.readTo ?? 0, ...Object.values(stored.readIn ?? {}));
+  if (highest > status.commit + MARK_AHEAD_MAX) session.readTracker.state.rewindTo(status.commit);
+}
+
+async function revokeLinks({ peer }: Membership): Promise<void> {
+  for (const invite of peer.devices.invites()) {
+    if (invite.device === 'link' && isUsableWithinGrace(invite, wallNow()))
+      await peer.membership.revokeInvite({ invite: invite.key });
+  }
+}
+
+/**
+ * Whether this device must fork the group: the group has lost its quorum because a voter was retired, and has no other person who could
+ * decide to fork.
+ */
+function mustFork(membership: Membership): boolean {
+  const { own, siblings, status } = membership;
+  const voters = new Set(status.lists.flat());
+  const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));
+  if (!isVoteLost || personCountOf(membership) > 1) return false;
+  const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
+  if (viewQuorum({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
+  // One device forks, and the others follow: a voter if one is left, and among those the one with the highest id.
+  const rank = (id: number): number => (voters.has(id) ? id : -1 / id);
+  return siblings.every(({ id }) => rank(id) < rank(status.id));
+}

@@ -1,0 +1,139 @@
+/**
+ * Syncs a group's read marks and mutes between the user's devices, and announces this device's profile. A note stays on
+ * every member's disk, so read marks are written only when this device sleeps or quits, or after hours.
+ */
+import type { PeerKey } from '../../../shared/model.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { isDeepEqual } from '../../peer/deep-equal.ts';
+import type { ReadMarks } from '../reading/read-state.ts';
+import { type ParsedNote, writeNote } from '../user/note-bus.ts';
+import { type Choices, mergeChoices, storedMuteOf, withLocalChoices } from './choices.ts';
+import { isValidClaim, signClaim } from './device-key.ts';
+import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
+import { type DeviceDeps, isConnected, type Membership } from './memberships.ts';
+
+type StateNote = Extract<DeviceNote, { kind: 'state' }>;
+
+/** This device's claim to its key in a group. */
+export function ownClaimIn(deps: DeviceDeps, { stored, status }: Membership): DeviceClaim {
+  return signClaim(deps.deviceStore.state.secret, stored.group, status.key);
+}
+
+/** The marks and choices of this device, as they are now. */
+export function marksAndChoicesIn(
+  deps: DeviceDeps,
+  { stored, ref, state }: Membership,
+): { marks: ReadMarks; choices: Choices } {
+  const now = deps.store.group(ref) ?? stored;
+  const { readIn = {}, readPending } = now;
+  const readTo = now.readTo ?? 0;
+  const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
+  state.choices = withLocalChoices(state.choices, now, wallNow());
+  const marks = {
+    readTo,
+    ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
+    ...(readPending && { readPending }),
+  };
+  return { marks, choices: state.choices };
+}
+
+/**
+ * Whether the user has read something here that another device may not know of. A read mark that has advanced only over entries
+ * without a chat message does not count: each note is such an entry, and so would trigger another note.
+ */
+export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): boolean {
+  const { session, stored, siblings, state, status } = membership;
+  if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
+  const { marks } = marksAndChoicesIn(deps, membership);
+  const areAllInSync =
+    status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
+  if (
+    (areAllInSync || session.readTracker.sync.wasLastReadElsewhere) &&
+    session.conversation?.unread.isAllRead === true
+  )
+    state.told = { ...state.told, marks, activeAt: stored.activeAt };
+  return !isDeepEqual(marks, state.told.marks);
+}
+
+/**
+ * Writes a note if a device is new, or a choice or this device's name has changed; `includesReadMarks`: also for read marks.
+ * Resolves with whether a note was written.
+ */
+export async function sendStateIfDue(
+  deps: DeviceDeps,
+  membership: Membership,
+  includesReadMarks: boolean,
+): Promise<boolean> {
+  const { session, peer, stored, siblings, state } = membership;
+  if (siblings.length === 0) return false;
+  const device = deps.deviceStore.state.self;
+  const { version = 0 } = device;
+  const { choices, marks } = marksAndChoicesIn(deps, membership);
+  const { told } = state;
+  const isDue =
+    siblings.some(({ key }) => !told.keys.includes(key)) ||
+    version !== told.version ||
+    !isDeepEqual(choices, told.choices) ||
+    (includesReadMarks && hasUnsentReadMarks(deps, membership));
+  if (!isDue) return false;
+  const activeAt =
+    session.conversation?.unread.isAllRead === true ? stored.activeAt : told.activeAt;
+  const { proof } = ownClaimIn(deps, membership);
+  const note: StateNote = { kind: 'state', device, proof, marks, choices };
+  const keys = siblings.map(({ key }) => key);
+  if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
+  state.told = { keys, version, choices, marks, activeAt };
+  deps.deviceStore.save();
+  return true;
+}
+
+/** Records which device owns the key that wrote a note. The first claim to a key with a valid signature wins. */
+export function trackClaim(
+  { stored, state }: Membership,
+  key: PeerKey,
+  { device, proof }: StateNote,
+): void {
+  const claim = { id: device.id, proof };
+  if (!(key in state.keys) && isValidClaim(claim, stored.group, key)) state.keys[key] = claim;
+}
+
+/** Applies another device's note; `seq` is null while it is pending. */
+export function applyStateNote(
+  deps: DeviceDeps,
+  membership: Membership,
+  { author: key, content: note, seq }: ParsedNote<StateNote>,
+): void {
+  const { devices, self } = deps.deviceStore.state;
+  const { id, version = 0 } = note.device;
+  const isItsOwn = membership.state.keys[key]?.id === id && id !== self.id;
+  const isTaken = membership.siblings.some((one) => one.device === id && one.key !== key);
+  const known = devices[id];
+  if (isItsOwn && !isTaken && version >= (known?.version ?? 0)) {
+    // The locally recorded date wins over the one that the other device claims.
+    const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
+    devices[id] = { ...known, ...note.device, linkedAt };
+  }
+  // After a fork, a mark from before it may lie beyond the note's own seq.
+  const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
+  adoptMarksAndChoices(deps, membership, { ...note, marks: { ...note.marks, readTo } });
+}
+
+export function adoptMarksAndChoices(
+  deps: DeviceDeps,
+  membership: Membership,
+  { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
+): void {
+  const { session, ref, state } = membership;
+  const { store } = deps;
+  if (marks !== undefined) session.readTracker.sync.adopt(marks);
+  if (choices === undefined) return;
+  const before = marksAndChoicesIn(deps, membership).choices;
+  state.choices = mergeChoices(before, choices);
+  state.told.choices = mergeChoices(state.told.choices, choices);
+  const { mute, topics } = state.choices;
+  if (mute !== undefined && mute !== before.mute) store.setMute(ref, storedMuteOf(mute));
+  for (const [topic, { isMuted }] of Object.entries(topics)) {
+    if (isMuted !== (before.topics[topic]?.isMuted ?? false)) store.muteTopic(ref, topic, isMuted);
+  }
+  void session.recountUnread();
+}

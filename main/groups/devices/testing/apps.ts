@@ -1,0 +1,277 @@
+/** Whole apps without their windows, in the test's process: real peers, SQLite and settings. They can quit, crash and start again. */
+import { cpSync } from 'node:fs';
+import { expect, onTestFinished } from 'vitest';
+import { must } from '../../../../shared/assert.ts';
+import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
+import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
+import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
+import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
+import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
+import { personsOf } from '../../../../shared/persons.ts';
+import { err } from '../../../../shared/result.ts';
+import { openPeer, type Peer, type PeerOptions } from '../../../peer/assembly/peer.ts';
+import {
+  NO_INVITES,
+  SILENT,
+  temporaryFolder,
+  until,
+  valueOf,
+} from '../../../peer/replica-host/testing/peers.ts';
+import { openLocalStore } from '../../../peer/storage/testing/local-store.ts';
+import { GroupManager } from '../../group-manager.ts';
+import { type DesktopNotification, Notifier } from '../../notifier.ts';
+import type { GroupSession } from '../../session/group-session.ts';
+import { openSettingsStore, type SettingsStore } from '../../settings-store.ts';
+import { SuspendablePeers } from '../../suspendable-peer.ts';
+import { openSession } from '../../testing/group-fixture.ts';
+import { localViews } from '../../testing/local-views.ts';
+import type { WindowSession } from '../../window/window-session.ts';
+import { UserState } from '../../user-state.ts';
+import type { OwnDevices } from '../own-devices.ts';
+
+const HOST = '127.0.0.1';
+
+export class TestApp {
+  readonly root = temporaryFolder();
+  readonly name: string;
+  /** The notifications that are on screen, by group. */
+  readonly ringing = new Map<string | null, DesktopNotification>();
+  store!: SettingsStore;
+  manager!: GroupManager;
+  session!: WindowSession;
+  devices!: OwnDevices;
+  direct!: UserState['direct'] & { view: () => DirectView | null };
+  recovery!: UserState['recovery'] & { view: () => RecoveryView | null };
+  /** Applied to each peer that opens from now on. */
+  given: Partial<PeerOptions>;
+  #kill: () => Promise<void> = () => Promise.resolve();
+
+  private constructor(name: string, given: Partial<PeerOptions>) {
+    [this.name, this.given] = [name, given];
+    onTestFinished(() => this.kill());
+  }
+
+  /** `name` is that of the device. With `stored` the app starts on a copy of that data root. */
+  static async open(
+    name: string,
+    given: Partial<PeerOptions> = {},
+    stored?: string,
+  ): Promise<TestApp> {
+    const app = new TestApp(name, given);
+    if (stored !== undefined) cpSync(stored, app.root, { recursive: true });
+    await app.start();
+    return app;
+  }
+
+  async start(): Promise<void> {
+    const peers: Peer[] = [];
+    let isDead = false;
+    const { openPeerHandle } = new SuspendablePeers(async (options, onEvent) => {
+      if (isDead) return err({ code: 'DISK', message: 'killed', fatal: true });
+      const all = { inviteStore: NO_INVITES, openStore: openLocalStore, ...options, ...this.given };
+      const opened = await openPeer(all, (event) => (isDead ? undefined : onEvent(event)));
+      if (opened.ok) peers.push(opened.value);
+      return opened;
+    });
+    const store = openSettingsStore(this.root, SILENT);
+    const notifier = new Notifier({
+      settings: () => store.settings(),
+      isFocused: () => false,
+      isSelected: () => false,
+      show: (shown) => this.ringing.set(shown.isSummary ? null : shown.group, shown),
+      hide: (group) => this.ringing.delete(group),
+    });
+    const base = { openPeerHandle, store, logger: SILENT, site: () => null };
+    const manager = new GroupManager({
+      ...base,
+      views: localViews,
+      notifier,
+      forgetInvite: async () => {},
+    });
+    const user = new UserState({
+      ...base,
+      manager,
+      notifier,
+      kind: 'computer',
+      defaultName: this.name,
+      host: HOST,
+      capabilities: DESKTOP_CAPABILITIES,
+      pages: null,
+      window: () => this.session,
+    });
+    manager.subscribe(user);
+    const { devices } = user;
+    const direct = { ...user.direct, view: () => user.view().direct ?? null };
+    const recovery = { ...user.recovery, view: () => user.view().recovery ?? null };
+    const session = openSession(manager, store, { user });
+    Object.assign(this, { store, manager, devices, direct, recovery, session });
+    this.#kill = async () => {
+      isDead = true;
+      // The peers end first, so nothing that the app would do at a quit reaches the others.
+      await Promise.all(peers.map((peer) => peer.close()));
+      await manager.shutDown();
+      store.flush();
+    };
+    await manager.openAll();
+  }
+
+  async quit(): Promise<void> {
+    await this.manager.shutDown();
+    await this.kill();
+  }
+
+  /** Ends it without a last note, and without a goodbye to any peer. */
+  async kill(): Promise<void> {
+    const kill = this.#kill;
+    this.#kill = () => Promise.resolve();
+    await kill();
+  }
+
+  get view(): DevicesView {
+    return this.devices.view();
+  }
+
+  /** The names in *My devices*. */
+  get deviceNames(): readonly string[] {
+    return this.view.list.map(({ name }) => name);
+  }
+
+  /** The names of the groups that are open, and that this device is a member of. */
+  get groupNames(): readonly string[] {
+    return this.#groups.map((group) => group.card().name).sort();
+  }
+
+  get #groups(): readonly GroupSession[] {
+    return this.manager
+      .list()
+      .filter((group) => group.status !== null && !group.hasMembershipEnded);
+  }
+
+  group(name: string): GroupSession {
+    return must(
+      this.#groups.find((group) => group.card().name === name),
+      `a group ${name}`,
+    );
+  }
+
+  card(name: string): Omit<GroupCard, 'hasDraft'> {
+    return this.group(name).card();
+  }
+
+  status(name: string): PeerStatus {
+    return must(this.group(name).peer, 'a peer').status();
+  }
+
+  people(name: string): readonly string[] {
+    const persons = personsOf(this.status(name).members).filter(isCurrentMember);
+    return persons.map((person) => person.name).sort();
+  }
+
+  texts(name: string): readonly string[] {
+    const { conversation, pending } = this.group(name).snapshot();
+    const payload = [...conversation.rows, ...pending.map((message) => message.payload)];
+    return payload.flatMap((one) => (one.kind === 'text' ? [one.text] : []));
+  }
+
+  async startGroup(groupName: string, id: number | null = null): Promise<void> {
+    valueOf(
+      await this.session.startScreen.startGroup({
+        id,
+        name: 'Ada',
+        host: HOST,
+        port: 0,
+        groupName,
+      }),
+    );
+    await this.untilSettled(groupName);
+  }
+
+  async join(invite: string, groupName: string, name = 'Ada'): Promise<void> {
+    const form = { id: null, name, host: HOST, port: 0, seed: '', invite, code: '' };
+    valueOf(await this.session.startScreen.joinGroup(form));
+    await this.untilSettled(groupName);
+  }
+
+  /** Resolves once this device is a voter in a final voter set, and nothing is pending. */
+  async untilSettled(...names: readonly string[]): Promise<void> {
+    await until(() => {
+      for (const { established, id, lists, pending } of names.map((name) => this.status(name)))
+        expect([established, pending, lists]).toEqual([true, 0, [expect.arrayContaining([id])]]);
+    });
+  }
+
+  async say(name: string, text: string): Promise<void> {
+    valueOf(
+      await this.session.composer.sendText({ group: this.group(name).ref, text, replyTo: null }),
+    );
+  }
+
+  /** Reads to the end, as the window does. */
+  read(name: string): void {
+    const group = this.group(name);
+    group.readTracker.state.markRead({ seq: group.snapshot().conversation.seq });
+  }
+
+  async offerLink(route: LinkRoute = 'computer'): Promise<string> {
+    await this.devices.offerPairingLink({ route });
+    const { offer } = this.view;
+    return offer?.kind === 'waiting' ? offer.link : expect.fail(JSON.stringify(offer));
+  }
+
+  /** Opens a link and says yes. */
+  async paste(link: string): Promise<void> {
+    await this.session.startScreen.showInvite(link);
+    await this.devices.acceptDeviceLink({ name: this.name });
+  }
+
+  /** The same for a pairing link. Resolves with the number that this device then shows. */
+  async askWith(link: string): Promise<string> {
+    await this.paste(link);
+    return until(() => {
+      const { request } = this.view;
+      return must(request?.kind === 'waiting' ? request.number : null, JSON.stringify(request));
+    });
+  }
+
+  /** Resolves once the other app has acknowledged its groups; it has not joined them yet. */
+  async link(other: TestApp): Promise<void> {
+    const number = await other.askWith(await this.offerLink());
+    await this.devices.confirmDevice({ number });
+    await until(() => expect(this.view.offer?.kind).toBe('linked'));
+    await this.devices.endDeviceLink();
+  }
+
+  async retire(...names: readonly string[]): Promise<void> {
+    const ids = names.map(
+      (name) =>
+        must(
+          this.view.list.find((one) => one.name === name),
+          name,
+        ).id,
+    );
+    valueOf(await this.devices.retireDevices({ ids }));
+  }
+}
+
+/** An app that is linked to `old`, once it has settled in all of that one's groups and both know each other. */
+export async function linkedApp(name: string, old: TestApp): Promise<TestApp> {
+  const app = await TestApp.open(name, old.given);
+  await old.link(app);
+  await untilInStep(old, app);
+  return app;
+}
+
+/** Resolves once these apps have the same groups, and each has read the others' introductions there. */
+export async function untilInStep(...apps: readonly TestApp[]): Promise<void> {
+  const groups = [...new Set(apps.flatMap((app) => app.groupNames))].sort();
+  await until(() => {
+    for (const app of apps) {
+      expect(app.groupNames).toEqual(groups);
+      const listed = app.view.list.filter(({ name }) => apps.some((one) => one.name === name));
+      expect(listed.map((one) => one.groups.map(({ name }) => name).sort())).toEqual(
+        apps.map(() => groups),
+      );
+    }
+  });
+  for (const app of apps) await app.untilSettled(...groups);
+}

@@ -1,0 +1,70 @@
+/**
+ * Which of the user's devices are retired, and which are trusted. Pure.
+ *
+ * A thief may have fabricated any group that a stolen device has offered, including every key and record in it. So once a device is
+ * retired, the groups that it has offered are untrusted: their records can neither add a device to the user's devices nor retire
+ * another one. The same goes for groups offered by a device that is known only from untrusted groups. A group stays untrusted when
+ * another device passes the offer on.
+ */
+import type { DeviceId } from '../../../shared/ipc/devices.ts';
+import { isCurrentMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
+import { selfOf } from '../../../shared/persons.ts';
+import type { DeviceState, SharedGroup } from './device-store.ts';
+
+export interface Trust {
+  /**
+   * The devices that the user has retired, here or on another device. A retirement by an admin, or after a departure, holds
+   * only in its group.
+   */
+  readonly retired: ReadonlySet<DeviceId>;
+  /** Takes a device id or one of its group keys. A trusted device's notes are applied, and it is invited to groups. */
+  readonly trusts: (device: DeviceId) => boolean;
+}
+
+type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
+
+interface Roster {
+  readonly own: readonly (MemberDevice & { readonly device: DeviceId })[];
+  readonly state: Pick<SharedGroup, 'offeredBy'>;
+  readonly status: PeerStatus;
+}
+
+export function trustOf(known: Known, all: readonly Roster[]): Trust {
+  // If a group was offered by one device only, a retirement of that device in that group always counts, even if the group is untrusted.
+  const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
+    retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
+  );
+  const first = trustAfter(new Set([...known.retired, ...certain]), known, all);
+  const further = all.filter(({ state }) => state.offeredBy.every(first.trusts)).flatMap(retiredIn);
+  return trustAfter(new Set([...first.retired, ...further]), known, all);
+}
+
+function retiredIn({ own, status }: Omit<Roster, 'state'>): readonly DeviceId[] {
+  return own
+    .filter(({ departed, retired }) => retired === true && departed !== true)
+    .flatMap(({ device, removedBy }) => (removedBy === selfOf(status) ? device : []));
+}
+
+/** Whether a device is in no group any more. *My devices* does not list it, so the user could not retire it if it were stolen. */
+function isGone(id: DeviceId, all: readonly Roster[]): boolean {
+  const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
+  return entries.length > 0 && !entries.some(isCurrentMember);
+}
+
+function trustAfter(retired: ReadonlySet<DeviceId>, known: Known, all: readonly Roster[]): Trust {
+  if (retired.size === 0) return { retired, trusts: () => true };
+  const vouched = Object.values(known.devices).filter(({ isVouched }) => isVouched === true);
+  const ids = [known.self, ...vouched].map(({ id }) => id);
+  const trusted = new Set(ids.filter((id) => !retired.has(id) && !isGone(id, all)));
+  const trusts: Trust['trusts'] = (device) => trusted.has(device);
+  for (let before = -1; before < trusted.size;) {
+    before = trusted.size;
+    for (const { own, state } of all) {
+      for (const { device, key, removed } of own) {
+        if (removed === true || retired.has(device)) continue;
+        if (state.offeredBy.every(trusts) || trusts(device)) trusted.add(device).add(key);
+      }
+    }
+  }
+  return { retired, trusts };
+}

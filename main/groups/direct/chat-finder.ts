@@ -1,0 +1,248 @@
+/** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
+import { currentDevicesOf, partnerOf } from '../../../shared/direct.ts';
+import { isCurrentMember, type PersonKey } from '../../../shared/model.ts';
+import { personOf, personsOf, selfOf } from '../../../shared/persons.ts';
+import { bytesOfBase64Url, hexOf } from '../../peer/bytes.ts';
+import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import { joinRouteOf } from '../opening/join-route.ts';
+import {
+  allOpenSnapshots,
+  rankedForDelivery,
+  type OpenGroupSnapshot,
+} from '../user/open-group-snapshot.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { DirectStore, ChatInvitation } from './direct-store.ts';
+
+/** A person in one group. */
+export interface Contact {
+  readonly via: OpenGroupSnapshot;
+  readonly person: PersonKey;
+}
+
+/** An invitation with its sender. */
+export interface Received extends Contact {
+  readonly invitation: ChatInvitation;
+}
+
+/**
+ * - `joined`: both people are in it.
+ * - `offered`: the user has begun it, and the other person has not joined.
+ * - `joining`: the user has accepted it, and waits for admission or for its history.
+ */
+export type DirectChatPhase = 'joined' | 'offered' | 'joining';
+
+export interface FoundChat {
+  readonly session: GroupSession;
+  readonly origin: string;
+  readonly state: DirectChatPhase;
+}
+
+const PREFERENCE: readonly DirectChatPhase[] = ['joined', 'offered', 'joining'];
+
+export interface ChatFinderDeps {
+  readonly manager: Pick<GroupManager, 'get' | 'list'>;
+  readonly settings: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
+  readonly store: DirectStore;
+  readonly devices: Pick<OwnDevices, 'isUntrusted'>;
+}
+
+/** A snapshot of the user's groups; make a new one after each change. */
+export class ChatFinder {
+  /** The open groups, excluding direct chats. */
+  readonly groups: readonly OpenGroupSnapshot[];
+  readonly chats: readonly OpenGroupSnapshot[];
+  /** The invitations of people who are still members. */
+  readonly received: readonly Received[];
+  readonly #deps: ChatFinderDeps;
+
+  constructor(deps: ChatFinderDeps) {
+    this.#deps = deps;
+    const running = allOpenSnapshots(deps.manager);
+    this.groups = running.filter(({ status }) => status.direct === undefined);
+    this.chats = running.filter(({ status }) => status.direct !== undefined);
+    this.received = this.groups.flatMap((via) =>
+      (deps.store.data.inboxes[via.origin]?.invitations ?? []).flatMap((invitation) => {
+        const person = personOf(invitation.author, via.status.members);
+        const isMember = currentDevicesOf(person, via.status).some(
+          ({ key }) => key === invitation.author,
+        );
+        return isMember ? [{ via, person, invitation }] : [];
+      }),
+    );
+  }
+
+  /** The chats with a contact, the best one first: by state, then the newest. */
+  chatsWith(contact: Contact): readonly FoundChat[] {
+    const found = new Map<string, FoundChat>();
+    for (const { invitation } of this.invitationsOf(contact)) {
+      const { chat: id, isAccepted } = invitation;
+      const session = isAccepted === true ? this.listed(id) : null;
+      if (session === null || session.hasMembershipEnded) continue;
+      const chat = this.chats.find((one) => one.origin === id);
+      const state = chat === undefined ? 'joining' : stateOf(chat);
+      if (state !== null) found.set(id, { session, origin: id, state });
+    }
+    for (const chat of this.chats) {
+      const state = stateOf(chat);
+      if (state !== null && !isOrphan(chat) && this.#isWith(chat, contact))
+        found.set(chat.origin, { ...chat, state });
+    }
+    const joinedAt = ({ session }: FoundChat): number =>
+      this.#deps.settings.group(session.ref)?.joinedAt ?? 0;
+    const rank = ({ state }: FoundChat): number => PREFERENCE.indexOf(state);
+    return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
+  }
+
+  /**
+   * Whether the chat is with `contact`. The addressee named in the chat's first record is trusted only on the founder's own devices,
+   * and not even there if the thief of a device may have written that record or used the invite.
+   */
+  #isWith({ session, origin, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
+    const { aliases, terms } = peer.direct;
+    const partner = partnerOf(status);
+    if (partner !== null && isAliasOf(contact, aliases, { chat: origin, person: partner.key }))
+      return true;
+    return (
+      terms?.person === contact.person &&
+      hexOf(terms.group) === contact.via.origin &&
+      status.direct?.founder === selfOf(status) &&
+      !status.members.some(({ key, retired }) => key === selfOf(status) && retired === true) &&
+      !this.#deps.devices.isUntrusted(session.ref)
+    );
+  }
+
+  /** All invitations from a contact, whatever their state. */
+  invitationsOf(contact: Contact): readonly Received[] {
+    return this.received.filter((one) => isFrom(one, contact));
+  }
+
+  /** Whether the user can still join with this invitation. */
+  isUsable(received: Received): boolean {
+    const { chat, state } = received.invitation;
+    return state !== 'closed' && this.listed(chat) === null && this.blocksOn(received).length === 0;
+  }
+
+  /** The user's group with this id, open or not, or the pending join to it. */
+  listed(id: string): GroupSession | null {
+    const { manager, settings } = this.#deps;
+    const stored =
+      settings.groups().find(({ group }) => group === id) ??
+      settings.joins().find((join) => joinRouteOf(join).groupId === id);
+    return stored === undefined ? null : manager.get(stored.ref);
+  }
+
+  /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
+  addresseeOf({ peer, status }: OpenGroupSnapshot): Contact | null {
+    const { terms } = peer.direct;
+    if (terms === null || status.direct?.founder !== selfOf(status)) return null;
+    const via = this.groups.find(({ origin }) => origin === hexOf(terms.group));
+    return via === undefined ? null : { via, person: terms.person };
+  }
+
+  /**
+   * The invitations that the user is asked about. If the user has begun a chat with the sender too, the app settles the
+   * invitation without asking.
+   */
+  unanswered(): readonly Received[] {
+    const addressees = this.chats.flatMap((chat) =>
+      stateOf(chat) === 'offered' &&
+      !isOrphan(chat) &&
+      !this.#deps.devices.isUntrusted(chat.session.ref)
+        ? (this.addresseeOf(chat) ?? [])
+        : [],
+    );
+    return this.received.filter(
+      (one) =>
+        one.invitation.state === 'open' &&
+        this.isUsable(one) &&
+        !addressees.some((contact) => isFrom(one, contact)),
+    );
+  }
+
+  /** The blocked people, also in the other groups that their invitations prove them to be in. */
+  blocked(): readonly Contact[] {
+    if (this.#blocks.length === 0) return [];
+    return everybodyIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
+  }
+
+  /** The addressee or the sender of a chat's invitation, in the group where it began. */
+  originOf(chat: OpenGroupSnapshot): Contact | null {
+    return (
+      this.addresseeOf(chat) ??
+      this.received.find(({ invitation }) => invitation.chat === chat.origin) ??
+      null
+    );
+  }
+
+  /**
+   * The chat's partner as a contact in up to two groups: the one where the chat began, and the shared group that is most likely to
+   * deliver a note. Outside the former, the partner may not yet have an alias by which to recognise the user.
+   */
+  partnersIn(chat: OpenGroupSnapshot): readonly Contact[] {
+    const origin = this.originOf(chat);
+    const best = everybodyIn(rankedForDelivery(this.groups)).find((one) => this.#isWith(chat, one));
+    const partners = origin === null ? [] : [origin];
+    return best === undefined || best.via === origin?.via ? partners : [...partners, best];
+  }
+
+  /** The stored blocks that apply to a person. */
+  blocksOn(contact: Contact): readonly Contact[] {
+    return this.#blocks.filter(
+      (block) =>
+        (block.via.origin === contact.via.origin && block.person === contact.person) ||
+        this.invitationsOf(block).some((one) => isFrom(one, contact)),
+    );
+  }
+
+  get #blocks(): readonly Contact[] {
+    return this.groups.flatMap((via) => {
+      const blocks = this.#deps.store.data.inboxes[via.origin]?.blocks ?? [];
+      return blocks.filter(({ isOn }) => isOn).map(({ person }) => ({ via, person }));
+    });
+  }
+}
+
+/** Null once the other person has left. */
+export function stateOf({ status }: OpenGroupSnapshot): DirectChatPhase | null {
+  const partner = partnerOf(status);
+  if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
+  return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';
+}
+
+export function isUnopened({ phase }: GroupSession): boolean {
+  return phase.kind === 'opening' || phase.kind === 'joining';
+}
+
+/** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
+export function isOrphan(chat: OpenGroupSnapshot): boolean {
+  const { direct, members } = chat.status;
+  const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
+  return stateOf(chat) === 'offered' && !isHeld;
+}
+
+function everybodyIn(groups: readonly OpenGroupSnapshot[]): readonly Contact[] {
+  return groups.flatMap((via) =>
+    personsOf(via.status.members).map(({ key }) => ({ via, person: key })),
+  );
+}
+
+function isFrom({ invitation, person, via }: Received, contact: Contact): boolean {
+  if (via.origin === contact.via.origin) return person === contact.person;
+  // The aliases name the note's author, so another member cannot pass them off as its own.
+  const sender = { chat: invitation.chat, person: invitation.author };
+  return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
+}
+
+/** Aliases of a retired device are ignored: otherwise the thief of that device could pose as its owner in a chat with the user. */
+function isAliasOf(
+  { person, via }: Contact,
+  aliases: readonly Uint8Array[],
+  inChat: Pick<AliasClaim, 'chat' | 'person'>,
+): boolean {
+  return currentDevicesOf(person, via.status).some(({ key }) =>
+    provesAlias(aliases, { ...inChat, origin: via.origin, device: key }),
+  );
+}

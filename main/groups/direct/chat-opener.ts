@@ -1,0 +1,102 @@
+/** Founds or joins the group behind a direct chat. It inherits the connection settings of the group that both people share. */
+import { must } from '../../../shared/assert.ts';
+import { currentDevicesOf } from '../../../shared/direct.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef, NewIdentity } from '../../../shared/ipc/contract.ts';
+import type { PeerError, PeerStatus, PersonKey } from '../../../shared/model.ts';
+import { selfOf } from '../../../shared/persons.ts';
+import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { bytesOfHex } from '../../peer/bytes.ts';
+import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
+import type { GroupManager } from '../group-manager.ts';
+import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
+import { joinParams, startParams } from '../opening/opening.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import { notReady } from '../error-text.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { Contact, Received } from './chat-finder.ts';
+
+export interface ChatOpenerDeps {
+  readonly manager: Pick<GroupManager, 'enter' | 'get' | 'leavePermanently'>;
+  readonly settings: SettingsStore;
+}
+
+export function nameOf(person: PersonKey, status: PeerStatus): string {
+  return currentDevicesOf(person, status)[0]?.name ?? t.common.somebody;
+}
+
+export async function createDirectChat(
+  { manager, settings }: ChatOpenerDeps,
+  contact: Contact,
+): Promise<Result<OpenGroupSnapshot, PeerError>> {
+  const { via } = contact;
+  const ref = settings.newRef();
+  const opening = startParams({ ...identityIn(via, settings), groupName: '' });
+  const anywhere = via.status.anywhere !== 'off';
+  const entered = await manager.enter(ref, { ...opening, anywhere, isDirect: true }, true);
+  if (!entered.ok) return notReady(entered.error.message);
+  const chat = openSnapshotOf(manager.get(ref));
+  if (chat === null) return notReady(t.errors.notOpen);
+  const begun = await begin(chat, contact);
+  if (!begun.ok) {
+    await manager.leavePermanently(chat.session);
+    return notReady(t.errors.notOpen);
+  }
+  const inviteReach = settings.group(via.session.ref)?.inviteReach;
+  if (inviteReach !== undefined) settings.setInviteReach(ref, inviteReach);
+  // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
+  settings.updateGroupLater(ref, { isMailboxDecided: true });
+  return ok(chat);
+}
+
+async function begin(
+  { peer }: OpenGroupSnapshot,
+  { person, via }: Contact,
+): Promise<Result<unknown, PeerError>> {
+  const { mailbox } = via.status;
+  if (mailbox?.state === 'on') {
+    const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
+    const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
+    const chosen = await peer.mailbox.servers.chooseRelays({ relays: urls });
+    if (!chosen.ok) return chosen;
+    const servers = mailbox.fileServers;
+    const copied =
+      servers === undefined ? ok(null) : await peer.mailbox.servers.chooseFileServers({ servers });
+    if (!copied.ok) return copied;
+  }
+  return peer.direct.begin({
+    group: bytesOfHex(via.origin),
+    person,
+    name: nameOf(person, via.status),
+  });
+}
+
+/** Resolves once the join is stored; it continues in the background, also after a restart. */
+export async function joinChat(
+  { manager, settings }: ChatOpenerDeps,
+  { invitation, person, via }: Received,
+): Promise<Result<GroupRef, PeerError>> {
+  const parsed = parseInvite(invitation.link);
+  if (!parsed.ok) return notReady(t.invitation.damaged);
+  const staysOut = via.status.mailbox?.state === 'opted-out';
+  // The names in a link are not authenticated.
+  const name = nameOf(person, via.status);
+  const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
+  const [ref, requested] = [settings.newRef(), identityIn(via, settings)];
+  const route = joinRouteOf({ invite });
+  const opening = joinParams(requested, route);
+  const entered = await manager.enter(ref, opening, true);
+  if (!entered.ok) return notReady(entered.error.message);
+  if (settings.group(ref) === null) {
+    const pickedId = opening.profile.id;
+    settings.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId });
+  }
+  if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
+  return ok(ref);
+}
+
+function identityIn({ session, status }: OpenGroupSnapshot, settings: SettingsStore): NewIdentity {
+  const host = must(settings.group(session.ref), 'an open group is stored').host;
+  return { id: null, name: nameOf(selfOf(status), status), host, port: 0 };
+}

@@ -1,0 +1,154 @@
+/**
+ * Receives the notes about direct chats, and syncs the user's responses to invitations (ignored, closed, blocked) between their
+ * devices.
+ */
+import { currentDevicesOf } from '../../../shared/direct.ts';
+import type { PeerKey, PersonKey } from '../../../shared/model.ts';
+import { personOf, selfOf } from '../../../shared/persons.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { Logger } from '../../peer/logger.ts';
+import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
+import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import { type ChatFinder, type Contact, stateOf } from './chat-finder.ts';
+import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
+import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
+import { provenChatOf } from './invitation-proof.ts';
+
+/** How many of one device's newest invitations are kept. Only the last is shown. */
+const INVITATIONS_MAX = 4;
+
+type Block = Inbox['blocks'][number];
+
+export class DirectInbox {
+  readonly notes: NoteBus<DirectNote>;
+  readonly #store: DirectStore;
+  readonly #finder: () => ChatFinder;
+
+  constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void, logger: Logger) {
+    [this.#store, this.#finder] = [store, finder];
+    this.notes = new NoteBus({
+      channel: 'direct',
+      schema: directNote,
+      cursorOf: ({ origin }) => store.inboxOf(origin),
+      onRead: ({ origin }, cursor) => {
+        const inbox = store.inboxOf(origin);
+        Object.assign(inbox, cursor);
+        delete inbox.hasLostAnswers;
+      },
+      handle: (via, note) => this.#onNote(via, note),
+      onNews: onChange,
+      logger,
+    });
+  }
+
+  answer(via: OpenGroupSnapshot, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
+    invitation.state = state;
+    this.#store.inboxOf(via.origin).told = [];
+  }
+
+  setBlocked(via: OpenGroupSnapshot, person: PersonKey, isOn: boolean): void {
+    const inbox = this.#store.inboxOf(via.origin);
+    applyBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
+    inbox.told = [];
+  }
+
+  /** Sends the answers to those of the user's devices that lack them. */
+  async notifyOwnDevices({ origin, peer, status }: OpenGroupSnapshot): Promise<void> {
+    const inbox = this.#store.inboxOf(origin);
+    const chatsThatAre = (state: ChatInvitation['state']): string[] =>
+      inbox.invitations
+        .flatMap((one) => (one.state === state ? [one.chat] : []))
+        .slice(-ANSWERS_MAX);
+    const [ignored, closed] = [chatsThatAre('ignored'), chatsThatAre('closed')];
+    const blocks = inbox.blocks.slice(-ANSWERS_MAX);
+    const to = currentDevicesOf(selfOf(status), status)
+      .map(({ key }) => key)
+      .filter((key) => key !== status.key && !inbox.told.includes(key));
+    if (to.length === 0 || blocks.length + ignored.length + closed.length === 0) return;
+    const note: DirectNote = { kind: 'answers', blocks, ignored, closed };
+    if ((await writeNote(peer, 'direct', note, to)) !== null) inbox.told.push(...to);
+  }
+
+  #onNote(
+    via: OpenGroupSnapshot,
+    { author, content: note, sentAt }: ParsedNote<DirectNote>,
+  ): 'done' | 'later' {
+    const { origin, status } = via;
+    const inbox = this.#store.inboxOf(origin);
+    const person = personOf(author, status.members);
+    const isOwn = person === selfOf(status);
+    const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
+    if (note.kind === 'answers') {
+      if (isOwn && isCurrent) applyAnswers(inbox, note);
+    } else if (note.kind === 'invitation') {
+      const [chat, { aliases, link }] = [provenChatOf(note, origin, author), note];
+      if (!isOwn && chat !== null) applyInvitation(inbox, { chat, author, sentAt, link, aliases });
+    } else {
+      applyUpdate(inbox, author, note);
+      if (note.kind === 'withdrawal' && isCurrent)
+        return this.#applyDeparture(note.chat, { via, person });
+    }
+    return 'done';
+  }
+
+  /** Only the other person of a chat can end it. */
+  #applyDeparture(id: string, sender: Contact): 'done' | 'later' {
+    const finder = this.#finder();
+    const chat = finder.chats.find((one) => one.origin === id);
+    if (chat === undefined) return finder.listed(id) === null ? 'done' : 'later';
+    const isTheirs = finder
+      .chatsWith(sender)
+      .some((one) => one.origin === id && one.state === 'joined');
+    if (isTheirs) chat.session.trackPartnerLeft();
+    // The chat's log may not show yet who the other person is.
+    return isTheirs || stateOf(chat) === null ? 'done' : 'later';
+  }
+}
+
+function applyInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): void {
+  const earlier = inbox.invitations.filter(({ author }) => author === sent.author);
+  const known = earlier.find((one) => one.chat === sent.chat);
+  if (known === undefined) {
+    for (const one of earlier) if (one.state === 'open') one.state = 'ignored';
+    const dropped = earlier.slice(0, 1 - INVITATIONS_MAX);
+    const kept = inbox.invitations.filter((one) => !dropped.includes(one));
+    const state = inbox.hasLostAnswers === true ? 'ignored' : 'open';
+    inbox.invitations = [...kept, { ...sent, state }];
+  } else if (sent.sentAt > known.sentAt && known.isWithdrawn !== true) {
+    // The invitation was sent again, so it is still unused. It becomes usable again, but the user is not asked twice.
+    Object.assign(known, sent, known.state === 'closed' && { state: 'ignored' });
+  }
+}
+
+/** Only the device that has sent an invitation can attach the first messages to it, or withdraw it. */
+function applyUpdate(
+  inbox: Inbox,
+  author: PeerKey,
+  note: Extract<DirectNote, { kind: 'first-texts' | 'withdrawal' }>,
+): void {
+  const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
+  if (sent === undefined) return;
+  if (note.kind === 'first-texts') Object.assign(sent, { texts: note.texts, times: note.times });
+  else Object.assign(sent, { state: 'closed', isWithdrawn: true });
+}
+
+function applyAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' }>): void {
+  for (const block of note.blocks) applyBlock(inbox, block);
+  for (const invitation of inbox.invitations) {
+    if (note.closed.includes(invitation.chat)) invitation.state = 'closed';
+    else if (invitation.state === 'open' && note.ignored.includes(invitation.chat)) {
+      invitation.state = 'ignored';
+    }
+  }
+}
+
+function applyBlock(inbox: Inbox, block: Block): void {
+  const known = blockOn(inbox, block.person);
+  if (lastWriteOf(known, block) === block)
+    inbox.blocks = [...inbox.blocks.filter((one) => one !== known), block];
+}
+
+function blockOn({ blocks }: Inbox, person: PersonKey): Block | undefined {
+  return blocks.find((one) => one.person === person);
+}

@@ -1,0 +1,56 @@
+/** The notes about direct chats. They travel sealed, in a group that both people are in. */
+import * as v from 'valibot';
+import { key } from '../../../shared/ipc/schemas.ts';
+
+/** An invitation names the sender's aliases in this many groups. The chat's log has all of them. */
+export const INVITATION_ALIASES_MAX = 48;
+/** How many of the newest blocks, and of the newest answers to invitations, one sync note carries. */
+export const ANSWERS_MAX = 64;
+
+/** Limits on the first messages that are sent with an invitation. They keep it within one note, even as escaped JSON. */
+export const FIRST_TEXTS_MAX = 5;
+export const FIRST_TEXT_LENGTH_MAX = 500;
+
+export const chatId = v.pipe(v.string(), v.regex(/^[\da-f]{32}$/));
+/** `ALIAS_BYTES` in base64url. */
+export const alias = v.pipe(v.string(), v.regex(/^[\w-]{107}$/));
+export const block = v.object({
+  person: key,
+  isOn: v.boolean(),
+  at: v.pipe(v.number(), v.finite()),
+});
+
+/** Milliseconds since 1970, within the range of a `Date`. */
+const time = v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15));
+
+export const directNote = v.variant('kind', [
+  v.object({
+    kind: v.literal('invitation'),
+    link: v.pipe(v.string(), v.maxLength(4096)),
+    aliases: v.pipe(v.array(alias), v.maxLength(INVITATION_ALIASES_MAX)),
+    /** See invitation-proof.ts. */
+    salt: v.pipe(v.string(), v.regex(/^[\da-f]{32}$/)),
+    sender: alias,
+  }),
+  v.object({
+    kind: v.literal('first-texts'),
+    chat: chatId,
+    texts: v.pipe(
+      v.array(v.pipe(v.string(), v.maxLength(FIRST_TEXT_LENGTH_MAX))),
+      v.maxLength(FIRST_TEXTS_MAX),
+    ),
+    /** When each text was written. Earlier releases leave it out. */
+    times: v.optional(v.pipe(v.array(time), v.maxLength(FIRST_TEXTS_MAX))),
+  }),
+  /** The sender has deleted the chat. Earlier releases send and heed it only while nobody else has joined. */
+  v.object({ kind: v.literal('withdrawal'), chat: chatId }),
+  /** Syncs blocks and ignored invitations to the sender's other devices. */
+  v.object({
+    kind: v.literal('answers'),
+    blocks: v.pipe(v.array(block), v.maxLength(ANSWERS_MAX)),
+    ignored: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
+    closed: v.pipe(v.array(chatId), v.maxLength(ANSWERS_MAX)),
+  }),
+]);
+
+export type DirectNote = v.InferOutput<typeof directNote>;

@@ -1,0 +1,67 @@
+/**
+ * Web Push for a direct chat that only one of its two people has joined. A browser peer whose tab is closed can neither receive an
+ * invitation nor admit the addressee, so it gets a push notification through its subscription in the group that both people are in.
+ */
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import { monotonicNow } from '../../peer/clock.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
+
+/** The least time between two notifications of one person's invitations. */
+export const NOTIFY_MS = 3_600_000;
+
+export class DirectPushes {
+  readonly #settings: Pick<SettingsStore, 'early'>;
+  /** When each device was last notified of an invitation. The recipient may have blocked the sender, who is not told. */
+  readonly #invitedAt = new Map<PeerKey, number>();
+
+  constructor(settings: Pick<SettingsStore, 'early'>) {
+    this.#settings = settings;
+  }
+
+  notifyInvited(
+    chat: OpenGroupSnapshot,
+    via: OpenGroupSnapshot,
+    devices: readonly PeerKey[],
+    note: MessageId,
+  ): void {
+    const isDue = (): boolean => {
+      const now = openSnapshotOf(chat.session);
+      return now !== null && stateOf(now) === 'offered';
+    };
+    for (const device of devices) {
+      if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_MS) continue;
+      this.#invitedAt.set(device, monotonicNow());
+      via.peer.push.notifyDirect(device, {
+        news: { kind: 'invited', chat: chat.origin },
+        note,
+        isDue,
+      });
+    }
+  }
+
+  /**
+   * Sends a push notification to each inviting device when the user accepts, and another for the user's first reply. Only the inviting
+   * device can admit the user.
+   */
+  notifyInviters(finder: ChatFinder): void {
+    for (const { invitation, via } of finder.received) {
+      const { author, chat, isAccepted, pushed } = invitation;
+      const session = isAccepted === true && pushed !== 'answered' ? finder.listed(chat) : null;
+      if (session === null) continue;
+      const texts = (): readonly string[] => this.#settings.early(chat).map(({ text }) => text);
+      const [text] = texts();
+      const isDue = (): boolean =>
+        isUnopened(session) &&
+        finder.listed(chat) === session &&
+        invitation.isWithdrawn !== true &&
+        (text === undefined || texts().includes(text));
+      const step =
+        text === undefined ? { kind: 'accepted' as const } : { kind: 'answered' as const, text };
+      if (step.kind === pushed || !isDue()) continue;
+      invitation.pushed = step.kind;
+      via.peer.push.notifyDirect(author, { news: { ...step, chat }, isDue });
+    }
+  }
+}

@@ -1,0 +1,415 @@
+/**
+ * Direct messages (DMs) across the user's groups: starts chats, answers invitations, and reconciles the state after every change.
+ *
+ * If two people concurrently start a chat with each other, the chat with the lower id wins. The founder of the losing chat joins the
+ * winning one without a prompt, resends their messages there, and leaves the losing chat.
+ */
+import { currentDevicesOf, directObstacle, partnerOf } from '../../../shared/direct.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
+import type { DirectView, GroupRef } from '../../../shared/ipc/contract.ts';
+import type { Args } from '../../../shared/ipc/requests.ts';
+import type { PeerError, PersonKey } from '../../../shared/model.ts';
+import { selfOf } from '../../../shared/persons.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { base64UrlOf } from '../../peer/bytes.ts';
+import { monotonicNow } from '../../peer/clock.ts';
+import { isDeepEqual } from '../../peer/deep-equal.ts';
+import type { Logger } from '../../peer/logger.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { Reconciler } from '../user/reconciler.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { Notifier } from '../notifier.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import { notReady } from '../error-text.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import {
+  ChatFinder,
+  type ChatFinderDeps,
+  type Contact,
+  isOrphan,
+  type Received,
+  stateOf,
+} from './chat-finder.ts';
+import { createDirectChat, joinChat, nameOf } from './chat-opener.ts';
+import { DirectInbox } from './direct-inbox.ts';
+import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
+import { DirectPushes, NOTIFY_MS } from './direct-pushes.ts';
+import { DirectStore } from './direct-store.ts';
+import { directViewOf } from './direct-view.ts';
+import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
+import { proveInvitation } from './invitation-proof.ts';
+import { moveMessages } from './move-messages.ts';
+
+/** The window's composer, through which unsent text moves from one chat to another. */
+interface ChatComposer {
+  readonly textOf: (ref: GroupRef, topic: undefined) => string;
+  readonly returnToDraft: (args: Args<'returnToDraft'>) => void;
+  readonly queueEarlyMessage: (args: Args<'queueEarlyMessage'>) => void;
+}
+
+export interface DirectServiceDeps {
+  readonly manager: GroupManager;
+  readonly settings: SettingsStore;
+  readonly devices: ChatFinderDeps['devices'];
+  readonly window: () => {
+    readonly composer: ChatComposer;
+    readonly select: (ref: GroupRef) => void;
+    readonly selected: GroupRef | null;
+  };
+  readonly notifier: Pick<Notifier, 'onChatInvitation'>;
+  readonly capabilities: Pick<Capabilities, 'listens' | 'retention'>;
+  /** The page server for phones; null in a browser. */
+  readonly pages: {
+    readonly isServing: (ref: GroupRef) => boolean;
+    readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
+  } | null;
+  readonly logger: Logger;
+}
+
+type Outcome = Result<null, PeerError>;
+
+export class DirectService {
+  readonly #deps: DirectServiceDeps;
+  readonly #store: DirectStore;
+  readonly #inbox: DirectInbox;
+  readonly #pushes: DirectPushes;
+  #view: DirectView = { invitations: [], chats: [], blocked: [] };
+  /** The chats whose invitations the user has been notified of, or has had since before this start. */
+  readonly #notifiedChats: Set<string>;
+  /** When each person of each group last caused a notification. A mute does not hold back invitations. */
+  readonly #notifiedAt = new Map<string, number>();
+  readonly #reconciler: Reconciler;
+  #isMerging = false;
+
+  constructor(deps: DirectServiceDeps) {
+    this.#deps = deps;
+    this.#store = new DirectStore(deps.settings, deps.logger);
+    this.#inbox = new DirectInbox(
+      this.#store,
+      () => this.#finder(),
+      () => this.reconcile(),
+      deps.logger,
+    );
+    this.#pushes = new DirectPushes(deps.settings);
+    this.#reconciler = new Reconciler({
+      reconcile: () => this.#reconcileNow(),
+      save: () => this.#store.save(),
+      logger: deps.logger,
+    });
+    const stored = Object.values(this.#store.data.inboxes).flatMap((one) => one.invitations);
+    this.#notifiedChats = new Set(stored.map(({ chat }) => chat));
+  }
+
+  get view(): DirectView {
+    return this.#view;
+  }
+
+  /** Whether a chat waits to be replaced by another, until the user has sent their draft. */
+  get isWaiting(): boolean {
+    return this.#isMerging;
+  }
+
+  openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
+    return this.#command(async (finder) => {
+      const via = finder.groups.find((one) => one.session.ref === group);
+      if (via === undefined) return notReady(t.errors.notOpen);
+      const contact = { via, person: who };
+      const [known] = finder.chatsWith(contact);
+      if (known !== undefined) return this.#show(ok(known.session.ref));
+      const invited = finder.invitationsOf(contact).findLast((one) => finder.isUsable(one));
+      return this.#show(
+        await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
+      );
+    });
+  }
+
+  answerChatInvitation({ answer, chat }: Args<'answerChatInvitation'>): Promise<Outcome> {
+    return this.#command(async (finder) => {
+      const received = finder.received.find(
+        (one) => one.invitation.chat === chat && finder.isUsable(one),
+      );
+      if (received === undefined) return notReady(t.direct.isGone);
+      if (answer === 'accept') return this.#show(await this.#accept(received));
+      this.#inbox.answer(received.via, received.invitation, 'ignored');
+      if (answer === 'block') this.#inbox.setBlocked(received.via, received.person, true);
+      return ok(null);
+    });
+  }
+
+  unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
+    return this.#command((finder) => {
+      const via = finder.groups.find((one) => one.session.ref === group);
+      if (via === undefined) return notReady(t.errors.notOpen);
+      for (const blocked of finder.blocksOn({ via, person: who })) {
+        this.#inbox.setBlocked(blocked.via, blocked.person, false);
+      }
+      return ok(null);
+    });
+  }
+
+  /** Call it when a group has opened or gone, or its members have changed. */
+  reconcile(): void {
+    this.#reconciler.reconcile();
+  }
+
+  /** The messages of a group have changed. */
+  onMessages(ref: GroupRef): void {
+    const id = this.#deps.settings.group(ref)?.group;
+    if (id !== undefined && id in this.#store.data.offers) this.reconcile();
+  }
+
+  /** A group's deliveries or connections have changed, so a note with a chat's first messages may have been handed off. */
+  onProgress(ref: GroupRef): void {
+    const id = this.#deps.settings.group(ref)?.group;
+    const offers = Object.values(this.#store.data.offers);
+    if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.reconcile();
+  }
+
+  /** Call before the user deletes a chat. The other person may be offline, and would then never receive the chat's own departure record. */
+  async announceLeaving(session: GroupSession): Promise<void> {
+    const chat = openSnapshotOf(session);
+    if (chat === null || stateOf(chat) !== 'joined') return;
+    for (const { person, via } of this.#finder().partnersIn(chat)) {
+      const to = currentDevicesOf(person, via.status).map(({ key }) => key);
+      await send(via, { kind: 'withdrawal', chat: chat.origin }, to);
+    }
+  }
+
+  #finder(): ChatFinder {
+    return new ChatFinder({ ...this.#deps, store: this.#store });
+  }
+
+  #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
+    return this.#reconciler.command(async () => {
+      const outcome = await work(this.#finder());
+      this.#updateView();
+      return outcome;
+    });
+  }
+
+  #show(chat: Result<GroupRef, PeerError>): Outcome {
+    // The chat's first screen needs its people's names and colours.
+    this.#updateView();
+    if (chat.ok) this.#deps.window().select(chat.value);
+    return chat.ok ? ok(null) : chat;
+  }
+
+  async #begin(contact: Contact): Promise<Result<GroupRef, PeerError>> {
+    const { person, via } = contact;
+    const servesPage = this.#deps.pages?.isServing(via.session.ref) === true;
+    const obstacle = directObstacle(via.status, person, { ...this.#deps.capabilities, servesPage });
+    if (obstacle !== null)
+      return notReady(t.direct.obstacles[obstacle](nameOf(person, via.status)));
+    const chat = await createDirectChat(this.#deps, contact);
+    return chat.ok ? ok(chat.value.session.ref) : chat;
+  }
+
+  async #accept(received: Received): Promise<Result<GroupRef, PeerError>> {
+    const joined = await joinChat(this.#deps, received);
+    if (joined.ok) {
+      received.invitation.isAccepted = true;
+      this.#inbox.answer(received.via, received.invitation, 'closed');
+    }
+    return joined;
+  }
+
+  async #reconcileNow(): Promise<void> {
+    if (this.#deps.manager.hasEnded) return;
+    await this.#inbox.notes.listen(this.#finder().groups);
+    const finder = this.#finder();
+    this.#isMerging = false;
+    for (const chat of finder.chats) {
+      const state = stateOf(chat);
+      if (state === 'offered') await this.#advanceOffer(chat, finder);
+      else await this.#endOffer(chat.origin, finder);
+      if (state === 'joined') await this.#addAliases(chat, finder);
+    }
+    await this.#withdrawAbandoned(finder);
+    await this.#dropWithdrawn(finder);
+    this.#pushes.notifyInviters(finder);
+    for (const via of finder.groups) await this.#inbox.notifyOwnDevices(via);
+    this.#forgetLeftGroups();
+    forgetFirstTexts(finder);
+    this.#updateView();
+  }
+
+  /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
+  async #advanceOffer(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
+    const contact = finder.addresseeOf(chat);
+    if (contact === null) return;
+    const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
+    const better = others.find(
+      ({ origin, state }) =>
+        state === 'joined' || (state === 'offered' && (origin < chat.origin || isOrphan(chat))),
+    );
+    if (better !== undefined) return this.#merge(chat, openSnapshotOf(better.session));
+    if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
+    const rivals = finder.invitationsOf(contact).filter((one) => finder.isUsable(one));
+    const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
+    if (winner === undefined) await this.#invite(chat, contact, { finder, rivals });
+    else await this.#accept(winner);
+  }
+
+  /** Invites each of the addressee's devices once, and again if a chat of theirs shows that they have lost the invitation. */
+  async #invite(
+    chat: OpenGroupSnapshot,
+    { person, via }: Contact,
+    { finder, rivals }: { readonly finder: ChatFinder; readonly rivals: readonly Received[] },
+  ): Promise<void> {
+    const link = chat.peer.direct.link();
+    if (link === null) return;
+    const offer = (this.#store.data.offers[chat.origin] ??= {
+      group: via.origin,
+      person,
+      told: [],
+      rivals: [],
+    });
+    const devices = currentDevicesOf(person, via.status);
+    const { pages } = this.#deps;
+    if (pages?.isServing(via.session.ref) === true && devices.some(({ learner }) => learner)) {
+      await pages.serve(chat.session.ref);
+    }
+    // The rival invitations will soon be withdrawn, and must not prompt the user once the addressee has joined this chat.
+    for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
+      this.#inbox.answer(rival.via, rival.invitation, 'ignored');
+    }
+    const rivalIds = rivals.map(({ invitation }) => invitation.chat);
+    if (rivalIds.some((id) => !offer.rivals.includes(id))) offer.told = [];
+    offer.rivals = rivalIds;
+    const to = devices.map(({ key }) => key).filter((key) => !offer.told.includes(key));
+    if (to.length > 0) {
+      const elsewhere = finder.groups.filter(({ origin }) => origin !== via.origin);
+      const aliases = aliasesFor(chat.origin, via.status.key, elsewhere)
+        .slice(0, INVITATION_ALIASES_MAX)
+        .map(base64UrlOf);
+      const proof = proveInvitation(chat, via);
+      const note = await send(via, { kind: 'invitation', link, aliases, ...proof }, to);
+      if (note !== null) {
+        offer.told.push(...to);
+        this.#pushes.notifyInvited(chat, via, to, note);
+      }
+    }
+    await sendFirstTexts(chat, via, offer);
+    if (offer.unsent === undefined || !isHandedOff(via, offer)) return;
+    this.#deps.settings.updateGroupNow(chat.session.ref, { sentAhead: offer.unsent });
+    this.#deps.manager.changed();
+    delete offer.unsent;
+  }
+
+  /** Forgets an offer and deletes its first-texts note. An offer with such a note stays until the carrying group is open. */
+  async #endOffer(chat: string, finder: ChatFinder): Promise<void> {
+    const { offers } = this.#store.data;
+    const offer = offers[chat];
+    if (offer?.firstTexts !== undefined) {
+      const via = finder.groups.find(({ origin }) => origin === offer.group);
+      if (via === undefined) return;
+      await deleteFirstTexts(via, offer);
+    }
+    delete offers[chat];
+  }
+
+  async #addAliases(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
+    const { direct } = chat.peer;
+    // A peer that catches up may not have its own aliases yet.
+    if (chat.status.progress !== null) return;
+    const known = direct.aliases;
+    for (const alias of aliasesFor(chat.origin, selfOf(chat.status), finder.groups)) {
+      if (!known.some((one) => bytesEqual(one, alias))) await direct.addAlias(alias);
+    }
+  }
+
+  /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
+  async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
+    if (to === null) return;
+    const [window, { ref }] = [this.#deps.window(), from.session];
+    const draft = (): string => window.composer.textOf(ref, undefined);
+    this.#isMerging = true;
+    if (window.selected === ref && draft() === '') window.select(to.session.ref);
+    const isMoved = await moveMessages(from, to, this.#store);
+    const now = openSnapshotOf(from.session);
+    if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'offered') return;
+    if (draft() !== '') window.composer.returnToDraft({ group: to.session.ref, text: draft() });
+    await this.#deps.manager.leavePermanently(from.session);
+  }
+
+  async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
+    const { offers } = this.#store.data;
+    for (const [chat, { group, told }] of Object.entries(offers)) {
+      const via = finder.groups.find(({ origin }) => origin === group);
+      if (finder.listed(chat) !== null || via === undefined) continue;
+      if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told)) !== null) {
+        await this.#endOffer(chat, finder);
+      }
+    }
+  }
+
+  /**
+   * Ends the joins whose invitation was withdrawn. Their early messages move to another chat with that person; without such a
+   * chat, a join with early messages stays.
+   */
+  async #dropWithdrawn(finder: ChatFinder): Promise<void> {
+    const { manager, settings, window } = this.#deps;
+    for (const received of finder.received) {
+      const { chat, isWithdrawn } = received.invitation;
+      const joining = isWithdrawn === true ? finder.listed(chat) : null;
+      if (joining?.phase.kind !== 'joining') continue;
+      const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
+      const early = settings.early(chat);
+      if (other === undefined && early.length > 0) continue;
+      for (const { text } of early)
+        window().composer.queueEarlyMessage({ group: other?.session.ref ?? '', text });
+      settings.saveEarly(chat, []);
+      await manager.drop(joining);
+    }
+  }
+
+  #forgetLeftGroups(): void {
+    const ids = new Set(this.#deps.settings.groups().map(({ group }) => group));
+    const { inboxes, moved, offers } = this.#store.data;
+    for (const byId of [inboxes, moved]) {
+      for (const id of Object.keys(byId)) if (!ids.has(id)) delete byId[id];
+    }
+    for (const [id, { group }] of Object.entries(offers)) if (!ids.has(group)) delete offers[id];
+  }
+
+  #notifyOf({ invitation, person, via }: Received): void {
+    if (this.#notifiedChats.has(invitation.chat)) return;
+    this.#notifiedChats.add(invitation.chat);
+    const [sender, now] = [`${via.origin} ${person}`, monotonicNow()];
+    if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_MS) return;
+    this.#notifiedAt.set(sender, now);
+    this.#deps.notifier.onChatInvitation(via.session.ref, nameOf(person, via.status));
+  }
+
+  #updateView(): void {
+    const finder = this.#finder();
+    const [before, view] = [this.#view, directViewOf(finder)];
+    this.#view = view;
+    for (const received of finder.unanswered()) this.#notifyOf(received);
+    for (const { chat, colour, own } of view.chats)
+      finder.listed(chat)?.directChat.setColours({ own: own.colour, partner: colour });
+    if (!isDeepEqual(view, before)) this.#deps.manager.changed();
+  }
+}
+
+/** The user's aliases in those groups that have other people. */
+function aliasesFor(
+  chat: string,
+  self: PersonKey,
+  groups: readonly OpenGroupSnapshot[],
+): readonly Uint8Array[] {
+  return groups
+    .filter(({ status }) => partnerOf(status) !== null)
+    .map(({ peer }) => peer.direct.signAlias(chat, self));
+}
+
+function send(
+  { peer }: OpenGroupSnapshot,
+  note: DirectNote,
+  devices: readonly string[],
+): Promise<string | null> {
+  return writeNote(peer, 'direct', note, devices);
+}

@@ -1,0 +1,89 @@
+/** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
+import * as v from 'valibot';
+import { key } from '../../../shared/ipc/schemas.ts';
+import { JsonDocument } from '../../peer/json-document.ts';
+import type { Logger } from '../../peer/logger.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { alias, block, chatId } from './direct-note.ts';
+
+const invitation = v.object({
+  chat: chatId,
+  /** The device that has sent the invitation. */
+  author: key,
+  sentAt: v.number(),
+  link: v.string(),
+  aliases: v.array(alias),
+  /** `ignored`: not shown, but *Write to* still joins it. `closed`: accepted or withdrawn. */
+  state: v.picklist(['open', 'ignored', 'closed']),
+  /** This device has accepted it. */
+  isAccepted: v.optional(v.boolean()),
+  isWithdrawn: v.optional(v.boolean()),
+  /** The last step for which a push notification to the sender's browser was requested; see direct-pushes.ts. */
+  pushed: v.optional(v.picklist(['accepted', 'answered'])),
+  /** The sender's first texts, until the chat opens here or the invitation ends. */
+  texts: v.optional(v.array(v.string())),
+  times: v.optional(v.array(v.number())),
+});
+
+const inbox = v.object({
+  /** `from` and `fork` are the `NoteCursor`. */
+  from: v.number(),
+  fork: v.string(),
+  invitations: v.array(invitation),
+  blocks: v.array(block),
+  /** The user's other devices that know how the user has answered the chat invitations. */
+  told: v.array(key),
+  /** The answers and blocks are lost, so the invitations that are read again count as ignored. */
+  hasLostAnswers: v.optional(v.boolean()),
+});
+
+/** A chat that this device has begun, until the addressee has joined it. */
+const offer = v.object({
+  group: chatId,
+  person: key,
+  /** The addressee's devices that have been sent the invitation. */
+  told: v.array(key),
+  /** The addressee's own chats that lose against this one, and have been answered with the invitation. */
+  rivals: v.array(chatId),
+  /** The note with the first texts, and the hash of its content and recipients. */
+  firstTexts: v.optional(v.object({ note: v.string(), digest: v.string() })),
+  /** The ids of the messages that the note carries a copy of. Kept until the note has left this device. */
+  unsent: v.optional(v.array(v.string())),
+});
+
+const schema = v.object({
+  /** By the id of the group that has carried the notes. */
+  inboxes: v.record(chatId, inbox),
+  offers: v.record(chatId, offer),
+  /** By chat: the messages that have been sent again in the chat that replaces it. */
+  moved: v.record(chatId, v.array(v.string())),
+});
+
+export type ChatInvitation = v.InferOutput<typeof invitation>;
+export type ChatOffer = v.InferOutput<typeof offer>;
+export type Inbox = v.InferOutput<typeof inbox>;
+
+type DirectState = v.InferOutput<typeof schema>;
+
+/** If the file is lost, the invitations are read from the groups' logs again. */
+export class DirectStore extends JsonDocument<DirectState> {
+  constructor(settings: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, logger: Logger) {
+    const { damage, folder } = settings;
+    const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
+    const cautious = (): DirectState => {
+      const lost = settings
+        .groups()
+        .map(({ group }): [string, Inbox] => [group, { ...emptyInbox(), hasLostAnswers: true }]);
+      return { ...empty, inboxes: Object.fromEntries(lost) };
+    };
+    super({ folder, name: 'direct.json', schema, empty, cautious, damage, logger });
+  }
+
+  inboxOf(group: string): Inbox {
+    return (this.data.inboxes[group] ??= emptyInbox());
+  }
+}
+
+function emptyInbox(): Inbox {
+  return { from: 1, fork: '', invitations: [], blocks: [], told: [] };
+}

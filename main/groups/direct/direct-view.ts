@@ -1,0 +1,45 @@
+/** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
+import type { ChatFace, DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
+import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import type { ChatFinder, Contact, Received } from './chat-finder.ts';
+import { nameOf } from './chat-opener.ts';
+
+export function directViewOf(finder: ChatFinder): DirectView {
+  const chats = new Map<string, DirectChatView>();
+  for (const chat of finder.chats) {
+    const origin = finder.originOf(chat);
+    if (origin !== null) chats.set(chat.origin, viewOf(chat.origin, origin));
+  }
+  for (const received of finder.received) {
+    const { chat, isAccepted } = received.invitation;
+    if (isAccepted === true && finder.listed(chat) !== null) chats.set(chat, withTexts(received));
+  }
+  return {
+    invitations: finder.unanswered().map(withTexts),
+    chats: [...chats.values()],
+    blocked: finder.blocked().map(({ person, via }) => ({ group: via.session.ref, person })),
+  };
+}
+
+function withTexts(received: Received): DirectChatView {
+  const { chat, sentAt, texts = [], times = [] } = received.invitation;
+  return {
+    ...viewOf(chat, received),
+    texts: texts.map((text, index) => ({ text, sentAt: times[index] ?? sentAt })),
+  };
+}
+
+function viewOf(chat: string, contact: Contact): DirectChatView {
+  const { via } = contact;
+  const own = faceOf({ via, person: selfOf(via.status) });
+  return { ...faceOf(contact), chat, group: via.session.ref, own, texts: [] };
+}
+
+function faceOf({ person, via: { status } }: Contact): ChatFace {
+  const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
+  return {
+    name: nameOf(person, status),
+    colour,
+    ...(picture?.isHere === true && { picture: picture.message }),
+  };
+}

@@ -1,0 +1,31 @@
+/** Who can open the note with a chat's first texts. */
+import { expect, test, vi } from 'vitest';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { ok } from '../../../shared/result.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ChatOffer } from './direct-store.ts';
+import { sendFirstTexts } from './first-texts.ts';
+
+test('first texts are not sealed for a device that was retired after its invitation', async () => {
+  const [ada, ben, stolen] = [keyOf(1), keyOf(2), keyOf(3)];
+  const rows = [{ kind: 'text', id: 'hello', text: 'Hello' }];
+  const chat = {
+    origin: 'ab'.repeat(16),
+    status: { key: ada },
+    session: {
+      open: { queries: { loadRows: async () => rows } },
+      snapshot: () => ({ pending: [] }),
+    },
+    peer: { history: { find: async () => ({ author: ada }) } },
+  };
+  const write = vi.fn<(...args: unknown[]) => Promise<unknown>>(async () => ok('note'));
+  const members = [{ key: ben }, { key: stolen, person: ben, removed: true, retired: true }];
+  const via = { status: { members }, peer: { notes: { write } } };
+  const offer: ChatOffer = { group: 'cd'.repeat(16), person: ben, told: [ben, stolen], rivals: [] };
+  await sendFirstTexts(
+    chat as unknown as OpenGroupSnapshot,
+    via as unknown as OpenGroupSnapshot,
+    offer,
+  );
+  expect(write.mock.calls).toEqual([['direct', expect.anything(), { to: [ben] }]]);
+});

@@ -1,0 +1,77 @@
+/**
+ * Delivers the first messages of a direct chat that its addressee has not joined yet. Only the founder can admit the addressee, so a
+ * copy is sent as an encrypted note in the group that both are in, and can be read while the founder is offline. The note is deleted
+ * once it is outdated.
+ */
+import { currentDevicesOf } from '../../../shared/direct.ts';
+import { personOf, selfOf } from '../../../shared/persons.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { concatBytes, hexOf } from '../../peer/bytes.ts';
+import { sha256 } from '../../peer/keys/identity.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { encodeNote } from '../user/note-format.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ChatFinder } from './chat-finder.ts';
+import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
+import type { ChatOffer } from './direct-store.ts';
+import { ownTextsIn } from './move-messages.ts';
+
+/** Replaces the note if the texts or the invited devices have changed. */
+export async function sendFirstTexts(
+  chat: OpenGroupSnapshot,
+  via: OpenGroupSnapshot,
+  offer: ChatOffer,
+): Promise<void> {
+  const { open } = chat.session;
+  if (open === null) return;
+  const first = (await ownTextsIn(chat, open))
+    .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
+    .slice(0, FIRST_TEXTS_MAX);
+  const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];
+  const current = currentDevicesOf(offer.person, via.status).map(({ key }) => key);
+  const to = offer.told.filter((key) => current.includes(key));
+  const note: DirectNote = { kind: 'first-texts', chat: chat.origin, texts, times };
+  const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
+  const isDue =
+    offer.firstTexts === undefined ? texts.length > 0 : offer.firstTexts.digest !== digest;
+  if (!isDue || to.length === 0) return;
+  await deleteFirstTexts(via, offer);
+  const written = await writeNote(via.peer, 'direct', note, to);
+  if (written === null) return;
+  offer.firstTexts = { note: written, digest };
+  // For a file or a list the note carries only the caption, so it does not count as a copy of such a message.
+  offer.unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
+}
+
+/** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
+export function isHandedOff({ peer }: OpenGroupSnapshot, { firstTexts }: ChatOffer): boolean {
+  const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
+  if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
+  const status = peer.status();
+  return (
+    status.pending === 0 &&
+    status.peers.some(
+      ({ connected, key }) => connected && personOf(key, status.members) !== selfOf(status),
+    )
+  );
+}
+
+/** Drops the received copies that will not be shown, since the sender's deletions cannot reach them. */
+export function forgetFirstTexts(finder: ChatFinder): void {
+  for (const received of finder.received) {
+    const { invitation } = received;
+    if (invitation.texts === undefined || finder.isUsable(received)) continue;
+    const phase =
+      invitation.isWithdrawn === true ? null : finder.listed(invitation.chat)?.phase.kind;
+    if (phase === 'opening' || phase === 'joining') continue;
+    delete invitation.texts;
+    delete invitation.times;
+  }
+}
+
+export async function deleteFirstTexts(
+  { peer }: OpenGroupSnapshot,
+  { firstTexts }: ChatOffer,
+): Promise<void> {
+  if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });
+}

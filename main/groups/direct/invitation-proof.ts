@@ -1,0 +1,35 @@
+/**
+ * Proves, before anybody is contacted, that an invitation leads to a direct chat that its sender has begun. The salt shows that
+ * the group was founded as a chat, whose roster admits only two people. The founder's alias shows that the founder is the sender.
+ */
+import type { PeerKey } from '../../../shared/model.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../peer/bytes.ts';
+import { provesAlias } from '../../peer/keys/alias.ts';
+import { groupOf, isChatRoots } from '../../peer/keys/group-id.ts';
+import { parseInvite } from '../../peer/keys/invite.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { DirectNote } from './direct-note.ts';
+
+type InvitationNote = Extract<DirectNote, { kind: 'invitation' }>;
+
+/** `via` is the group that carries the invitation. */
+export function proveInvitation(
+  { peer }: Pick<OpenGroupSnapshot, 'peer'>,
+  via: Pick<OpenGroupSnapshot, 'origin' | 'status'>,
+): Pick<InvitationNote, 'salt' | 'sender'> {
+  const sender = base64UrlOf(peer.direct.signAlias(via.origin, via.status.key));
+  return { salt: hexOf(peer.direct.salt), sender };
+}
+
+/** The chat's id, if the note proves that `author`, its sender in the group `via`, has founded the chat; otherwise null. */
+export function provenChatOf(note: InvitationNote, via: string, author: PeerKey): string | null {
+  const link = parseInvite(note.link);
+  if (!link.ok) return null;
+  const founder = link.value.ticket.invite.maker;
+  const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
+  if (!isChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.group)) return null;
+  const chat = hexOf(link.value.group);
+  const claim = { origin: chat, device: founder, chat: via, person: author };
+  return provesAlias([bytesOfBase64Url(note.sender)], claim) ? chat : null;
+}

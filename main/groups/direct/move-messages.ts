@@ -1,0 +1,72 @@
+/** When a direct chat is replaced before the other person has joined it, resends this device's messages in the new one. */
+import type { MessageId, PeerError } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { MessageRowContent } from '../../../shared/view/row.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
+import type { DirectStore } from './direct-store.ts';
+
+const PAGE_ROWS = 200;
+
+type Text = Extract<MessageRowContent, { kind: 'text' }> & {
+  readonly id: MessageId;
+  readonly sentAt: number;
+};
+
+/** Resolves with true once all messages have moved. A crash repeats at most one message. */
+export async function moveMessages(
+  from: OpenGroupSnapshot,
+  to: OpenGroupSnapshot,
+  store: DirectStore,
+): Promise<boolean> {
+  const [source, target] = [from.session.open, to.session.open];
+  if (source === null || target === null) return false;
+  const moved = (store.data.moved[from.origin] ??= []);
+  await from.peer.files.loaded;
+  for (;;) {
+    const texts = await ownTextsIn(from, source);
+    const due = texts.filter(({ id }) => !moved.includes(id));
+    if (due.length === 0) return true;
+    for (const text of due) {
+      if (!(await sendAgain(text, source, target)).ok) return false;
+      moved.push(text.id);
+      store.save();
+    }
+  }
+}
+
+/** This device's texts, with edits applied and deleted texts left out. Each of the user's devices moves its own. */
+export async function ownTextsIn(
+  { session, peer, status }: OpenGroupSnapshot,
+  source: OpenGroup,
+): Promise<Text[]> {
+  // The pending messages are read first: a message that becomes final meanwhile is then found twice, and not missed.
+  const { pending } = session.snapshot();
+  const texts = new Map<MessageId, Text>();
+  for (let from = 1; ; from += PAGE_ROWS) {
+    const rows = await source.queries.loadRows({ from, limit: PAGE_ROWS });
+    for (const row of rows) if (row.kind === 'text') texts.set(row.id, row);
+    if (rows.length < PAGE_ROWS) break;
+  }
+  for (const { id, payload, sentAt } of pending) {
+    if (payload.kind === 'text' && !texts.has(id)) texts.set(id, { ...payload, id, sentAt });
+  }
+  const own: Text[] = [];
+  for (const text of texts.values()) {
+    if ((await peer.history.find(text.id))?.author === status.key) own.push(text);
+  }
+  return own;
+}
+
+function sendAgain(
+  { file, id, list, text }: Text,
+  source: OpenGroup,
+  target: OpenGroup,
+): Promise<Result<unknown, PeerError>> {
+  const whole = source.files.completeFile(id);
+  if (file !== undefined && whole !== null) return target.files.forward(file, whole, text);
+  if (list !== undefined) return target.run(({ messages }) => messages.sendList({ ...list, text }));
+  // The user has removed the file from this disk.
+  const words = file === undefined ? text : `${file.name} ${text}`.trim();
+  return target.run(({ messages }) => messages.forwardText({ text: words }));
+}

@@ -1,0 +1,229 @@
+/**
+ * Local network discovery for the whole app. Groups use it to find their members, can be made visible for a limited time, and then
+ * receive invite requests. The onboarding screen lists other people's visible groups.
+ */
+import { network } from '#platform/network';
+import { runtime } from '#platform/runtime';
+import type { GroupRef, NearbyView } from '../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { wallNow } from '../peer/clock.ts';
+import type { Logger } from '../peer/logger.ts';
+import type {
+  InviteRequester,
+  LocalDiscovery,
+  DiscoveringPeer,
+} from '../peer/network/local-discovery.ts';
+import { FixedWindowLimiter } from '../peer/fixed-window-limiter.ts';
+
+/** How long a group stays visible. */
+const VISIBLE_MS = 15 * 60_000;
+/** Invite requests that may be pending at once; further ones are refused. */
+const REQUESTS_MAX = 10;
+/**
+ * Rate limit on invite requests. Without it, a man in the middle who keeps retrying would hit the right confirmation number after a few
+ * thousand attempts.
+ */
+const REQUESTS_A_MINUTE = 20;
+
+interface AppDiscoveryDeps {
+  readonly logger: Logger;
+  /** Whether discovery is enabled in the settings. */
+  readonly isWanted: () => boolean;
+  /**
+   * Defers the start until the user has a group or searches for one, so that the system's firewall prompt has an
+   * evident reason.
+   */
+  readonly startsLate: boolean;
+  /** Creates a single-use invite link; null if that is not possible now. */
+  readonly inviteTo: (ref: GroupRef) => Promise<string | null>;
+  /** An invite request under this name has arrived. */
+  readonly asked: (ref: GroupRef, name: string) => void;
+  /** A member has accepted this user's request, which was made under `name`. */
+  readonly invited: (link: string, name: string) => void;
+  readonly changed: () => void;
+}
+
+interface PendingInviteRequest {
+  readonly id: number;
+  readonly group: GroupRef;
+  readonly asker: InviteRequester;
+  readonly answer: (isAccepted: boolean) => void;
+}
+
+export class AppDiscovery {
+  readonly #deps: AppDiscoveryDeps;
+  /** The peers that look for members, each with the function that stops its search. */
+  readonly #seekers = new Map<DiscoveringPeer, () => void>();
+  readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
+  #inviteRequests: readonly PendingInviteRequest[] = [];
+  #ownRequest: NearbyView['asked'] = null;
+  #abort = new AbortController();
+  #nearby: LocalDiscovery | null = null;
+  #isNeeded: boolean;
+  /** The user is searching for visible groups. */
+  #isSearching = false;
+  #lastId = 0;
+  readonly #requestLimit = new FixedWindowLimiter(REQUESTS_A_MINUTE, 60_000);
+
+  constructor(deps: AppDiscoveryDeps) {
+    this.#deps = deps;
+    this.#isNeeded = !deps.startsLate;
+  }
+
+  /** Starts or stops discovery according to the settings. */
+  applySettings(): void {
+    const { changed, isWanted, logger } = this.#deps;
+    const isOn = isWanted() && this.#isNeeded;
+    if (isOn === (this.#nearby !== null)) return;
+    if (this.#nearby === null) {
+      this.#nearby = network.openLocalDiscovery(logger, changed);
+      for (const seeker of this.#seekers.keys()) this.#seek(seeker);
+    } else {
+      this.hideAll();
+      this.#nearby.close();
+      this.#nearby = null;
+    }
+    changed();
+  }
+
+  /** Lets a peer of this app and others of its group find each other, until the returned function is called. */
+  seek(seeker: DiscoveringPeer): () => void {
+    this.#begin();
+    this.#seek(seeker);
+    return () => {
+      this.#seekers.get(seeker)?.();
+      this.#seekers.delete(seeker);
+    };
+  }
+
+  #seek(seeker: DiscoveringPeer): void {
+    this.#seekers.set(seeker, this.#nearby?.seek(seeker) ?? (() => undefined));
+  }
+
+  /** Looks for visible groups from now on. */
+  search(): void {
+    this.#isSearching = true;
+    this.#begin();
+    this.#deps.changed();
+  }
+
+  #begin(): void {
+    this.#isNeeded = true;
+    this.applySettings();
+  }
+
+  get #search(): NearbyView['search'] {
+    if (this.#isSearching && this.#nearby !== null) return 'running';
+    return this.#isNeeded || !this.#deps.isWanted() ? null : 'possible';
+  }
+
+  view(): NearbyView {
+    const [first] = this.#inviteRequests;
+    return {
+      groups: (this.#nearby?.groups() ?? []).map(({ id, name }) => ({
+        id,
+        name: sanitizeLine(name),
+      })),
+      search: this.#search,
+      asked: this.#ownRequest,
+      visible: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
+      asker:
+        first === undefined
+          ? null
+          : {
+              id: first.id,
+              group: first.group,
+              name: sanitizeLine(first.asker.name),
+              number: first.asker.number,
+            },
+    };
+  }
+
+  /** Announces the group's name for {@link VISIBLE_MS}, and takes invite requests meanwhile. */
+  async show(ref: GroupRef, name: string): Promise<void> {
+    const nearby = this.#nearby;
+    if (nearby === null || this.#visible.has(ref)) return;
+    const hide = await nearby.show(name, (asker) => this.#decide(ref, asker));
+    // A double click, or discovery was turned off meanwhile.
+    if (this.#nearby !== nearby || this.#visible.has(ref)) {
+      hide();
+      return;
+    }
+    const timer = runtime.unref(setTimeout(() => this.hide(ref), VISIBLE_MS));
+    this.#visible.set(ref, {
+      until: wallNow() + VISIBLE_MS,
+      hide: () => {
+        clearTimeout(timer);
+        hide();
+      },
+    });
+    this.#deps.changed();
+  }
+
+  hide(ref: GroupRef): void {
+    this.#visible.get(ref)?.hide();
+    this.#visible.delete(ref);
+    this.#deps.changed();
+  }
+
+  /** Called at shutdown, and when discovery is turned off. */
+  hideAll(): void {
+    for (const ref of this.#visible.keys()) this.hide(ref);
+  }
+
+  /** Accepts or refuses a pending invite request. */
+  answer(id: number, isAccepted: boolean): void {
+    this.#inviteRequests.find((each) => each.id === id)?.answer(isAccepted);
+  }
+
+  async #decide(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
+    if (
+      this.#inviteRequests.length >= REQUESTS_MAX ||
+      !this.#requestLimit.tryTake(performance.now())
+    )
+      return null;
+    this.#lastId += 1;
+    const id = this.#lastId;
+    this.#deps.asked(ref, sanitizeLine(asker.name));
+    const isAccepted = await new Promise<boolean>((answer) => {
+      this.#inviteRequests = [...this.#inviteRequests, { id, group: ref, asker, answer }];
+      void asker.gone.then(() => answer(false));
+      this.#deps.changed();
+    });
+    this.#inviteRequests = this.#inviteRequests.filter((each) => each.id !== id);
+    this.#deps.changed();
+    return isAccepted ? this.#deps.inviteTo(ref) : null;
+  }
+
+  /** Sends an invite request to a visible group. Its progress appears in {@link view}. */
+  async ask(id: string, name: string): Promise<void> {
+    this.cancelRequest();
+    const { signal } = this.#abort;
+    const ref = this.#nearby?.groups().find((each) => each.id === id);
+    if (ref === undefined) return;
+    const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
+      if (signal.aborted) return;
+      this.#ownRequest = { id, name: sanitizeLine(ref.name), number, state };
+      this.#deps.changed();
+    };
+    report('waiting');
+    const shown = (number: string): void => report('waiting', number);
+    const answer = await network.askToJoin(ref.place, name, { shown, signal });
+    if (signal.aborted) return;
+    if (answer.ok) {
+      this.cancelRequest();
+      this.#deps.invited(answer.value, name);
+    } else {
+      if (answer.error === 'no-answer') this.#nearby?.forget(id);
+      report(answer.error);
+    }
+  }
+
+  /** Cancels this user's invite request. */
+  cancelRequest(): void {
+    this.#abort.abort();
+    this.#abort = new AbortController();
+    this.#ownRequest = null;
+    this.#deps.changed();
+  }
+}

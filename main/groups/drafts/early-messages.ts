@@ -1,0 +1,50 @@
+/**
+ * The texts that the user writes before being admitted to a group. They start as `queued`. The peer turns those that fit into its
+ * join request into greetings, and sends these itself.
+ */
+import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
+import type { EarlyMessageStore } from '../../peer/replica-host/commands/greetings.ts';
+import type { SessionContext } from '../session/session-context.ts';
+
+export class EarlyMessages implements EarlyMessageStore {
+  readonly #session: SessionContext;
+  #key: string;
+
+  constructor(session: SessionContext) {
+    this.#key = session.ref;
+    this.#session = session;
+  }
+
+  /** While joining, the key is the group id, so that the texts survive a retry with another invite. */
+  storeUnder(key: string): void {
+    this.#key = key;
+  }
+
+  read(): readonly EarlyMessage[] {
+    return this.#session.store.early(this.#key);
+  }
+
+  write(messages: readonly EarlyMessage[]): void {
+    this.#session.store.saveEarly(this.#key, messages);
+    this.#session.onCardChanged();
+  }
+
+  add(text: string): void {
+    this.write([...this.read(), { kind: 'queued', text }]);
+    const { peer, phase } = this.#session;
+    // A joining peer repeats its join request with the new text.
+    if (phase.kind !== 'open') peer?.latestInstance.mailbox.postGreetings();
+  }
+
+  /** A greeting can't be deleted, since a member may have it already. */
+  delete(index: number): void {
+    this.write(this.read().filter(({ kind }, i) => i !== index || kind === 'greeting'));
+  }
+
+  /** Passes each queued text to `send`, and then removes them. */
+  drain(send: (text: string) => void): void {
+    const queued = this.read().filter(({ kind }) => kind === 'queued');
+    for (const { text } of queued) send(text);
+    if (queued.length > 0) this.write(this.read().filter(({ kind }) => kind === 'greeting'));
+  }
+}

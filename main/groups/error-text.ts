@@ -1,0 +1,111 @@
+/**
+ * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
+ * programs. Pure.
+ */
+import { PINS_MAX } from '../../shared/group-info/limits.ts';
+import { groupEndingText } from '../../shared/i18n/endings.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { JoinFailureCause, PeerError, RejectionReason } from '../../shared/model.ts';
+import { err, type Result } from '../../shared/result.ts';
+import { hasDhtAddress } from '../peer/addresses.ts';
+
+/** The text for a warning from a running peer. */
+export function warningText(error: PeerError): string {
+  switch (error.code) {
+    case 'UNREACHABLE':
+      return unreachableText(error);
+    case 'BLOCKED':
+      return t.errors.blocked;
+    case 'BROWSERS_FORBIDDEN':
+      return t.browser.forbidden;
+    case 'INCOMPLETE':
+      return fatalErrorText(error);
+    case 'NO_ADDRESS':
+      return t.errors.noAddress(error.about ?? '');
+    case 'VERSION':
+      return versionErrorText(error);
+    case 'DIVERGED':
+      return t.errors.leftOut;
+    case 'DAMAGED':
+      return t.errors.damaged(error.about ?? '');
+    case 'CLOCK':
+      return error.about === undefined ? t.errors.clock : t.errors.clockEndsInvite(error.about);
+    default:
+      // The app's own errors, such as the one after a sleep, are already localised.
+      return error.message;
+  }
+}
+
+function unreachableText({ about = '', joinFailure = 'silent' }: PeerError): string {
+  return hasDhtAddress(about)
+    ? t.errors.nobodyElsewhere
+    : t.errors.joinFailures[joinFailure](about);
+}
+
+/** Kinds of failed dial, ordered by how likely a member is to answer there later. */
+const BY_LIKELIHOOD: readonly JoinFailureCause[] = [
+  'joining',
+  'silent',
+  'others',
+  'no-peer',
+  'itself',
+];
+
+/**
+ * Picks the address most likely to answer later. An invite lists all addresses of a computer, and some of them are
+ * unreachable from any other network.
+ */
+export function mostPromisingOf(unreachable: Iterable<PeerError>): PeerError | undefined {
+  const rankOf = ({ joinFailure = 'silent' }: PeerError): number =>
+    BY_LIKELIHOOD.indexOf(joinFailure);
+  return [...unreachable].toSorted((a, b) => rankOf(a) - rankOf(b))[0];
+}
+
+/** The text for a rejected command. */
+export function rejectionText({ code, reason }: PeerError): string {
+  if (reason !== undefined) return reasonText(reason);
+  if (code === 'TOO_LONG') return t.errors.textTooLong;
+  return code === 'BAD_COMMAND' ? t.errors.notPossible : t.errors.perhapsNotSent;
+}
+
+/** Replaces the message of a rejected command's error with the text for the user. */
+export function localised<Value>(outcome: Result<Value, PeerError>): Result<Value, PeerError> {
+  return outcome.ok ? outcome : err({ ...outcome.error, message: rejectionText(outcome.error) });
+}
+
+/** A rejection by the app itself, rather than by the peer. `message` is worded for the user. */
+export function notReady(message: string): Result<never, PeerError> {
+  return err({ code: 'NOT_READY', message, fatal: false });
+}
+
+export function reasonText(reason: RejectionReason): string {
+  const texts: Readonly<Record<RejectionReason, string>> = {
+    'text-too-long': t.errors.textTooLong,
+    'name-too-long': t.form.nameTooLong,
+    'name-invalid': t.errors.badName,
+    'topic-name-taken': t.topics.taken,
+    'topic-closed': t.topics.isClosed,
+    'list-closed': t.errors.listClosed,
+    'message-deleted': t.errors.messageDeleted,
+    'not-admin': t.errors.notAdmin,
+    'earlier-admin': t.errors.earlierAdmin,
+    'info-restricted': t.groupInfo.adminsMay,
+    'too-many-pins': t.pins.tooMany(PINS_MAX),
+    'first-release': t.groupInfo.firstRelease,
+    'needed-for-quorum': t.errors.isNeeded,
+  };
+  return texts[reason];
+}
+
+/** The text for an incompatible peer, or for data written by a newer version. */
+export function versionErrorText(error: PeerError): string {
+  const { about = '', outdated } = error;
+  if (outdated === undefined) return fatalErrorText(error);
+  return outdated === 'this' ? t.errors.tooOldHere(about) : t.errors.tooOldThere(about);
+}
+
+/** The text for an error that keeps a group from opening. */
+export function fatalErrorText(error: PeerError): string {
+  const { title, body } = groupEndingText(error);
+  return `${title}. ${body}`;
+}

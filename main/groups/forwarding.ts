@@ -1,0 +1,24 @@
+/**
+ * Forwards a file message from one group to another by copying the blob locally. Other members download it in the
+ * target group even if they have it in another one; otherwise a member who knows a digest could obtain the file by
+ * naming it.
+ */
+import type { Answer, Args } from '../../shared/ipc/requests.ts';
+import { REQUESTS } from '../../shared/ipc/requests.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { GroupManager } from './group-manager.ts';
+
+export async function forwardFile(
+  manager: Pick<GroupManager, 'get'>,
+  { from, message, text, to }: Args<'forwardFile'>,
+): Promise<Answer<'forwardFile'>> {
+  const source = manager.get(from)?.open ?? null;
+  const target = manager.get(to)?.open ?? null;
+  if (source === null || target === null) {
+    return REQUESTS.forwardFile.fallback(t.errors.notOpen);
+  }
+  const file = await source.queries.fileOf(message);
+  const whole = source.files.completeFile(message);
+  if (file === null || whole === null) return REQUESTS.forwardFile.fallback(t.files.notHere);
+  return target.files.forward(file, whole, text);
+}

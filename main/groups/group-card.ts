@@ -1,0 +1,152 @@
+/** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
+import { partnerOf } from '../../shared/direct.ts';
+import { groupEndingText } from '../../shared/i18n/endings.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import {
+  type ChatColours,
+  type FormError,
+  type GroupCard,
+  type GroupPhase,
+  type GroupRef,
+  isStuck,
+  needsInvitation,
+  type NewestMessage,
+} from '../../shared/ipc/contract.ts';
+import { isAdmittedMember, type MemberDevice, type PeerStatus } from '../../shared/model.ts';
+import { isMutedForNow } from '../../shared/mute.ts';
+import { personsOf, selfOf } from '../../shared/persons.ts';
+import type { MessageSummary } from './reading/incoming-messages.ts';
+import type { Conversation } from './conversation.ts';
+import type { JoinRoute } from './opening/join-route.ts';
+import type { GroupSettings } from './settings-schema.ts';
+
+/** Most names in a title; further members are only counted. */
+const NAMED_MAX = 3;
+
+export interface CardSource {
+  readonly ref: GroupRef;
+  readonly phase: GroupPhase;
+  /** Null until the group has been open once. */
+  readonly stored: GroupSettings | null;
+  /** Known for a direct chat even before it opens. */
+  readonly colours?: ChatColours | undefined;
+  readonly status: PeerStatus | null;
+  readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
+  /** Of the current attempt to open the group; null without one. */
+  readonly route: JoinRoute | null;
+  /** Why a new group could not be opened. */
+  readonly error: FormError | null;
+  /** False if this app stays out of every mailbox. */
+  readonly canUseMailbox: boolean;
+  /** Milliseconds since 1970. */
+  readonly now: number;
+}
+
+/** The card without its draft state, which belongs to a window. */
+export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
+  const { conversation, error, phase, stored, ref, route, status } = source;
+  const title =
+    (status === null ? null : groupTitleOf(status, 'once')) ??
+    stored?.title ??
+    route?.link?.name ??
+    '';
+  const diverged = status?.diverged === true || stored?.diverged === true;
+  const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
+  const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
+  const colours = source.colours ?? (status?.direct && coloursIn(status));
+  return {
+    ref,
+    group: stored?.group ?? route?.groupId ?? '',
+    name: title === '' ? t.common.newGroup : title,
+    ...(phase.kind === 'open' && status !== null && pictureOf(status)),
+    ...(status?.description && { description: status.description.text }),
+    state: phase.kind,
+    ...(colours && { isDirect: true, colours }),
+    ...(stored?.sentAhead && { sentAhead: stored.sentAhead }),
+    trouble: error?.message ?? groupProblemOf(phase, status, diverged),
+    newest: newestMessageOf(conversation?.newest ?? null, status),
+    unread: count,
+    mentions,
+    ...(status?.topics && {
+      topics: { unread: conversation?.unread.byTopic ?? {}, muted: stored?.muted ?? [] },
+    }),
+    notificationLevel: stored?.notificationLevel ?? null,
+    ...(stored !== null && isMutedForNow(stored, source.now) && { mutedUntil: stored.mutedUntil }),
+    ...(stored?.pinnedAt !== undefined && { isPinned: true }),
+    ...(stored?.isArchived === true && { isArchived: true }),
+    ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
+    reach: stored?.inviteReach ?? null,
+    ...(turnedAway.length > 0 && { turnedAway }),
+    ...(source.canUseMailbox && {
+      mailbox: stored?.isMailboxDecided === true ? 'decided' : 'undecided',
+    }),
+    joinedAt: stored?.joinedAt ?? Number.MAX_SAFE_INTEGER,
+  };
+}
+
+/** A chat's own colours, by the order of admission: its founder has the first. */
+function coloursIn(chat: PeerStatus): ChatColours {
+  return chat.direct?.founder === selfOf(chat) ? { own: 0, partner: 1 } : { own: 1, partner: 0 };
+}
+
+/** A chat of two shows the other person's picture. */
+function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
+  const other = status.members.find((member) => selfOf(member) !== selfOf(status));
+  const picture = status.direct === undefined ? status.picture : other?.picture;
+  return picture?.isHere === true ? { picture: picture.message } : {};
+}
+
+/** The user's own member entry; null before admission. */
+export function ownMemberOf({ key, members }: PeerStatus): MemberDevice | null {
+  return members.find((member) => member.key === key) ?? null;
+}
+
+/**
+ * The title of a group. An unnamed group is titled with the other members' names; null while no other
+ * member is known. `equalNames` says whether members of the same name are named `once` (windows) or `each` (files, stored data).
+ */
+export function groupTitleOf(
+  status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
+  equalNames: 'each' | 'once' = 'each',
+): string | null {
+  const { direct, groupName, members } = status;
+  if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
+  if (groupName !== '') return groupName;
+  const others = personsOf(members).filter(
+    (member) =>
+      member.key !== selfOf(status) && member.departed !== true && isAdmittedMember(member),
+  );
+  if (others.length === 0) return null;
+  const all = others.map(({ name }) => name);
+  const names = equalNames === 'once' ? [...new Set(all)] : all;
+  const named = names.slice(0, all.length <= NAMED_MAX ? NAMED_MAX : NAMED_MAX - 1);
+  return t.groups.ofPeople(named, all.length - named.length);
+}
+
+/** A short description of the group's problem; null if it has none. */
+export function groupProblemOf(
+  phase: GroupPhase,
+  status: Pick<PeerStatus, 'key' | 'members'> | null,
+  diverged: boolean,
+): string | null {
+  const self = status?.members.find(({ key }) => key === status.key);
+  if (self?.retired === true) return t.situation.retired.label;
+  if (self?.removed === true) return t.groups.removed;
+  if (diverged) return t.groups.differs;
+  if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.tooFar.inList;
+  if (phase.kind === 'joining') return isStuck(phase) ? t.groups.noAnswer : null;
+  if (phase.kind !== 'ended') return null;
+  return groupEndingText(phase.error).short;
+}
+
+/** The last message as its card shows it. */
+export function newestMessageOf(
+  message: MessageSummary | null,
+  status: Pick<PeerStatus, 'key' | 'members'> | null,
+): NewestMessage | null {
+  if (message === null || status === null) return null;
+  const { author, sentAt, text } = message;
+  const name =
+    personsOf(status.members).find(({ key }) => key === author)?.name ?? t.people.newcomer;
+  return { author: name, isSelf: author === selfOf(status), text, sentAt };
+}

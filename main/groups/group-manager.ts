@@ -1,0 +1,260 @@
+/**
+ * Owns all of the user's groups, which are open at the same time. Groups are independent: none blocks another, and a
+ * failure shows only on that group's card.
+ */
+import { t } from '../../shared/i18n/texts.ts';
+import type { FormError, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
+import { usesMailbox } from '../../shared/mailbox/availability.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
+import { isLoopbackHost } from '../peer/addresses.ts';
+import type { StopMode } from '../peer/assembly/peer.ts';
+import { withTimeout } from '../peer/with-timeout.ts';
+import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
+import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
+import { joinRouteOf } from './opening/join-route.ts';
+import { type OpenParams, reopenParams, resumeJoinParams } from './opening/opening.ts';
+import { compareInList } from './overview/overview-state.ts';
+import type { GroupSettings, StoredJoin } from './settings-schema.ts';
+import { type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
+
+/** Receives the events of all groups; each window has one. */
+export interface GroupListener {
+  readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
+  /** An entry of the group list may have changed. */
+  readonly onGroupsChanged: () => void;
+  /** A new group could not be opened; its opener has the reason. */
+  readonly onOpenFailed?: (session: GroupSession) => void;
+  /** A group was removed from the list. */
+  readonly onRemoved: (ref: GroupRef) => void;
+  /** The last chance to write to the groups. The shutdown waits briefly for the result. */
+  readonly beforeShutdown?: () => Promise<void> | undefined;
+}
+
+export interface GroupManagerDeps extends Omit<
+  GroupSessionDeps,
+  'emit' | 'onCardChanged' | 'onOpenFailed'
+> {
+  /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
+  readonly forgetInvite: (groupId: string) => Promise<void>;
+}
+
+/** How many groups open concurrently at startup. More would stall the window and the groups that are already open. */
+const OPENS_AT_ONCE = 8;
+/** A group that takes longer than this to open gives up its concurrency slot. */
+const OPEN_SLOT_MS = 2_000;
+/** The longest wait for {@link GroupListener.beforeShutdown}. */
+const SHUTDOWN_WAIT_MS = 1_000;
+
+export class GroupManager {
+  readonly #deps: GroupManagerDeps;
+  readonly #listed = new Map<GroupRef, GroupSession>();
+  /** Groups that are being added to the list or removed from it. */
+  readonly #unlisted = new Set<GroupSession>();
+  readonly #listeners = new Set<GroupListener>();
+  #ended = false;
+
+  constructor(deps: GroupManagerDeps) {
+    this.#deps = deps;
+    const { store } = deps;
+    for (const { ref } of [...store.groups(), ...store.joins()]) {
+      this.#listed.set(ref, this.#newGroup(ref));
+    }
+  }
+
+  subscribe(listener: GroupListener): void {
+    this.#listeners.add(listener);
+  }
+
+  /** True after `shutDown`: no group opens, and listeners get no more card updates. */
+  get hasEnded(): boolean {
+    return this.#ended;
+  }
+
+  /** The groups in the order of the group list. */
+  list(): readonly GroupSession[] {
+    const { store } = this.#deps;
+    return [...this.#listed.values()].sort((a, b) =>
+      compareInList(store.group(a.ref), store.group(b.ref)),
+    );
+  }
+
+  /** Null if the user is no longer in the group. */
+  get(ref: GroupRef): GroupSession | null {
+    return this.#listed.get(ref) ?? null;
+  }
+
+  /** Whether any group is open, in which case other peers may depend on this one. */
+  get isAnyOpen(): boolean {
+    return this.list().some(({ phase }) => phase.kind === 'open');
+  }
+
+  /** The groups with messages or files of the user that no other peer has yet, with their counts. */
+  get unreplicated(): readonly UnreplicatedCounts[] {
+    return this.list()
+      .map((session) => ({
+        name: session.card().name,
+        ...unreplicatedMessagesOf(session),
+        files: session.unreplicatedFiles,
+      }))
+      .filter(({ files, messages }) => files + messages > 0);
+  }
+
+  /** Whether a stored join makes progress only while the app runs: its request is in no mailbox. */
+  get hasUnpostedJoin(): boolean {
+    return this.#deps.store.joins().some(({ ref }) => {
+      const phase = this.get(ref)?.phase;
+      return phase?.kind !== 'joining' || (phase.mail !== 'posted' && phase.mail !== 'checking');
+    });
+  }
+
+  /** Posts the mail of all groups, as far as the rate limit allows. */
+  async flushMail(): Promise<void> {
+    await Promise.all(this.list().map(({ mailbox }) => mailbox.flush()));
+  }
+
+  /** The groups that have valid invites, but no other peer to admit the invitees if this app quits. */
+  get groupsWithoutOtherAdmitter(): readonly GroupSession[] {
+    return this.list().filter(isOnlyAdmitter);
+  }
+
+  /** Opens all stored groups, several at a time. Then resumes the joins that were unfinished when the app last quit. */
+  async openAll(): Promise<void> {
+    const { store, logger } = this.#deps;
+    const waiting = store.groups().values();
+    // The workers share one iterator.
+    const openNext = async (): Promise<void> => {
+      for (const stored of waiting) await this.#openIdle(stored.ref, reopenParams(stored));
+    };
+    await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
+    for (const join of store.joins()) await this.#openIdle(join.ref, resumeJoinParams(join));
+    if (!this.#ended) await removeMarkedFolders(store.folder, logger);
+  }
+
+  async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
+    const session = this.#listed.get(ref);
+    if (!this.#ended && session?.opener.isIdle === true)
+      await withTimeout(session.opener.open(opening), OPEN_SLOT_MS);
+  }
+
+  /**
+   * Opens a new group, and lists it once its peer has started. With `isAnyPort`, falls back to a free port if the
+   * requested one is in use.
+   */
+  async enter(
+    ref: GroupRef,
+    opening: OpenParams,
+    isAnyPort: boolean,
+  ): Promise<Result<null, FormError>> {
+    if (this.#ended) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
+    const session = this.#newGroup(ref);
+    this.#unlisted.add(session);
+    let opened = await session.opener.open(opening);
+    if (!opened.ok && opened.error.code === 'PORT_IN_USE' && isAnyPort) {
+      opened = await session.opener.open({ ...opening, profile: { ...opening.profile, port: 0 } });
+    }
+    this.#unlisted.delete(session);
+    if (!opened.ok) return opened;
+    this.#listed.set(ref, session);
+    return ok(null);
+  }
+
+  /**
+   * Restarts a pending join with another invite; null unless the group is still joining. The peer keeps its key: its
+   * first join request may still be in the mailbox, and a second key would admit the user twice.
+   */
+  renewJoin(join: StoredJoin): Promise<Result<null, FormError>> | null {
+    const session = this.get(join.ref);
+    if (session?.phase.kind !== 'joining') return null;
+    return session.opener.stopPeer().then(() => {
+      if (this.#ended || this.get(join.ref) === null) return ok(null);
+      this.#deps.store.rememberJoin(join);
+      return session.opener.open(resumeJoinParams(join));
+    });
+  }
+
+  /** The user's group that an invite is for; null if they are not a member, or must rejoin. */
+  findByInvite(invite: string): GroupSession | null {
+    const id = joinRouteOf({ invite }).groupId;
+    if (id === null) return null;
+    // After a fork, a group's invites carry a different id.
+    const isFor = ({ group, ref }: GroupSettings): boolean =>
+      group === id || this.get(ref)?.groupId === id;
+    const known = this.#deps.store
+      .groups()
+      .filter(isFor)
+      .map(({ ref }) => this.get(ref));
+    return known.find((session) => session?.hasMembershipEnded === false) ?? null;
+  }
+
+  /** Takes a group out of the list and leaves it. */
+  async drop(session: GroupSession, mode?: StopMode): Promise<void> {
+    this.#deps.store.forgetJoin(session.ref);
+    this.#listed.delete(session.ref);
+    this.#unlisted.add(session);
+    for (const listener of this.#listeners) listener.onRemoved(session.ref);
+    await session.opener.stopPeer(mode);
+    this.#unlisted.delete(session);
+  }
+
+  /** Leaves the group permanently and deletes all its local data. */
+  async leavePermanently(session: GroupSession): Promise<void> {
+    const { forgetInvite, store, logger } = this.#deps;
+    const { ref } = session;
+    await this.drop(session, 'depart');
+    const id = store.group(ref)?.group;
+    const aside = await markFolderForDeletion(store.folderOf(ref));
+    store.forgetGroup(ref);
+    await removeFolder(aside, logger);
+    // If the user has rejoined the same group, that membership still needs the invite.
+    const isElsewhere = store.groups().some((other) => other.group === id);
+    if (id !== undefined && !isElsewhere) await forgetInvite(id);
+  }
+
+  /** Applies changed settings: the language of the cards, presence and trace sharing. */
+  applySettings(): void {
+    for (const { presence, traceSharing } of this.#listed.values()) {
+      presence.applySettings();
+      traceSharing.applySettings();
+    }
+    this.changed();
+  }
+
+  /** Notifies the listeners that a card or app-wide state may have changed. */
+  changed(): void {
+    if (!this.#ended) for (const listener of this.#listeners) listener.onGroupsChanged();
+  }
+
+  /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */
+  async shutDown(): Promise<void> {
+    this.#ended = true;
+    this.#deps.notifier.close();
+    const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
+    if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);
+    const all = [...this.#listed.values(), ...this.#unlisted];
+    await Promise.all(all.map((session) => session.opener.stopPeer()));
+  }
+
+  #newGroup(ref: GroupRef): GroupSession {
+    const session: GroupSession = new GroupSession(ref, {
+      ...this.#deps,
+      emit: (event) => {
+        for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
+      },
+      onCardChanged: () => this.changed(),
+      onOpenFailed: () => {
+        this.#deps.store.forgetJoin(ref);
+        for (const listener of this.#listeners) listener.onOpenFailed?.(session);
+        this.changed();
+      },
+    });
+    return session;
+  }
+}
+
+function isOnlyAdmitter(session: GroupSession): boolean {
+  const { open, phase, status } = session;
+  if (phase.kind !== 'open' || session.hasMembershipEnded || session.hasConnectedPeer) return false;
+  if (usesMailbox(status)) return false;
+  const isUnreachable = isLoopbackHost(phase.self) && status?.anywhere === 'off';
+  return !isUnreachable && (open?.invites.getInvites() ?? []).length > 0;
+}

@@ -1,0 +1,90 @@
+/** Which messages are marked as having arrived late. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { keyOf } from '../../shared/protocol/testing/entries.ts';
+import { pendingMessageOf } from '../../shared/record/payload.ts';
+import { NO_VERDICTS } from '../../shared/view/fold.ts';
+import { BY_POSITION } from '../../shared/view/pending-order.ts';
+import { says, story } from '../../shared/view/testing/log-builder.ts';
+import { packEntries } from '../peer/storage/write-codec.ts';
+import { Conversation } from './conversation.ts';
+import { localViews } from './testing/local-views.ts';
+
+const HOUR = 3_600_000;
+const WRITTEN = 1_800_000_000_000;
+
+interface Story {
+  readonly author?: number;
+  readonly joined?: number;
+  /** Hours after which the message arrives as pending, and after which it is final. */
+  readonly waitsAt?: number;
+  readonly finalAt: number;
+  /** Hours by which the clock of its author is known to be ahead. */
+  readonly ahead?: number;
+}
+
+test.each<[string, Story, number | undefined]>([
+  ['is final at once', { finalAt: 0 }, undefined],
+  ['comes after hours', { finalAt: 5 }, 5],
+  ['is on screen at once, and final after hours', { waitsAt: 0, finalAt: 5 }, undefined],
+  ['comes after hours, and is final still later', { waitsAt: 3, finalAt: 5 }, 3],
+  ['is this user’s own', { author: 1, finalAt: 5 }, undefined],
+  ['was written before this user joined', { joined: 3, finalAt: 5 }, undefined],
+  ['comes at once from a slow clock', { ahead: -5, finalAt: 5 }, undefined],
+])('the arrival of a message that %s', async (_, told, hours) => {
+  const { ahead = 0, author = 2, finalAt, joined = 2, waitsAt } = told;
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-late-'));
+  const log = story([1], [1, 2], says(7, author, 'Lunch?')).map((one) => ({
+    ...one,
+    sentAt: WRITTEN,
+  }));
+  let [final, now] = [2, WRITTEN];
+  const clocks = () => ({ now, ahead: { [keyOf(author)]: ahead * HOUR } });
+  const nothing = (): void => undefined;
+  const conversation = new Conversation({
+    folder,
+    origin: new Uint8Array(16),
+    self: keyOf(1),
+    commit: final,
+    readTo: 1,
+    wasTruncated: false,
+    listener: {
+      onRowsChanged: nothing,
+      onCounted: nothing,
+      onUnread: nothing,
+      onCorrection: nothing,
+      onListNotice: nothing,
+    },
+    joined: () => joined,
+    order: () => BY_POSITION,
+    isBehind: () => false,
+    isAdmin: () => false,
+    views: localViews,
+    clocks,
+    read: async (from) => ({
+      packed: packEntries(log.slice(from - 1, final)),
+      verdicts: NO_VERDICTS,
+      clocks: clocks(),
+    }),
+    topicReadState: () => ({ topics: [], readIn: {}, muted: [] }),
+    onFailed: ({ message }) => expect.unreachable(message),
+  });
+  onTestFinished(async () => {
+    await conversation.close();
+    rmSync(folder, { recursive: true });
+  });
+  await conversation.begin([]);
+  const expected = hours === undefined ? undefined : WRITTEN + hours * HOUR;
+  if (waitsAt !== undefined) {
+    now = WRITTEN + waitsAt * HOUR;
+    const shown = conversation.addPending(pendingMessageOf(log[2] as never, 1, () => true));
+    expect(shown?.arrivedAt).toBe(expected);
+  }
+  [final, now] = [3, WRITTEN + finalAt * HOUR];
+  conversation.addFinal(log.slice(2));
+  await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(3));
+  const row = conversation.allTopics.rows.at(-1);
+  expect([row?.kind, row?.arrivedAt]).toEqual(['text', expected]);
+});

@@ -1,0 +1,212 @@
+/** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
+import { DAY_MS } from '../../../shared/durations.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Answer, GroupArgs, MailboxHandlers } from '../../../shared/ipc/requests.ts';
+import type { RelayProbe, RelayStatus } from '../../../shared/mailbox/status.ts';
+import type { PeerError, PeerStatus } from '../../../shared/model.ts';
+import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { Logger } from '../../peer/logger.ts';
+import { ownMemberOf } from '../group-card.ts';
+import { localised, notReady } from '../error-text.ts';
+import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
+import type { RelayProvider } from './relay-provider.ts';
+import type { SessionContext } from '../session/session-context.ts';
+
+/** The least time between two attempts to replace relays. */
+const REPLACEMENT_INTERVAL_MS = DAY_MS;
+
+type Provider = Pick<RelayProvider, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
+
+export interface MailboxSetupDeps {
+  /** Null if this app uses no mailbox in any group. */
+  readonly provider: Provider | null;
+  readonly logger: Logger;
+}
+
+export class MailboxSetup implements MailboxHandlers {
+  readonly #session: SessionContext;
+  readonly #deps: MailboxSetupDeps;
+  /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
+  #search: Promise<readonly string[]> | null = null;
+
+  constructor(session: SessionContext, deps: MailboxSetupDeps) {
+    this.#session = session;
+    this.#deps = deps;
+  }
+
+  async chooseRelays({ own }: GroupArgs<'chooseRelays'>): Promise<Answer<'chooseRelays'>> {
+    const permitted = this.#providerForAdmin();
+    if (!permitted.ok) return permitted;
+    const provider = permitted.value;
+    // Choosing the app's default relays implies consent to its default file servers only when that choice switches the mailbox on.
+    const search =
+      own === null && this.#status === undefined ? provider.fileServers.findWorking() : null;
+    if (search !== null || own !== null) this.#search = search;
+    const relays =
+      own === null
+        ? ok(await provider.findWorking([]))
+        : await probeOwnServers(own, RELAY_RULES, provider);
+    if (!relays.ok) return notReady(relays.error);
+    if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
+    const chosen = await this.#run(({ mailbox }) =>
+      mailbox.servers.chooseRelays({ relays: relays.value }),
+    );
+    if (chosen.ok && search !== null) void this.#adopt(search);
+    return chosen;
+  }
+
+  switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
+    this.#search = null;
+    return this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: [] }));
+  }
+
+  async chooseFileServers({
+    own,
+  }: GroupArgs<'chooseFileServers'>): Promise<Answer<'chooseFileServers'>> {
+    const permitted = this.#providerForAdmin();
+    if (!permitted.ok) return permitted;
+    const provider = permitted.value.fileServers;
+    if (this.#status === undefined) return notReady(t.fileServerErrors.needsMailbox);
+    if (own === null && !provider.hasCandidates) return notReady(t.fileServerErrors.noCandidates);
+    const servers =
+      own === null
+        ? ok(await provider.findWorking())
+        : await probeOwnServers(own, FILE_SERVER_RULES, provider);
+    if (!servers.ok) return notReady(servers.error);
+    if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
+    return this.#setFileServers(servers.value);
+  }
+
+  switchFileServersOff(): Promise<Answer<'switchFileServersOff'>> {
+    return this.#setFileServers([]);
+  }
+
+  stayOutOfMailbox({ isOut }: GroupArgs<'stayOutOfMailbox'>): Promise<Answer<'stayOutOfMailbox'>> {
+    return this.#run(async ({ mailbox }) => ok(await mailbox.setOptedOut({ isOut })));
+  }
+
+  dismissMailboxOffer(): null {
+    this.#session.updateSettings({ isMailboxDecided: true });
+    this.#session.onCardChanged();
+    return null;
+  }
+
+  async probeRelays(): Promise<readonly RelayProbe[]> {
+    return (await (await this.#session.peer?.whenRunning())?.mailbox.probe()) ?? [];
+  }
+
+  /** Posts what the rate limit allows now. Takes at most 2 s. */
+  async flush(): Promise<void> {
+    await this.#session.peer?.latestInstance.mailbox.flush();
+  }
+
+  /** Call with each status of the open group. */
+  onStatus(status: PeerStatus): void {
+    if (status.mailbox === undefined) return;
+    // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
+    this.#session.updateSettings({ isMailboxDecided: true });
+    if (status.mailbox.state === 'on' && mayChooseRelays(status))
+      void this.#replaceFailing(chosenRelaysOf(status));
+  }
+
+  /**
+   * Probes only relays that fail in use, so that an idle group posts nothing. A relay that an admin has named is never
+   * replaced: the group may want no public one.
+   */
+  async #replaceFailing(relays: readonly RelayStatus[]): Promise<void> {
+    const { logger, provider } = this.#deps;
+    if (provider === null) return;
+    const suspects = relays.filter(
+      ({ detail, state, url }) => isRelayAtFault(state, detail) && provider.isCandidate(url),
+    );
+    // While no relay answers, this computer is probably offline, and the day's attempt is saved for later.
+    const isOffline = relays.every(
+      ({ state }) => state === 'unreachable' || state === 'connecting',
+    );
+    if (suspects.length === 0 || isOffline) return;
+    const now = wallNow();
+    const checkedAt = this.#session.settings?.relaysCheckedAt ?? 0;
+    if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
+    this.#session.updateSettings({ relaysCheckedAt: now });
+
+    const probes = await Promise.all(suspects.map(({ url }) => provider.probe(url)));
+    const failing = probes
+      .filter(({ detail, result }) => isRelayAtFault(result, detail))
+      .map(({ url }) => url);
+    if (failing.length === 0) return;
+    const before = relays.map(({ url }) => url);
+    const fresh = (await provider.findWorking(before)).slice(0, failing.length);
+    // An admin may have made another choice meanwhile, or switched the mailbox off.
+    const current = chosenRelaysOf(this.#session.peer?.status()).map(({ url }) => url);
+    if (fresh.length === 0 || current.join() !== before.join()) return;
+    const dropped = failing.slice(0, fresh.length);
+    const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
+    const chosen = await this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: next }));
+    logger.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
+  }
+
+  get #status(): PeerStatus['mailbox'] {
+    return this.#session.peer?.status().mailbox;
+  }
+
+  get #usesFileServers(): boolean {
+    return (this.#status?.fileServers ?? []).length > 0;
+  }
+
+  /** Checks the user's permission before the peer does, because probing already contacts servers. */
+  #providerForAdmin(): Result<Provider, PeerError> {
+    const { provider } = this.#deps;
+    const status = this.#session.peer?.status();
+    if (status === undefined) return notReady(t.errors.notOpen);
+    if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
+    if (provider === null) return notReady(t.mailbox.unavailable);
+    if (status.mailbox?.state === 'opted-out') return notReady(t.mailbox.standing.out);
+    return ok(provider);
+  }
+
+  /**
+   * Stores the file servers that the search finds. If none passes its probe, nothing is recorded, so that an undecided group
+   * still gets the offer.
+   */
+  async #adopt(search: Promise<readonly string[]>): Promise<void> {
+    const servers = await search;
+    if (this.#search === search && servers.length > 0 && !this.#usesFileServers)
+      await this.#setFileServers(servers);
+  }
+
+  #setFileServers(servers: readonly string[]): Promise<Result<null, PeerError>> {
+    this.#search = null;
+    return this.#run(({ mailbox }) => mailbox.servers.chooseFileServers({ servers }));
+  }
+
+  async #run(
+    command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
+  ): Promise<Result<null, PeerError>> {
+    const peer = await this.#session.peer?.whenRunning();
+    if (peer === undefined) return notReady(t.errors.notOpen);
+    const answer = await command(peer);
+    return answer.ok ? ok(null) : localised<null>(answer);
+  }
+}
+
+/** A rate limit is temporary, and a wrong clock is this computer's fault. */
+function isRelayAtFault(
+  state: RelayStatus['state'] | RelayProbe['result'],
+  detail: RelayStatus['detail'],
+): boolean {
+  if (state === 'refusing') return detail !== 'rate-limit' && detail !== 'clock';
+  return state === 'unreachable' || state === 'dropping';
+}
+
+/** The group's relays, excluding those that have been replaced and are now only read from. */
+function chosenRelaysOf(status: PeerStatus | undefined): readonly RelayStatus[] {
+  return (status?.mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
+}
+
+/** Admins may choose relays. A direct chat has no admin, so both of its people may. */
+function mayChooseRelays(status: PeerStatus): boolean {
+  return status.direct !== undefined || ownMemberOf(status)?.admin === true;
+}

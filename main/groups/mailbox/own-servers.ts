@@ -1,0 +1,55 @@
+/** Checks the addresses of relays or file servers that an admin has typed. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { describeProbe } from '../../../shared/mailbox/relay-text.ts';
+import type { RelayProbe } from '../../../shared/mailbox/status.ts';
+import { FILE_SERVERS_MAX, isFileServerUrl } from '../../../shared/record/file-servers.ts';
+import { isRelayUrl, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { Relays } from '../../peer/network/nostr-relays.ts';
+
+type FailedProbe = RelayProbe & { readonly result: Exclude<RelayProbe['result'], 'keeps'> };
+
+interface AddressRules {
+  readonly defaultScheme: string;
+  readonly max: number;
+  readonly isUrl: (url: string) => boolean;
+  readonly describeMalformed: (word: string) => string;
+  readonly describeFailure: (probe: FailedProbe) => string;
+}
+
+export const RELAY_RULES: AddressRules = {
+  defaultScheme: 'wss',
+  max: RELAYS_MAX,
+  isUrl: isRelayUrl,
+  describeMalformed: (word) => t.mailbox.own.malformed(word),
+  describeFailure: describeProbe,
+};
+
+export const FILE_SERVER_RULES: AddressRules = {
+  defaultScheme: 'https',
+  max: FILE_SERVERS_MAX,
+  isUrl: isFileServerUrl,
+  describeMalformed: (word) => t.fileServerErrors.malformed(word),
+  describeFailure: ({ result, url }) =>
+    t.fileServerErrors.probe[result](url.replace('https://', '')),
+};
+
+/** Parses and probes the addresses. All must pass; the error names those that don't. */
+export async function probeOwnServers(
+  typed: string,
+  rules: AddressRules,
+  provider: Pick<Relays, 'probe'>,
+): Promise<Result<readonly string[], string>> {
+  const urlOf = (word: string): string =>
+    (word.includes('://') ? word : `${rules.defaultScheme}://${word}`)
+      .replace(/^[^/]*\/\/[^/]*/, (origin) => origin.toLowerCase())
+      .replace(/\/$/, '');
+  const words = typed.split(/[\s,]+/).filter((word) => word !== '');
+  const malformed = words.length === 0 ? '' : words.find((word) => !rules.isUrl(urlOf(word)));
+  if (malformed !== undefined) return err(rules.describeMalformed(malformed));
+  const urls = [...new Set(words.map(urlOf))];
+  if (urls.length > rules.max) return err(t.mailbox.own.tooMany(rules.max));
+  const probes = await Promise.all(urls.map((url) => provider.probe(url)));
+  const failed = probes.filter((probe): probe is FailedProbe => probe.result !== 'keeps');
+  return failed.length === 0 ? ok(urls) : err(failed.map(rules.describeFailure).join(' '));
+}

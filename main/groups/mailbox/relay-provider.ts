@@ -1,0 +1,55 @@
+/** The process's one relay pool, created on first use, and the relays that an admin's app picks from. */
+import { lazy } from '../../../shared/lazy.ts';
+import type { RelayProbe } from '../../../shared/mailbox/status.ts';
+import type { Logger } from '../../peer/logger.ts';
+import { chooseWorkingRelays } from '../../peer/mailbox/choose-relays.ts';
+import type { Relays } from '../../peer/network/nostr-relays.ts';
+import type { MailboxOptions } from '../../peer/replica-host/peer-options.ts';
+import { FileServerProvider, type FileServerProviderOptions } from './file-server-provider.ts';
+
+export interface RelayProviderOptions {
+  /** Best first. */
+  readonly candidates: readonly string[];
+  /** URLs from this computer's own options, which need not be public. */
+  readonly allowed: readonly string[] | RegExp;
+  readonly logger: Logger;
+  /** For what the pool remembers across restarts. */
+  readonly folder?: string;
+  readonly fileServers?: FileServerProviderOptions;
+}
+
+export class RelayProvider implements MailboxOptions {
+  readonly relays: () => Promise<Relays>;
+  readonly fileServers: FileServerProvider;
+  readonly #candidates: readonly string[];
+  #pool: Relays | null = null;
+
+  constructor({ candidates, fileServers, ...poolOptions }: RelayProviderOptions) {
+    this.#candidates = candidates;
+    this.fileServers = new FileServerProvider(fileServers ?? { allowed: [], candidates: [] });
+    this.relays = lazy(async () => {
+      const { createRelayPool } = await import('../../peer/mailbox/nostr/pool.ts');
+      this.#pool = createRelayPool(poolOptions);
+      return this.#pool;
+    });
+  }
+
+  /** The network may have changed. */
+  recheck(): void {
+    this.#pool?.recheck();
+  }
+
+  isCandidate(url: string): boolean {
+    return this.#candidates.includes(url);
+  }
+
+  async probe(url: string): Promise<RelayProbe> {
+    return (await this.relays()).probe(url);
+  }
+
+  /** Up to five candidates that pass a probe. */
+  findWorking(except: readonly string[]): Promise<readonly string[]> {
+    const candidates = this.#candidates.filter((url) => !except.includes(url));
+    return chooseWorkingRelays(this, candidates);
+  }
+}

@@ -1,0 +1,261 @@
+/**
+ * Decides which messages get a desktop notification, and its text. Only other members' messages that the user is not looking at
+ * qualify. In each group, the first message is notified at once, and later ones are throttled into batches. Messages missed while
+ * offline get one summary. A notification never reveals more than the settings allow.
+ */
+import type {
+  NotificationLevel,
+  GroupRef,
+  ListNotice,
+  Settings,
+} from '../../shared/ipc/contract.ts';
+import type { MessageId, PersonKey } from '../../shared/model.ts';
+import { notifies } from '../../shared/mute.ts';
+import { bidiIsolate, sanitizeLine } from '../../shared/sanitize-line.ts';
+import { truncateToLength } from '../../shared/markup/truncate.ts';
+import { plainOwnText } from '../../shared/markup/plain-text.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { Correction } from '../../shared/view/changes.ts';
+import { describeListNotification } from '../../shared/view/row-text.ts';
+import { Timeouts } from '../peer/clock.ts';
+
+/** A new message from another member. */
+export interface NotifiableMessage {
+  readonly group: GroupRef;
+  /** The group's title. */
+  readonly title: string;
+  /** The group's notification level; null for the global setting. */
+  readonly notificationLevel: NotificationLevel | null;
+  readonly message: MessageId;
+  /** The author's name; empty for a list event. */
+  readonly author: string;
+  readonly by: PersonKey;
+  readonly text: string;
+  /** The message mentions the user or replies to one of their messages. */
+  readonly isMention: boolean;
+  /** The message was sent while this peer was offline or partitioned. */
+  readonly isMissed: boolean;
+  /** The message belongs to a topic other than the one selected in its group. */
+  readonly isInOtherTopic?: boolean;
+  /** Another of the user's devices is online in its group. */
+  readonly hasOtherDeviceOnline?: boolean;
+}
+
+/** A desktop notification. It replaces the previous one for the same group, or the previous summary. */
+export interface DesktopNotification {
+  readonly title: string;
+  readonly body: string;
+  /** The group that a click selects. */
+  readonly group: GroupRef;
+  /** The message that a click jumps to; null unless there is exactly one. */
+  readonly message: MessageId | null;
+  /** The notification summarises the missed messages of all groups. */
+  readonly isSummary: boolean;
+}
+
+export interface NotifierDeps {
+  readonly settings: () => Settings;
+  /** Whether the window has the focus. */
+  readonly isFocused: () => boolean;
+  /** Whether this group is selected in the window. */
+  readonly isSelected: (ref: GroupRef) => boolean;
+  readonly show: (notification: DesktopNotification) => void;
+  /** Withdraws a group's notification; null for the summary. */
+  readonly hide: (ref: GroupRef | null) => void;
+}
+
+/** Messages queued for one notification, the newest last. */
+type Batch = Map<MessageId, NotifiableMessage>;
+
+/** Minimum interval between two notifications of one group. */
+const THROTTLE_MS = 5_000;
+/** Debounce of the summary: it shows once no missed message has arrived for this long. */
+const SUMMARY_DEBOUNCE_MS = 3_000;
+/** How long an idle device delays a notification, in case the user reads the message on another device; milliseconds. */
+const HOLD_MS = 10_000;
+/** Longest part of a message that is shown, UTF-16 units. */
+const NOTIFICATION_PREVIEW_LENGTH = 200;
+
+/** One instance serves all groups. */
+export class Notifier {
+  readonly #deps: NotifierDeps;
+  readonly #timeouts = new Timeouts();
+  /** The throttled groups, each with the messages that arrived since its last notification. */
+  readonly #throttled = new Map<GroupRef, Batch>();
+  #missed: Batch | null = null;
+  /** The messages whose notifications are delayed in case the user reads them on another device, by group. */
+  readonly #held = new Map<GroupRef, Batch>();
+  /** Where the user has last read anything; null before that. */
+  #lastReadWhere: 'here' | 'elsewhere' | null = null;
+  /** The messages whose text a notification currently shows, by group; the key null is the summary. */
+  readonly #shown = new Map<GroupRef | null, NotifiableMessage>();
+
+  constructor(deps: NotifierDeps) {
+    this.#deps = deps;
+  }
+
+  /** Handles a new unread message. */
+  onMessage(incoming: NotifiableMessage): void {
+    const { isFocused, isSelected, settings } = this.#deps;
+    if (!notifies(incoming.notificationLevel ?? settings().notifications, incoming.isMention))
+      return;
+    const isOnScreen = isSelected(incoming.group) && incoming.isInOtherTopic !== true;
+    // With the window focused, the group list already shows what was missed.
+    if (isFocused() && (isOnScreen || incoming.isMissed)) return;
+    if (incoming.isMissed) {
+      if (this.#missed === null)
+        this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => this.#summarise(0));
+      this.#missed ??= new Map();
+      this.#missed.set(incoming.message, incoming);
+      return;
+    }
+    const isInUse = this.#lastReadWhere === null ? isFocused() : this.#lastReadWhere === 'here';
+    if (incoming.hasOtherDeviceOnline === true && !isInUse) this.#hold(incoming);
+    else this.#showOrQueue(incoming.group, new Map([[incoming.message, incoming]]));
+  }
+
+  /**
+   * Applies an edit, deletion or hiding. A queued message notifies with its edited text. A deleted or hidden one is
+   * dropped from the queue, and its notification is withdrawn.
+   */
+  onCorrection(ref: GroupRef, change: Correction): void {
+    const { author, kind, message } = change;
+    if (kind === 'hiding' && !change.isHidden) return;
+    const isTarget = (incoming: NotifiableMessage | undefined): incoming is NotifiableMessage =>
+      incoming?.message === message && (kind === 'hiding' || incoming.by === author);
+    for (const batch of [this.#throttled.get(ref), this.#held.get(ref), this.#missed]) {
+      const incoming = batch?.get(message);
+      if (!isTarget(incoming)) continue;
+      if (kind === 'edit') batch?.set(message, { ...incoming, text: change.text });
+      else batch?.delete(message);
+    }
+    if (kind === 'edit') return;
+    for (const [about, incoming] of this.#shown) if (isTarget(incoming)) this.#hide(about);
+  }
+
+  /** Notifies of a list event that concerns the user, with the priority of a mention. */
+  onListNotice(
+    list: Pick<NotifiableMessage, 'group' | 'title' | 'notificationLevel'>,
+    { message, question, event }: ListNotice,
+  ): void {
+    const text = describeListNotification(event, question);
+    const notifiable = { ...list, message, author: '', by: '', text };
+    this.onMessage({ ...notifiable, isMention: true, isMissed: false });
+  }
+
+  /** Notifies of an invite request from the local network. */
+  onInviteRequest(ref: GroupRef, title: string, name: string): void {
+    const { isFocused, settings, show } = this.#deps;
+    const { notifications, previews } = settings();
+    if (isFocused() || notifications === 'off') return;
+    const body = t.nearby.wantsIn(previews ? name : t.common.somebody, sanitizeLine(title));
+    this.#shown.delete(ref);
+    show({ title, body, group: ref, message: null, isSummary: false });
+  }
+
+  /** Notifies of an invitation to a direct chat, which has come through `group`. */
+  onChatInvitation(ref: GroupRef, name: string): void {
+    const { isFocused, settings, show } = this.#deps;
+    const { notifications, previews } = settings();
+    if (isFocused() || notifications === 'off') return;
+    const body = t.direct.wantsToWrite(previews ? sanitizeLine(name) : t.common.somebody);
+    this.#shown.delete(ref);
+    show({ title: 'Lockstep', body, group: ref, message: null, isSummary: false });
+  }
+
+  /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
+  onAdmitted(ref: GroupRef, title: string): void {
+    const { isFocused, isSelected, settings, show } = this.#deps;
+    if ((isFocused() && isSelected(ref)) || settings().notifications === 'off') return;
+    const words = { title: title === '' ? 'Lockstep' : sanitizeLine(title), body: t.joining.isIn };
+    this.#shown.delete(ref);
+    show({ ...words, group: ref, message: null, isSummary: false });
+  }
+
+  /** Clears a group's notifications because the user has read it, on this device or on another. */
+  onRead(ref: GroupRef, where: 'here' | 'elsewhere' = 'here'): void {
+    this.#lastReadWhere = where;
+    this.#held.delete(ref);
+    for (const [id, incoming] of this.#missed ?? [])
+      if (incoming.group === ref) this.#missed?.delete(id);
+    this.#throttled.get(ref)?.clear();
+    this.#hide(ref);
+  }
+
+  /** Drops the notifications that are still waiting. */
+  close(): void {
+    this.#timeouts.close();
+  }
+
+  #hold(incoming: NotifiableMessage): void {
+    const { group, message } = incoming;
+    if (this.#held.get(group)?.set(message, incoming) !== undefined) return;
+    const held: Batch = new Map([[message, incoming]]);
+    this.#held.set(group, held);
+    this.#timeouts.after(HOLD_MS, () => {
+      if (this.#held.get(group) !== held) return;
+      this.#held.delete(group);
+      this.#showOrQueue(group, held);
+    });
+  }
+
+  #showOrQueue(ref: GroupRef, batch: Batch): void {
+    const waiting = this.#throttled.get(ref);
+    if (waiting !== undefined) {
+      for (const [id, incoming] of batch) waiting.set(id, incoming);
+      return;
+    }
+    this.#show(ref, batch);
+    const queued: Batch = new Map();
+    this.#throttled.set(ref, queued);
+    this.#timeouts.after(THROTTLE_MS, () => {
+      this.#throttled.delete(ref);
+      if (queued.size > 0) this.#showOrQueue(ref, queued);
+    });
+  }
+
+  /** Shows the summary once missed messages stop arriving; a long catch-up takes a while. */
+  #summarise(before: number): void {
+    const missed = this.#missed;
+    if (missed === null) return;
+    const { size } = missed;
+    if (size > before) {
+      this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => this.#summarise(size));
+      return;
+    }
+    this.#missed = null;
+    if (!this.#deps.isFocused()) this.#show(null, missed);
+  }
+
+  /** Shows a group's batch, or for null the summary of all groups. */
+  #show(about: GroupRef | null, batch: Batch): void {
+    const all = [...batch.values()];
+    const newest = all.at(-1);
+    if (newest === undefined) return;
+    if (batch.size === 1) this.#shown.set(about, newest);
+    else this.#shown.delete(about);
+    const groups = new Set(all.map(({ group }) => group));
+    const words = this.#titleAndBodyOf(newest, batch.size, groups.size);
+    const message = batch.size === 1 ? newest.message : null;
+    this.#deps.show({ ...words, group: newest.group, message, isSummary: about === null });
+  }
+
+  #hide(about: GroupRef | null): void {
+    this.#shown.delete(about);
+    this.#deps.hide(about);
+  }
+
+  #titleAndBodyOf(
+    { author, text, title }: NotifiableMessage,
+    count: number,
+    groups: number,
+  ): Pick<DesktopNotification, 'title' | 'body'> {
+    if (groups > 1) return { title: 'Lockstep', body: t.notifications.inGroups(count, groups) };
+    const { previews } = this.#deps.settings();
+    if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
+    const words = bidiIsolate(
+      plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim(),
+    );
+    return { title, body: author === '' ? words : `${sanitizeLine(author)}: ${words}` };
+  }
+}

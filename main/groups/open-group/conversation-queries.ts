@@ -1,0 +1,100 @@
+/** Reads an open group's conversation: rows, details, search results, and the whole of it for an export. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Answer, GroupArgs, QueryHandlers } from '../../../shared/ipc/requests.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
+import { displayNamesOf, windowNamesOf } from '../../../shared/names.ts';
+import type { Attachment } from '../../../shared/record/attachment.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { pendingHidingsOf } from '../../../shared/view/changes.ts';
+import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../shared/view/seq-gap.ts';
+import { pictureReadersOf } from '../../peer/group-info/picture-readers.ts';
+import { type ExportSource, withPending } from '../../peer/view/export-source.ts';
+import type { Conversation } from '../conversation.ts';
+import { notReady } from '../error-text.ts';
+import type { GroupFiles } from './group-files.ts';
+import type { PeerHandle } from '../peer-handle.ts';
+
+export interface ConversationQueriesDeps {
+  readonly peer: PeerHandle;
+  readonly conversation: Conversation;
+  readonly files: GroupFiles;
+  /** Group id, hex. */
+  readonly origin: string;
+}
+
+export class ConversationQueries implements QueryHandlers {
+  readonly #deps: ConversationQueriesDeps;
+
+  constructor(deps: ConversationQueriesDeps) {
+    this.#deps = deps;
+  }
+
+  loadRows(args: GroupArgs<'loadRows'>): Promise<Answer<'loadRows'>> {
+    return this.#deps.conversation.query({ kind: 'rows', ...args });
+  }
+
+  getLists({ limit }: GroupArgs<'getLists'>): Promise<Answer<'getLists'>> {
+    return this.#deps.conversation.query({ kind: 'lists', limit });
+  }
+
+  findMessages({ messages }: GroupArgs<'findMessages'>): Promise<Answer<'findMessages'>> {
+    return this.#deps.conversation.query({ kind: 'find', ids: messages });
+  }
+
+  /** A message's attachment; null if it has none. */
+  async fileOf(message: MessageId): Promise<Attachment | null> {
+    const pending = this.#deps.conversation.pending.find(({ id }) => id === message)?.payload;
+    const content = pending ?? (await this.findMessages({ messages: [message] }))[0];
+    return (content?.kind === 'text' ? content.file : undefined) ?? null;
+  }
+
+  getDetails({ message }: GroupArgs<'getDetails'>): Promise<Answer<'getDetails'>> {
+    void this.#deps.files.findHolders(message);
+    return this.#deps.conversation.query({ kind: 'details', id: message });
+  }
+
+  async getSeqGap({ from, to }: GroupArgs<'getSeqGap'>): Promise<Answer<'getSeqGap'>> {
+    const length = Math.max(0, to - from + 1);
+    const { history } = await this.#deps.peer.whenRunning();
+    return explainSeqGap(await history.entries(from, Math.min(length, SEQ_GAP_READ_MAX)), length);
+  }
+
+  search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {
+    const { conversation, peer } = this.#deps;
+    const { members, topics = [] } = peer.status();
+    const [names, hiders] = [windowNamesOf(members), pendingHidingsOf(conversation.pending)];
+    return conversation.query({ kind: 'search', ...args, names, topics, hiders });
+  }
+
+  findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<Answer<'findRowIndex'>> {
+    return this.#deps.conversation.query({ kind: 'rowIndex', ...args });
+  }
+
+  /** An export source over the final messages and the pending ones. */
+  async exportSource(
+    title: string,
+    onRead: ExportSource['onRead'],
+  ): Promise<Result<ExportSource, PeerError>> {
+    const { conversation, origin, peer } = this.#deps;
+    // A dummy search: only `isComplete` matters.
+    const all = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
+    if (!(await conversation.query(all)).isComplete) return notReady(t.errors.notRead);
+    const status = peer.status();
+    const { commit, members, topics = [] } = status;
+    const source: ExportSource = {
+      title,
+      origin,
+      commit,
+      onRead,
+      topics,
+      names: displayNamesOf(members),
+      rowCount: conversation.allTopics.rowCount,
+      readEntries: async (from) => (await peer.whenRunning()).history.packedEntries(from),
+      info: status,
+      pictures: pictureReadersOf(status, (message) => this.#deps.files.completeFile(message)),
+      readRows: (from, limit) => conversation.query({ kind: 'rows', from, limit }),
+      findRows: (ids) => conversation.query({ kind: 'find', ids }),
+    };
+    return ok(withPending(source, conversation.pending));
+  }
+}

@@ -1,0 +1,166 @@
+/**
+ * Handles the renderer's file requests for one open group. The renderer streams outgoing files in parts, and reads the
+ * bytes of complete files. It never supplies a path.
+ */
+import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
+import type { Answer, GroupArgs, FileHandlers } from '../../../shared/ipc/requests.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { Attachment } from '../../../shared/record/attachment.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { FileImport } from '../../peer/files/import.ts';
+import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
+import { localised, notReady } from '../error-text.ts';
+import type { PeerHandle } from '../peer-handle.ts';
+
+export class GroupFiles implements FileHandlers {
+  readonly #peer: PeerHandle;
+  /** One import at a time: a reloaded renderer does not know about an earlier one. */
+  #import: FileImport | null = null;
+
+  constructor(peer: PeerHandle) {
+    this.#peer = peer;
+  }
+
+  async beginFileImport({ size }: GroupArgs<'beginFileImport'>): Promise<Result<null, PeerError>> {
+    await this.discardFileImport();
+    if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
+    return catchingDiskErrors(async () => {
+      const { files } = await this.#peer.whenRunning();
+      if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
+      this.#import = await files.startImport();
+      return this.#import === null ? notReady(t.errors.notOpen) : ok(null);
+    });
+  }
+
+  appendToFileImport({ bytes }: GroupArgs<'appendToFileImport'>): Promise<Result<null, PeerError>> {
+    return catchingDiskErrors(async () => {
+      const isTaken = await this.#import?.add(bytes);
+      if (isTaken === true) return ok(null);
+      await this.discardFileImport();
+      return notReady(isTaken === false ? t.files.tooLarge : t.files.notTaken);
+    });
+  }
+
+  async discardFileImport(): Promise<null> {
+    const fileImport = this.#import;
+    this.#import = null;
+    // Leftovers are removed when the group is next opened.
+    await fileImport?.drop().catch(() => null);
+    return null;
+  }
+
+  sendFile({
+    replyTo,
+    reduced,
+    text,
+    topic,
+    ...attachment
+  }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
+    return catchingDiskErrors(async () => {
+      const fileImport = this.#import;
+      this.#import = null;
+      if (fileImport === null) return notReady(t.files.notTaken);
+      const { size } = fileImport;
+      const file = { ...attachment, size, digest: await fileImport.end() };
+      const { messages } = await this.#peer.whenRunning();
+      return localised(
+        await messages.sendFile(file, { text, replyTo: replyTo ?? undefined, reduced, topic }),
+      );
+    });
+  }
+
+  async getFile({ message }: GroupArgs<'getFile'>): Promise<Answer<'getFile'>> {
+    return (await this.#files()).stateOf(message);
+  }
+
+  async readFilePart({
+    at,
+    length,
+    message,
+  }: GroupArgs<'readFilePart'>): Promise<Answer<'readFilePart'>> {
+    await this.#files();
+    const file = this.completeFile(message);
+    return file === null || at >= file.size ? null : file.read(at, length).catch(() => null);
+  }
+
+  async fetchFile({ isOn, message }: GroupArgs<'fetchFile'>): Promise<null> {
+    (await this.#files()).want(message, isOn);
+    return null;
+  }
+
+  async markPlayed({ message }: GroupArgs<'markPlayed'>): Promise<null> {
+    (await this.#files()).markPlayed(message);
+    return null;
+  }
+
+  async evictFile({ evenLast, message }: GroupArgs<'evictFile'>): Promise<boolean> {
+    return (await this.#files()).free(message, evenLast);
+  }
+
+  /** Asks the other peers whether they have a message's file. Replies reach the renderer as events. */
+  async findHolders(message: MessageId): Promise<void> {
+    (await this.#files()).findHolders(message);
+  }
+
+  /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
+  async #files(): Promise<Peer['files']> {
+    const { files } = await this.#peer.whenRunning();
+    await files.loaded;
+    return files;
+  }
+
+  /** Copies a file from another group into this one, and sends it. */
+  forward(
+    attachment: Attachment,
+    file: CompleteFile,
+    text: string,
+  ): Promise<Answer<'forwardFile'>> {
+    return catchingDiskErrors(async () => {
+      const { files, messages } = await this.#peer.whenRunning();
+      if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
+      const fileImport = await files.startImport();
+      if (fileImport === null) return notReady(t.errors.notOpen);
+      try {
+        for await (const piece of streamChunks(file)) await fileImport.add(piece);
+      } catch (error) {
+        await fileImport.drop();
+        throw error;
+      }
+      const copied = { ...attachment, digest: await fileImport.end() };
+      return localised(await messages.sendFile(copied, { text, withoutMentions: true }));
+    });
+  }
+
+  /** Creates a temporary copy of a message's file for another program, and returns its path. */
+  createTemporaryCopy(message: MessageId, name: string): Promise<Result<string, PeerError>> {
+    return catchingDiskErrors(async () => {
+      const files = await this.#files();
+      const { size } = files.stateOf(message) ?? { size: 0 };
+      if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
+      const path = await files.createTemporaryCopy(message, name);
+      return path === null ? notReady(t.files.notHere) : ok(path);
+    });
+  }
+
+  /** A message's file; null until it is complete. */
+  completeFile(message: MessageId): CompleteFile | null {
+    const state = this.#peer.latestInstance.files.stateOf(message);
+    if (state === null || state.here < state.size) return null;
+    const read = async (from: number, length: number): Promise<Uint8Array> =>
+      (await this.#peer.whenRunning()).files.read(message, from, length);
+    return { size: state.size, read };
+  }
+}
+
+/** Converts a disk error into a rejection. */
+async function catchingDiskErrors<Value>(
+  work: () => Promise<Result<Value, PeerError>>,
+): Promise<Result<Value, PeerError>> {
+  try {
+    return await work();
+  } catch (error) {
+    return notReady(t.files.notCopied((error as Error).message));
+  }
+}

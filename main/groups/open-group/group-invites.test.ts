@@ -1,0 +1,40 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { createLogger } from '../../platform/logger.ts';
+import { openSettingsStore } from '../settings-store.ts';
+import { createGroupFixture } from '../testing/group-fixture.ts';
+import { FakePeer, ready } from '../testing/fake-peer.ts';
+
+test('invites for the renderer point to the current site; those passed between apps are plain', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
+  const store = openSettingsStore(folder, createLogger({ level: 'silent' }));
+  const fakePeer = new FakePeer();
+  fakePeer.early = [ready];
+  let site = 'https://a.example';
+  const { manager, windowSession } = createGroupFixture(fakePeer.open, store, {
+    site: () => site,
+  });
+  try {
+    await windowSession.startScreen.startGroup({
+      id: 7,
+      name: 'Ada',
+      host: '127.0.0.1',
+      port: 0,
+      groupName: 'Lab',
+    });
+    const open = manager.get(windowSession.selected ?? '')?.open;
+    const link = 'https://a.example/join/#lockstep://x';
+    expect(open?.invites.getInvites()).toMatchObject([{ link }]);
+    const made = await open?.invites.makeInvite({ uses: 1, until: 0 });
+    expect(made).toMatchObject({ ok: true, value: { link } });
+    expect(await open?.invites.makeSingleUseLink()).toBe('lockstep://x');
+    site = 'https://b.example';
+    expect(open?.invites.getInvites()).toMatchObject([{ link: `${site}/join/#lockstep://x` }]);
+  } finally {
+    await manager.shutDown();
+    store.flush();
+    rmSync(folder, { recursive: true });
+  }
+});

@@ -1,0 +1,65 @@
+/** Makes and lists the invites of an open group, with their links as the user shares them. */
+import { DAY_MS } from '../../../shared/durations.ts';
+import { invitationPageUrl } from '../../../shared/invites/link.ts';
+import type { Answer, GroupArgs, InviteHandlers } from '../../../shared/ipc/requests.ts';
+import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
+import { ok } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { PeerHandle } from '../peer-handle.ts';
+
+export interface GroupInvitesDeps {
+  readonly peer: PeerHandle;
+  /** See `OpenGroup.run`. */
+  readonly run: (
+    command: (peer: Peer) => Promise<Answer<'makeInvite'>>,
+  ) => Promise<Answer<'makeInvite'>>;
+  /** The URL of the site, which the user may change; null if there is none. */
+  readonly site: () => string | null;
+}
+
+export class GroupInvites implements InviteHandlers {
+  readonly #deps: GroupInvitesDeps;
+
+  constructor(deps: GroupInvitesDeps) {
+    this.#deps = deps;
+  }
+
+  async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
+    const made = await this.#deps.run(({ membership }) => membership.makeInvite(terms));
+    return made.ok ? ok(this.#withSiteLink(made.value)) : made;
+  }
+
+  getInvites(): Answer<'getInvites'> {
+    const now = wallNow();
+    const { peer } = this.#deps;
+    // With a mailbox, an expired invite is still accepted during a grace period. It is listed without its link, so that it can be revoked.
+    const graceMs = peer.status().mailbox === undefined ? 0 : INVITE_GRACE_MS;
+    return peer.latestInstance.membership
+      .invites()
+      .filter((invite) => isInviteUsable(invite, now - graceMs))
+      .map((invite) =>
+        isInviteUsable(invite, now) ? this.#withSiteLink(invite) : { ...invite, link: null },
+      );
+  }
+
+  /** Points the link at the site, so that it also works for people without Lockstep. */
+  #withSiteLink(invite: InviteView): InviteView {
+    const site = this.#deps.site();
+    if (site === null || invite.link === null) return invite;
+    return { ...invite, link: invitationPageUrl(site, invite.link) };
+  }
+
+  /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
+  async makeSingleUseLink(): Promise<string | null> {
+    const terms = { uses: 1, until: wallNow() + DAY_MS };
+    const made = await this.#deps.run(({ membership }) => membership.makeInvite(terms));
+    return made.ok ? made.value.link : null;
+  }
+
+  /** An invite link with which the user can rejoin as a new member. */
+  rejoinLink(): string | null {
+    return this.#deps.peer.latestInstance.membership.rejoinLink();
+  }
+}

@@ -1,0 +1,32 @@
+/** Verification of the members' keys by comparing the group's safety number. */
+import type { Answer, GroupArgs, SafetyNumberHandlers } from '../../../shared/ipc/requests.ts';
+import { isAdmittedMember, type PeerKey } from '../../../shared/model.ts';
+import { personsOf } from '../../../shared/persons.ts';
+import type { PeerHandle } from '../peer-handle.ts';
+
+export interface KeyVerificationDeps {
+  readonly peer: PeerHandle;
+  /** Persists the members whose keys the user has verified. */
+  readonly saveVerifiedKeys: (keys: readonly PeerKey[]) => void;
+}
+
+export class KeyVerification implements SafetyNumberHandlers {
+  readonly #deps: KeyVerificationDeps;
+
+  constructor(deps: KeyVerificationDeps) {
+    this.#deps = deps;
+  }
+
+  getSafetyNumber(): Answer<'getSafetyNumber'> {
+    return this.#deps.peer.latestInstance.membership.safetyNumber();
+  }
+
+  confirmSafetyNumber({ digits }: GroupArgs<'confirmSafetyNumber'>): Answer<'confirmSafetyNumber'> {
+    const { peer, saveVerifiedKeys } = this.#deps;
+    if (peer.latestInstance.membership.safetyNumber().digits.join() !== digits.join()) return null;
+    const members = personsOf(peer.status().members).filter(isAdmittedMember);
+    const verifiedKeys = members.map(({ key }) => key);
+    saveVerifiedKeys(verifiedKeys);
+    return verifiedKeys;
+  }
+}

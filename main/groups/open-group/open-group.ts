@@ -1,0 +1,47 @@
+/** The parts of a group that exist only while it is open: its conversation, and the handlers of the requests that need a peer. */
+import type { PeerError, TopicId } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { Conversation } from '../conversation.ts';
+import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
+import { localised } from '../error-text.ts';
+import { GroupFiles } from './group-files.ts';
+import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
+import { KeyVerification, type KeyVerificationDeps } from './key-verification.ts';
+import type { PeerHandle } from '../peer-handle.ts';
+
+type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
+  Omit<GroupInvitesDeps, 'run'> &
+  KeyVerificationDeps;
+
+export class OpenGroup {
+  readonly peer: PeerHandle;
+  readonly conversation: Conversation;
+  readonly files: GroupFiles;
+  readonly invites: GroupInvites;
+  readonly queries: ConversationQueries;
+  readonly verification: KeyVerification;
+
+  constructor(options: OpenGroupDeps) {
+    this.peer = options.peer;
+    this.conversation = options.conversation;
+    this.files = new GroupFiles(options.peer);
+    this.invites = new GroupInvites({ ...options, run: (command) => this.run(command) });
+    this.queries = new ConversationQueries({ ...options, files: this.files });
+    this.verification = new KeyVerification(options);
+  }
+
+  /** Loads the conversation, and selects `topic`, unless a fork has dropped it. */
+  async load(topic: TopicId | undefined): Promise<void> {
+    const { conversation, peer } = this;
+    await conversation.begin(peer.latestInstance.history.pending());
+    await conversation.show(peer.status().topics?.find(({ id }) => id === topic)?.id ?? null);
+  }
+
+  /** Runs a command once the peer is running (it may be suspended), and translates its error for the user. */
+  async run<Value>(
+    command: (peer: Peer) => Result<Value, PeerError> | Promise<Result<Value, PeerError>>,
+  ): Promise<Result<Value, PeerError>> {
+    return localised(await command(await this.peer.whenRunning()));
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Maps a peer's startup error to the form field that can fix it, with a text that says how. An error that no field can fix puts the
+ * group into the `ended` phase on this device, until the user resolves it outside the app. Pure.
+ */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { FormError, FormField, PeerProfile } from '../../../shared/ipc/contract.ts';
+import type { FatalCode, PeerError, WarningCode } from '../../../shared/model.ts';
+import { fatalErrorText, reasonText, versionErrorText } from '../error-text.ts';
+
+/** The form input that the error text depends on. */
+export interface FormContext {
+  /** Joining through an invite link rather than through a seed address. */
+  readonly byInvite: boolean;
+  /** A code was typed. */
+  readonly withCode: boolean;
+  /** A stored group is being reopened, so there is no form. */
+  readonly known: boolean;
+}
+
+/** The values that an error may name. */
+type Where = Pick<PeerProfile, 'id' | 'host' | 'port'>;
+
+/** Failures that no field can fix: they come from the data, the disk or another process. */
+const endings: ReadonlySet<FatalCode | WarningCode> = new Set([
+  'DATA_IN_USE',
+  'ID_IN_USE',
+  'ID_MISMATCH',
+  'CORRUPT',
+  'DISK',
+  'INCOMPLETE',
+]);
+
+/** Whether this startup failure ends the group locally instead of returning to the form. */
+export function endsGroup(error: PeerError): boolean {
+  return endings.has(error.code);
+}
+
+/** The error at its field. `freePort` is offered when the chosen port is taken. */
+export function formErrorFor(
+  error: PeerError,
+  identity: Where,
+  asked: FormContext,
+  freePort: number | null,
+): FormError {
+  const [field, message] = fieldAndText(error, identity, asked);
+  const offer = error.code === 'PORT_IN_USE' && freePort !== null ? { freePort } : {};
+  return { field: asked.known ? null : field, code: error.code, message, ...offer };
+}
+
+function fieldAndText(
+  error: PeerError,
+  { id, port, host }: Where,
+  { byInvite, withCode }: FormContext,
+): readonly [FormField, string] {
+  const through = byInvite ? 'invite' : 'seed';
+  switch (error.code) {
+    case 'PORT_IN_USE':
+      return ['port', t.form.portInUse(port)];
+    case 'ID_TAKEN':
+      return ['id', t.form.idTaken(id)];
+    case 'INVITE_USED':
+      return byInvite ? ['invite', t.form.inviteUsed] : ['code', t.form.codeUsed];
+    case 'INVITE_EXPIRED':
+      return byInvite ? ['invite', expiredText(error)] : ['code', t.form.codeWrong];
+    case 'INVITE_REVOKED':
+      return byInvite ? ['invite', t.form.inviteRevoked] : ['code', t.form.codeWrong];
+    case 'NOT_INVITED':
+      if (byInvite) return ['invite', t.form.inviteOutdated];
+      return ['code', withCode ? t.form.codeWrong : t.form.codeUnknown];
+    case 'VERSION':
+      return [through, versionErrorText(error)];
+    case 'BAD_OPTION':
+      if (error.reason !== undefined) return [null, reasonText(error.reason)];
+      return badOption(error.message, host, through);
+    default:
+      return [null, fatalErrorText(error)];
+  }
+}
+
+/** The peer includes the invite's expiry time only if the local clock confirms it. */
+function expiredText({ about }: PeerError): string {
+  const over = about === undefined ? t.form.inviteExpired : t.form.inviteEndedAt(Date.parse(about));
+  return `${over} ${t.form.inviteByWrongClock}`;
+}
+
+/**
+ * Classifies BAD_OPTION by its message. Only listen errors depend on the machine, and so get past the form's
+ * validation.
+ */
+function badOption(
+  message: string,
+  host: string,
+  through: 'invite' | 'seed',
+): readonly [FormField, string] {
+  if (message.startsWith('cannot listen')) {
+    const isReserved = message.includes('EACCES');
+    return isReserved ? ['port', t.form.portReserved] : ['host', t.form.hostElsewhere(host)];
+  }
+  if (message.includes('the code')) return ['code', t.form.codeBroken];
+  if (message.startsWith('an invite link begins')) return ['invite', t.invitation.none];
+  if (message.includes('invite link')) return ['invite', t.invitation.damaged];
+  if (/has no valid (host|port|id)|is not HOST:PORT/.test(message))
+    return [through, t.form.addressWrong];
+  const { makeWritable, title } = t.failures.data;
+  if (message.startsWith('The data folder')) return [null, `${title}. ${makeWritable}`];
+  // Only command-line options get here, and the command line is English.
+  return [null, message];
+}

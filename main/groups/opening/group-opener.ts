@@ -1,0 +1,367 @@
+/**
+ * Opens, reopens and stops one group's peer, and sets the session's phase (opening, joining, open, ended). It retries
+ * under a new id after an id collision or a rollback. Only the current attempt counts: peer events of a cancelled one
+ * are dropped.
+ */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
+import type { PeerError, PeerId, PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { Logger } from '../../peer/logger.ts';
+import { forkDecisionOf, type ForkRequest } from '../../peer/replica-host/membership/fork.ts';
+import { randomJoinerId } from '../../peer/replica-host/membership/ids.ts';
+import type { StopMode, openPeer } from '../../peer/assembly/peer.ts';
+import type { EarlyMessages } from '../drafts/early-messages.ts';
+import { removeFolder } from '../group-folders.ts';
+import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './opening.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
+import { warningText } from '../error-text.ts';
+import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';
+import { type OpenFailure, openFailureOf } from './open-failure.ts';
+import { rememberGroup } from './remember-group.ts';
+import { joinRouteOf, peerOptionsOf } from './join-route.ts';
+import type { Prefill } from './onboarding-defaults.ts';
+import type { SessionContext } from '../session/session-context.ts';
+
+export interface GroupOpenerDeps {
+  readonly openPeerHandle: PeerOpener<PeerHandle>;
+  readonly logger: Logger;
+  readonly earlyMessages: EarlyMessages;
+  /** Called once the peer knows its group. The result lives as long as the attempt; `fail` ends the attempt. */
+  readonly createOpenGroup: (
+    peer: PeerHandle,
+    identity: { readonly origin: string; readonly self: PersonKey },
+    fail: (error: PeerError) => void,
+  ) => OpenGroup;
+  /** A new group could not be opened: see {@link GroupOpener.failure}. */
+  readonly onOpenFailed: () => void;
+  /** Passed to each peer that is opened. */
+  readonly presence: PresenceHooks;
+}
+
+export type PresenceHooks = NonNullable<Parameters<typeof openPeer>[0]['presence']>;
+
+/** The peer events that do not affect the phase. */
+export type ContentEvent = Exclude<
+  PeerEvent,
+  { kind: 'closed' | 'error' | 'fork-offered' | 'ready' }
+>;
+
+export interface GroupOpenerListener {
+  readonly onStarted: (peer: PeerHandle) => void;
+  /** The peer was opened on a fork that branches off after this sequence number. */
+  readonly onForked: (after: Seq) => void;
+  /** The phase has become `open`. `hasWaited`: the group is new here, and the user had to wait for admission. */
+  readonly onOpened: (peer: PeerHandle, hasWaited: boolean) => void;
+  readonly onEvent: (event: ContentEvent) => void;
+  readonly onStopping: (peer: PeerHandle) => void;
+}
+
+const DATA_IS_GONE: PeerError = {
+  code: 'CORRUPT',
+  message:
+    'The data of this group is gone from its folder. Leave the group here, and join it again.',
+  fatal: true,
+};
+
+export class GroupOpener {
+  readonly #session: SessionContext;
+  readonly #deps: GroupOpenerDeps;
+  readonly #listener: GroupOpenerListener;
+  /** Identifies a fork that other members have made and this peer may follow. */
+  #offeredFork: Uint8Array | null = null;
+  #failure: OpenFailure | null = null;
+  /** Resolves when all earlier peers of this group have closed. */
+  #shutdowns: Promise<unknown> = Promise.resolve();
+
+  constructor(session: SessionContext, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
+    this.#session = session;
+    this.#deps = deps;
+    this.#listener = listener;
+  }
+
+  /** Why a new group could not be opened, for the form to show; otherwise null. */
+  get failure(): OpenFailure | null {
+    return this.#failure;
+  }
+
+  /** No attempt has been made yet. */
+  get isIdle(): boolean {
+    return this.#session.attempt === null && this.#session.phase.kind === 'opening';
+  }
+
+  /** The current attempt's form values, to prefill the form again. */
+  get prefill(): Prefill | null {
+    return this.#session.attempt === null ? null : prefillOf(this.#session.attempt.params);
+  }
+
+  /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
+  open(params: OpenParams): Promise<Result<null, FormError>> {
+    const attempt = new OpeningAttempt(params);
+    this.#session.attempt = attempt;
+    this.#failure = null;
+    const invitedTo = params.route.kind === 'invite' ? params.route.groupId : null;
+    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#session.ref);
+    // A group stays on screen while it is reopened.
+    if (this.#session.phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
+    const started = this.#start(attempt);
+    attempt.started = started;
+    return started;
+  }
+
+  /** Forks the group without members who never return, or follows another member's fork. */
+  fork(how: ForkRequest['kind']): Promise<Result<null, FormError>> {
+    const fork = forkDecisionOf(how, this.#offeredFork);
+    this.#offeredFork = null;
+    return fork === null ? Promise.resolve(ok(null)) : this.reopen({ fork });
+  }
+
+  /** Opens a stored group, after stopping its peer if that runs. */
+  async reopen(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
+    await this.stopPeer();
+    const stored = this.#session.settings;
+    if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
+    // Another caller has reopened it meanwhile.
+    if (this.#session.attempt !== null) return ok(null);
+    return this.open(reopenParams(stored, overrides));
+  }
+
+  /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
+  async stopPeer(mode?: StopMode): Promise<void> {
+    const { attempt } = this.#session;
+    this.#session.attempt = null;
+    await this.#trackShutdown(this.#stop(attempt, mode));
+  }
+
+  async #stop(attempt: OpeningAttempt | null, mode?: StopMode): Promise<void> {
+    if (attempt?.stage.kind === 'joining') return this.#discard(attempt, this.#awaitsWelcome());
+    if (attempt?.peer) this.#listener.onStopping(attempt.peer);
+    // If the peer is still starting, `#start` notices the cancellation and closes it.
+    await attempt?.stop(mode);
+  }
+
+  /** False once the attempt was cancelled, replaced or ended. */
+  #isCurrent(attempt: OpeningAttempt): boolean {
+    return attempt === this.#session.attempt;
+  }
+
+  #trackShutdown(work: Promise<void>): Promise<unknown> {
+    this.#shutdowns = Promise.all([this.#shutdowns, work]);
+    return this.#shutdowns;
+  }
+
+  async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
+    const { anywhere, fork, groupName, profile, route } = attempt.params;
+    const { earlyMessages, logger, openPeerHandle, presence } = this.#deps;
+    const { ref, store } = this.#session;
+    const data = store.folderOf(ref);
+    const opened = await openPeerHandle(
+      {
+        data,
+        ...profile,
+        anywhere,
+        groupName,
+        ...peerOptionsOf(route),
+        logger,
+        presence,
+        staysReadable: true,
+        ...(route.kind === 'invite' && { early: earlyMessages }),
+        ...(fork && { fork }),
+        ...(attempt.params.isDirect === true && { isDirect: true }),
+      },
+      (event) => this.#onPeerEvent(attempt, event),
+    );
+    if (!opened.ok) return this.#fail(attempt, opened.error);
+    const peer = opened.value;
+    const ready = attempt.stage.kind === 'starting' ? attempt.stage.ready : null;
+    attempt.stage = { kind: ready === null ? 'joining' : 'ready', peer };
+    this.#listener.onStarted(peer);
+    if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
+    else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
+    else if (ready !== null) await this.#load(attempt, peer, ready);
+    else {
+      attempt.joinProgress.applyMailboxStatus(peer.status().mailbox);
+      this.#setPhase(attempt.joinProgress.phase);
+    }
+    return ok(null);
+  }
+
+  /** The welcome mail (the reply to a join request) is encrypted for the keys in the data folder, so the folder must survive a quit. */
+  #awaitsWelcome(): boolean {
+    const joins = this.#session.store.joins();
+    return joins.some((join) => join.ref === this.#session.ref && joinRouteOf(join).link?.relays);
+  }
+
+  #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
+    if (!this.#isCurrent(attempt)) return;
+    switch (event.kind) {
+      case 'ready':
+        return this.#onReady(attempt, event);
+      case 'error':
+        return event.error.fatal || event.error.code === 'ROLLED_BACK'
+          ? this.#onFatal(attempt, event.error)
+          : this.#onWarning(attempt, event.error);
+      case 'closed':
+        return this.#onClosed(attempt);
+      case 'fork-offered':
+        return this.#onForkOffered(event);
+      default:
+        if (event.kind === 'status') this.#showJoinProgress(attempt, event.status);
+        this.#listener.onEvent(event);
+    }
+  }
+
+  #onReady(attempt: OpeningAttempt, ready: PeerReadyEvent): void {
+    const { peer } = attempt;
+    attempt.stage = peer === null ? { kind: 'starting', ready } : { kind: 'ready', peer };
+    if (peer !== null) void this.#load(attempt, peer, ready);
+  }
+
+  #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
+    const isWaiting = stage.kind === 'joining' && this.#session.phase.kind === 'joining';
+    if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
+  }
+
+  #onClosed(attempt: OpeningAttempt): void {
+    if (!attempt.knowsGroup || attempt.fatalError !== null) return;
+    void attempt.openGroup?.conversation.close();
+    this.#session.attempt = null;
+    this.#setPhase({ kind: 'ended', error: null });
+  }
+
+  /** Follows the fork automatically if this peer was online when it was made; otherwise asks the user. */
+  #onForkOffered({
+    by,
+    followsAutomatically,
+    roots,
+  }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
+    this.#offeredFork = roots;
+    if (followsAutomatically) void this.fork('follow');
+    else if (this.#session.phase.kind === 'open')
+      this.#setPhase({ ...this.#session.phase, forkedBy: by });
+  }
+
+  #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
+    const isOpen = this.#session.phase.kind === 'open';
+    // The invite dialog shows this where it matters, and users who are offline know it anyway.
+    if (isOpen && error.code === 'BLOCKED') return;
+    // A member has closed their app. The member list already shows who is offline.
+    if (isOpen && error.code === 'UNREACHABLE') return;
+    // Clock skew that is found while joining still matters once the group is open.
+    if (isOpen || error.code === 'CLOCK')
+      this.#session.emit({
+        kind: 'error-reported',
+        payload: { ...error, message: warningText(error) },
+      });
+    if (!isOpen && joinProgress.applyWarning(error) && this.#session.phase.kind === 'joining')
+      this.#setPhase(joinProgress.phase);
+  }
+
+  #onFatal(attempt: OpeningAttempt, error: PeerError): void {
+    if (attempt.fatalError !== null) return;
+    attempt.fatalError = error;
+    // While the peer is starting, `#start` handles the error.
+    if (attempt.stage.kind !== 'starting') void this.#retryOrFail(attempt, error);
+  }
+
+  #retryOrFail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
+    const isRandomIdTaken = error.code === 'ID_TAKEN' && !attempt.params.hasChosenId;
+    if (isRandomIdTaken) return this.#retryWithId(attempt, randomJoinerId());
+    // The peer has already stored a new id in its data folder.
+    if (error.code === 'ROLLED_BACK') return this.#retryWithId(attempt, attempt.params.profile.id);
+    return this.#fail(attempt, error);
+  }
+
+  /**
+   * Retries under another id, because a member has taken this one or the data folder was restored from an old copy. The
+   * peer keeps its own messages, and the window keeps its content meanwhile.
+   */
+  async #retryWithId(attempt: OpeningAttempt, id: PeerId): Promise<Result<null, FormError>> {
+    const { params } = attempt;
+    this.#deps.logger.info('another-id', { id: params.profile.id });
+    await attempt.close();
+    if (!this.#isCurrent(attempt)) return ok(null);
+    const profile = { ...params.profile, id, name: null };
+    return this.open({ ...params, profile });
+  }
+
+  /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
+  async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
+    const isCurrent = this.#isCurrent(attempt);
+    const isStored = this.#session.settings !== null;
+    if (isCurrent) {
+      this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
+      this.#session.attempt = null;
+      if (isStored) this.#setPhase({ kind: 'ended', error });
+    }
+    await this.#trackShutdown(this.#discard(attempt));
+    const failure = await openFailureOf(attempt.params, error, isStored);
+    if (isCurrent && !isStored) {
+      // No phase event: the window returns to the form, and never shows this group as ended.
+      this.#session.phase = { kind: 'ended', error };
+      this.#failure = failure;
+      this.#deps.onOpenFailed();
+    }
+    return err(failure.error);
+  }
+
+  /** Takes an attempt from `ready` to `shown`, unless it ends meanwhile. */
+  async #load(attempt: OpeningAttempt, peer: PeerHandle, ready: PeerReadyEvent): Promise<void> {
+    const hasEnded = (): boolean => !this.#isCurrent(attempt) || attempt.fatalError !== null;
+    // A greeting (a text in the join request) can be final before this peer has stored it, and would then also stay in the
+    // pending list.
+    await peer.latestInstance.greetings.whenStored();
+    if (hasEnded()) return;
+    if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
+    const stored = this.#session.settings;
+    if (stored !== null && stored.group !== ready.group) {
+      // The data folder was empty, so the peer has founded a new group in it.
+      attempt.fatalError = DATA_IS_GONE;
+      await this.#fail(attempt, DATA_IS_GONE);
+      return;
+    }
+    const self = (this.#session.self = ready.person ?? ready.key);
+    const openGroup = this.#deps.createOpenGroup(peer, { origin: ready.group, self }, (error) =>
+      this.#onFatal(attempt, error),
+    );
+    attempt.stage = { kind: 'loading', peer, openGroup };
+    await openGroup.load(stored?.topic);
+    if (hasEnded()) return;
+    attempt.stage = { kind: 'shown', peer, openGroup };
+    this.#show(attempt.params, peer, ready);
+  }
+
+  #show(params: OpenParams, peer: PeerHandle, ready: PeerReadyEvent): void {
+    const { phase, settings } = this.#session;
+    const hasWaited =
+      settings === null && phase.kind === 'joining' && params.route.kind !== 'device';
+    const [{ group, id, key, port }, status] = [ready, peer.status()];
+    const self = rememberGroup(this.#session, params, ready, status);
+    this.#deps.logger.info('group-open', { group, id, port });
+    // On this phase change the renderer requests a snapshot, which covers all earlier events.
+    this.#setPhase({
+      kind: 'open',
+      self,
+      key,
+      ...(status.person && { person: status.person }),
+      group,
+    });
+    this.#listener.onOpened(peer, hasWaited);
+  }
+
+  #setPhase(phase: GroupPhase): void {
+    this.#session.phase = phase;
+    this.#session.emit({ kind: 'phase-changed', payload: phase });
+    this.#session.onCardChanged();
+  }
+
+  /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
+  async #discard(attempt: OpeningAttempt, keepsFolder = false): Promise<void> {
+    const { ref, store } = this.#session;
+    await attempt.close();
+    if (this.#session.settings === null && !keepsFolder)
+      await removeFolder(store.folderOf(ref), this.#deps.logger);
+  }
+}

@@ -1,0 +1,32 @@
+/** Stores a group in the settings once it has opened. */
+import type { PeerProfile } from '../../../shared/ipc/contract.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { ownMemberOf } from '../group-card.ts';
+import type { SessionContext } from '../session/session-context.ts';
+import type { PeerReadyEvent } from './attempt.ts';
+import type { OpenParams } from './opening.ts';
+
+/** Returns the profile with which the peer runs. */
+export function rememberGroup(
+  { ref, settings, store }: SessionContext,
+  params: OpenParams,
+  { group, host, id, port }: PeerReadyEvent,
+  status: PeerStatus,
+): PeerProfile {
+  const name = params.profile.name ?? ownMemberOf(status)?.name ?? settings?.name ?? '';
+  const [profile, now] = [{ id, name, host, port }, wallNow()];
+  const known = settings ?? {
+    title: params.route.link?.name ?? '',
+    readTo: null,
+    notificationLevel: null,
+    people: {},
+    verifiedKeys: [],
+    diverged: false,
+    openedAt: now,
+    activeAt: now,
+    joinedAt: now,
+  };
+  store.rememberGroup({ ...known, ...profile, ref, group });
+  return profile;
+}

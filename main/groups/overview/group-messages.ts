@@ -1,0 +1,122 @@
+/**
+ * Reads one open group's messages for a list across groups. Final rows come from the view database, and pending
+ * records are applied on top, so an edit or a deletion counts without a quorum. Nothing is cached.
+ */
+import type { ListedMessage } from '../../../shared/ipc/overview.ts';
+import { plainText } from '../../../shared/markup/plain-text.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { windowNamesOf } from '../../../shared/names.ts';
+import {
+  type FoldedPending,
+  foldPending,
+  type PendingMessageRow,
+  rowAfter,
+} from '../../../shared/view/changes.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { type AnyTextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
+import {
+  type HighlightRange,
+  matchSearchTerms,
+  parseSearch,
+  searchableTextOf,
+} from '../../../shared/view/search-text.ts';
+import { startOf } from '../../peer/view/search-query.ts';
+import type { GroupSession } from '../session/group-session.ts';
+
+/** How much of a message's text is sent after its first search highlight, UTF-16 units. More than a list displays. */
+const SHOWN_LENGTH = 400;
+
+type Source = Pick<GroupSession, 'open' | 'ref' | 'snapshot'>;
+
+/** The messages with these ids that can be shown. `erased` has those that their authors have deleted. */
+export async function findInGroup(
+  group: Source,
+  ids: readonly MessageId[],
+): Promise<{ readonly messages: readonly ListedMessage[]; readonly erased: readonly MessageId[] }> {
+  const final = (await group.open?.queries.findMessages({ messages: ids })) ?? [];
+  const { status, pending } = group.snapshot();
+  const wanted = new Set(ids);
+  const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
+  const names = windowNamesOf(status?.members ?? []);
+  return {
+    messages: rows.filter(isText).map((row) => listed(group, names, row, [])),
+    erased: rows.filter(({ kind }) => kind === 'erased').map(({ id }) => id),
+  };
+}
+
+/** The group's newest `limit` hits, and any that are pending; in no particular order. */
+export async function searchInGroup(
+  group: Source,
+  query: string,
+  limit: number,
+): Promise<{ readonly messages: readonly ListedMessage[]; readonly isComplete: boolean }> {
+  const { open } = group;
+  if (open === null) return { messages: [], isComplete: true };
+  // The index knows only the earlier text of a message with a pending edit.
+  const edited = group
+    .snapshot()
+    .pending.flatMap(({ payload }) => (payload.kind === 'edit' ? [payload.message] : []));
+  const [{ hits, isComplete }, editedRows] = await Promise.all([
+    open.queries.search({ query, before: null, limit: limit + edited.length }),
+    open.queries.findMessages({ messages: edited }),
+  ]);
+  const { status, pending } = group.snapshot();
+  const names = windowNamesOf(status?.members ?? []);
+  const passes = searchFilterOf(
+    query,
+    (author) => names.get(author) ?? '',
+    status?.topics ?? [],
+    startOf,
+  );
+  const wanted = parseSearch(query);
+  const indexed = new Map(hits.map(({ marks, row }) => [row, marks]));
+  const rows = currentRows([...editedRows, ...indexed.keys()], foldPending(pending));
+  const messages = rows.filter(isText).flatMap((row) => {
+    // A row without pending changes is still the object that the index has matched.
+    const known = 'seq' in row ? indexed.get(row) : undefined;
+    if (known !== undefined) return [listed(group, names, row, known)];
+    if (passes?.(row) !== true) return [];
+    const { hasAll, marks } = matchSearchTerms(searchableTextOf(row), wanted);
+    return hasAll ? [listed(group, names, row, marks)] : [];
+  });
+  return { messages, isComplete };
+}
+
+/** Final rows with their pending changes, and the pending rows; each message once. */
+function currentRows(
+  final: readonly Row[],
+  { changes, rows }: FoldedPending,
+): readonly (Row | PendingMessageRow)[] {
+  const all = [...rows, ...final.map((row) => rowAfter(row, changes.get(row.id) ?? []))];
+  return [...new Map(all.map((row) => [row.id, row])).values()];
+}
+
+function isText(row: Row | PendingMessageRow): row is AnyTextRow {
+  return row.kind === 'text';
+}
+
+function listed(
+  { ref }: Source,
+  names: ReadonlyMap<PersonKey, string>,
+  row: AnyTextRow,
+  marks: readonly HighlightRange[],
+): ListedMessage {
+  const { author, file, id, sentAt } = row;
+  const [first] = marks;
+  // The highlight ranges are offsets into the indexed text, which includes the markup and the file name.
+  const text =
+    first === undefined
+      ? plainText(truncateToLength(messageSummaryOf(row), SHOWN_LENGTH))
+      : truncateToLength(searchableTextOf(row), first[1] + SHOWN_LENGTH);
+  return {
+    group: ref,
+    id,
+    author: names.get(author) ?? '',
+    sentAt,
+    text,
+    marks: marks.filter(([, to]) => to <= text.length),
+    ...(file !== undefined && { media: file.media }),
+  };
+}

@@ -1,0 +1,122 @@
+/**
+ * Answers the queries across all groups: the saved messages, and the search. Each answer is read from the groups'
+ * views, also while their peers are suspended. After an answer, the first change in any group invalidates it, once.
+ */
+import type { GroupEvent } from '../../../shared/ipc/contract.ts';
+import type { ListedMessage, MessageListing } from '../../../shared/ipc/overview.ts';
+import type { Handlers, Args, LISTING_REQUESTS } from '../../../shared/ipc/requests.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { Bookmark } from '../settings-schema.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { findInGroup, searchInGroup } from './group-messages.ts';
+
+export interface MessageListingsDeps {
+  readonly manager: Pick<GroupManager, 'list'>;
+  readonly store: Pick<SettingsStore, 'bookmarks'>;
+  /** {@link MessageListings.version} has changed. */
+  readonly onOutdated: () => void;
+}
+
+/** The events after which a listing may differ. */
+const CHANGES: ReadonlySet<GroupEvent['kind']> = new Set([
+  'message-accepted',
+  'message-pending',
+  'phase-changed',
+  'rows-changed',
+  'bookmarks-changed',
+]);
+
+export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
+  readonly #deps: MessageListingsDeps;
+  #version = 0;
+  #changes = 0;
+  /** An answer has been given, and nothing has changed since. */
+  #isCurrent = false;
+
+  constructor(deps: MessageListingsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Grows when the last answer may be outdated. */
+  get version(): number {
+    return this.#version;
+  }
+
+  onGroupEvent({ kind }: GroupEvent): void {
+    if (!CHANGES.has(kind)) return;
+    this.#changes += 1;
+    if (this.#isCurrent) this.#invalidate();
+  }
+
+  getBookmarks({ limit }: Args<'getBookmarks'>): Promise<MessageListing> {
+    return this.#watched(async () => {
+      const { manager, store } = this.#deps;
+      const all = store.bookmarks().toReversed();
+      const messages: ListedMessage[] = [];
+      // A bookmark yields nothing if its message is deleted or hidden, so one page of them may not be enough.
+      for (let from = 0; from < all.length && messages.length <= limit; from += limit + 1)
+        messages.push(...(await this.#read(all.slice(from, from + limit + 1))));
+      const refs = new Set(all.map(({ group }) => group));
+      return listingOf(
+        messages,
+        limit,
+        manager.list().filter(({ ref }) => refs.has(ref)),
+      );
+    });
+  }
+
+  searchAllGroups({ limit, query }: Args<'searchAllGroups'>): Promise<MessageListing> {
+    return this.#watched(async () => {
+      const groups = this.#deps.manager.list();
+      const found = await Promise.all(
+        groups.map((session) => searchInGroup(session, query, limit + 1)),
+      );
+      const messages = found.flatMap((one) => one.messages).sort((a, b) => b.sentAt - a.sentAt);
+      const listing = listingOf(messages, limit, groups);
+      return { ...listing, isComplete: listing.isComplete && found.every((one) => one.isComplete) };
+    });
+  }
+
+  /** The messages of these bookmarks, in their order. Removes the bookmarks of deleted messages. */
+  async #read(bookmarks: readonly Bookmark[]): Promise<readonly ListedMessage[]> {
+    const found = new Map<string, ListedMessage>();
+    const read = async (session: GroupSession): Promise<void> => {
+      const ids = bookmarks.flatMap((one) => (one.group === session.ref ? [one.message] : []));
+      if (ids.length === 0) return;
+      const { erased, messages } = await findInGroup(session, ids);
+      session.overview.removeBookmarks(erased);
+      for (const message of messages) found.set(`${session.ref} ${message.id}`, message);
+    };
+    await Promise.all(this.#deps.manager.list().map(read));
+    return bookmarks.flatMap(({ group, message }) => found.get(`${group} ${message}`) ?? []);
+  }
+
+  /** A change during the query invalidates its answer only afterwards, so that queries don't pile up. */
+  async #watched(query: () => Promise<MessageListing>): Promise<MessageListing> {
+    const before = this.#changes;
+    const listing = await query();
+    if (this.#changes === before) this.#isCurrent = true;
+    else this.#invalidate();
+    return listing;
+  }
+
+  #invalidate(): void {
+    this.#isCurrent = false;
+    this.#version += 1;
+    this.#deps.onOutdated();
+  }
+}
+
+function listingOf(
+  messages: readonly ListedMessage[],
+  limit: number,
+  groups: readonly GroupSession[],
+): MessageListing {
+  return {
+    messages: messages.slice(0, limit),
+    hasMore: messages.length > limit,
+    isComplete: groups.every(({ phase }) => phase.kind !== 'opening'),
+    unreadable: groups.filter(({ phase }) => phase.kind === 'ended').map(({ ref }) => ref),
+  };
+}

@@ -1,0 +1,110 @@
+/** Decides which of the other members' records are reported for a notification, and which correct one. */
+import type { MessageId, PendingMessage, PersonKey, TopicId } from '../../../shared/model.ts';
+import { isMentioned } from '../../../shared/mute.ts';
+import {
+  type Correction,
+  foldPending,
+  isCorrection,
+  type PendingMessageRow,
+} from '../../../shared/view/changes.ts';
+import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { UnreadTracker, UnreadTrackerDeps } from './unread-tracker.ts';
+
+/** While the peer catches up, a message older than this counts as missed. */
+const MISSED_AFTER_MS = 60_000;
+
+/** A message as the group list and notifications show it. */
+export type MessageSummary = Pick<PendingMessage, 'author' | 'sentAt'> & { readonly text: string };
+
+/** A new message from another member. */
+export interface UnreadMessage extends MessageSummary {
+  readonly message: MessageId;
+  /** The message mentions the user or replies to one of their messages. */
+  readonly isMention: boolean;
+  /** The message was sent while this peer was offline or partitioned. */
+  readonly isMissed: boolean;
+  /** The message is in a topic other than the selected one. */
+  readonly isInOtherTopic: boolean;
+}
+
+export interface IncomingMessagesDeps extends Pick<UnreadTrackerDeps, 'self' | 'topicReadState'> {
+  /** Whether others may have final messages that this peer lacks. */
+  readonly isBehind: () => boolean;
+  readonly isAdmin: (who: PersonKey) => boolean;
+  readonly listener: {
+    /** Called once for each new unread message from another member. */
+    readonly onUnread: (incoming: UnreadMessage) => void;
+    /** Another member has edited or deleted a message, or an admin has hidden one. */
+    readonly onCorrection: (correction: Correction) => void;
+  };
+}
+
+interface ConversationAccess {
+  readonly unread: UnreadTracker;
+  readonly authorOf: (message: MessageId) => Promise<PersonKey | null>;
+  readonly isPending: (message: MessageId) => boolean;
+  readonly showsTopic: (topic: TopicId | undefined) => boolean;
+  readonly isClosed: () => boolean;
+}
+
+export class IncomingMessages {
+  readonly #deps: IncomingMessagesDeps;
+  readonly #conversation: ConversationAccess;
+  /** Messages deleted since the group was opened, with the deleter. A deletion is valid only if it is the author's. */
+  readonly #deleted = new Map<MessageId, PersonKey>();
+  /** Messages that an admin has hidden since the group was opened. */
+  readonly #hidden = new Set<MessageId>();
+
+  constructor(deps: IncomingMessagesDeps, conversation: ConversationAccess) {
+    this.#deps = deps;
+    this.#conversation = conversation;
+  }
+
+  /** Reports another member's new message, edit, deletion or hiding. */
+  report(message: PendingMessage): void {
+    if (message.author === this.#deps.self) return;
+    const { changes, rows } = foldPending([message]);
+    for (const change of [...changes.values()].flat()) {
+      if (!isCorrection(change)) continue;
+      if (change.kind === 'hiding') {
+        // Final entries arrive here without a permission check.
+        if (!this.#deps.isAdmin(change.author)) continue;
+        if (change.isHidden) this.#hidden.add(change.message);
+        else this.#hidden.delete(change.message);
+      }
+      if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
+      this.#deps.listener.onCorrection(change);
+    }
+    for (const row of rows)
+      if (row.kind === 'text' && !this.#conversation.unread.isAlreadySeen(row.id))
+        void this.#reportText(row);
+  }
+
+  async #reportText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
+    const { author, id: message, re, sentAt } = row;
+    const { isBehind, self } = this.#deps;
+    // Age alone is not enough, because the author's clock may be slow.
+    const isMissed = isBehind() && wallNow() - sentAt > MISSED_AFTER_MS;
+    let isMention = isMentioned(row, self);
+    // The parent message may be outside the cached rows.
+    if (!isMention && re !== undefined)
+      isMention = (await this.#conversation.authorOf(re)) === self;
+    const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
+    const isMuted = !isMention && this.#deps.topicReadState().muted.includes(row.topic ?? '');
+    if (this.#conversation.isClosed() || isDeletedOrHidden || isMuted) return;
+    if (isMention && this.#conversation.isPending(message))
+      this.#conversation.unread.trackMention(message);
+    const text = messageSummaryOf(row);
+    const isInOtherTopic = !this.#conversation.showsTopic(row.topic);
+    this.#deps.listener.onUnread({
+      author,
+      message,
+      sentAt,
+      text,
+      isMention,
+      isMissed,
+      isInOtherTopic,
+    });
+  }
+}

@@ -1,0 +1,140 @@
+/**
+ * Syncs one group's read marks between the user's connected devices, even if read receipts are off. Offline devices get
+ * them in notes (state-notes.ts).
+ */
+import {
+  isCurrentMember,
+  type PeerId,
+  type PeerKey,
+  type PeerStatus,
+  type PendingMessage,
+  type Seq,
+} from '../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import type { ReadMarks } from './read-state.ts';
+import type { SessionContext } from '../session/session-context.ts';
+
+export interface ReadMarkSyncDeps {
+  /** Raises the local read marks to `marks`. False if none has changed. */
+  readonly raise: (marks: ReadMarks) => boolean;
+  /**
+   * After the user has read or written a message on another device, this is called with each new unread count, until nothing is unread
+   * or the user reads on this device.
+   */
+  readonly onReadElsewhere: (unread: number) => void;
+}
+
+export class ReadMarkSync {
+  readonly #session: SessionContext;
+  readonly #deps: ReadMarkSyncDeps;
+  /** The user's other connected devices, each with the last position that it was sent or has sent. */
+  #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
+  #ownDevices: ReadonlySet<PeerKey> = new Set();
+  #reportsReadElsewhere = false;
+  wasLastReadElsewhere = false;
+
+  constructor(session: SessionContext, deps: ReadMarkSyncDeps) {
+    this.#session = session;
+    this.#deps = deps;
+  }
+
+  get hasOtherDevice(): boolean {
+    return this.#ownDevices.size > 1;
+  }
+
+  get hasConnectedDevice(): boolean {
+    return this.#connected.size > 0;
+  }
+
+  onStatus(status: PeerStatus): void {
+    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
+    this.#ownDevices = new Set(own.map(({ key }) => key));
+    const near = status.peers.filter(
+      ({ connected, key }) => connected && this.#ownDevices.has(key),
+    );
+    this.#connected = new Map(
+      near.map(({ id, key }) => [key, this.#connected.get(key) ?? { id, knows: 0 }]),
+    );
+    this.#send();
+  }
+
+  onReadHere(): void {
+    this.wasLastReadElsewhere = false;
+    this.#reportsReadElsewhere = false;
+    this.#send();
+  }
+
+  /** Handles a read receipt. Those of other people are ignored. */
+  onReadReceipt(who: PeerKey, readTo: Seq): void {
+    if (!this.#ownDevices.has(who)) return;
+    const device = this.#connected.get(who);
+    if (device !== undefined) device.knows = Math.max(device.knows, readTo);
+    this.adopt({ readTo });
+  }
+
+  adopt(marks: ReadMarks): void {
+    if (!this.#deps.raise(marks)) return;
+    this.wasLastReadElsewhere = true;
+    this.#reportsReadElsewhere = true;
+    // Forwarded, because two phones are connected only through a computer.
+    this.#send();
+  }
+
+  /**
+   * The user's other devices: a message sent from one of them implies that the earlier messages were read. Empty in a group with
+   * topics, since a message in one topic implies nothing about the others.
+   */
+  #devicesImplyingRead(): ReadonlySet<PeerKey> {
+    // Entries can become final before the first status event.
+    const status = this.#session.lastStatus ?? this.#session.peer?.status();
+    if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
+    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
+    return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
+  }
+
+  /** Whether the user has written this pending text on another device. */
+  isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
+    const status = this.#session.lastStatus;
+    const isOwn = status !== null && author === selfOf(status);
+    return (
+      isOwn &&
+      payload.kind === 'text' &&
+      device !== status?.key &&
+      this.#devicesImplyingRead().has(device)
+    );
+  }
+
+  /** The newest text that the user has written on another device. */
+  lastSentElsewhereIn(entries: readonly Entry[]): Entry | undefined {
+    const devices = this.#devicesImplyingRead();
+    return entries.findLast(
+      (one) =>
+        one.kind === 'message' && devices.has(one.author) && payloadOf(one.body).kind === 'text',
+    );
+  }
+
+  /** The user has written a text on another device. */
+  onSentElsewhere(): void {
+    this.#reportsReadElsewhere = true;
+  }
+
+  /** Called after each count of unread messages, since a read mark may arrive before the messages that it covers. */
+  onCounted(count: () => number): void {
+    if (!this.#reportsReadElsewhere) return;
+    const unread = count();
+    this.#reportsReadElsewhere = unread > 0;
+    this.#deps.onReadElsewhere(unread);
+  }
+
+  #send(): void {
+    if (this.#connected.size === 0) return;
+    const seq = this.#session.settings?.readTo ?? 0;
+    for (const device of this.#connected.values()) {
+      if (device.knows >= seq) continue;
+      device.knows = seq;
+      this.#session.peer?.sendEphemeral({ kind: 'has-read', seq }, device.id);
+    }
+  }
+}

@@ -1,0 +1,134 @@
+/**
+ * The user's read state in one group: read positions, the selected topic and muted topics. It is persisted in the
+ * settings store, and the conversation counts unread messages from it.
+ */
+import type { GroupArgs, ReadStateHandlers } from '../../../shared/ipc/requests.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { GroupSettings } from '../settings-schema.ts';
+import { isDeepEqual } from '../../peer/deep-equal.ts';
+import type { SentElsewhere } from '../../peer/view/view-messages.ts';
+import type { SessionContext } from '../session/session-context.ts';
+
+/** How far the user has read: in the group, in each topic, and in each author's pending messages. */
+export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
+
+/** Merges two sets of read marks, keeping the higher mark of each key. Message ids are ordered by their authors' times. */
+function highest<Mark extends Seq | MessageId>(
+  known: Readonly<Record<string, Mark>>,
+  others: Readonly<Record<string, Mark>> = {},
+): Record<string, Mark> {
+  const isHigher = ([key, mark]: [string, Mark]): boolean => {
+    const before = known[key];
+    return before === undefined || mark > before;
+  };
+  return { ...known, ...Object.fromEntries(Object.entries(others).filter(isHigher)) };
+}
+
+export class ReadState implements ReadStateHandlers {
+  readonly #session: SessionContext;
+  readonly #onRead: () => void;
+
+  /** `onRead` is called when the user has read the group up to some position. */
+  constructor(session: SessionContext, onRead: () => void) {
+    this.#session = session;
+    this.#onRead = onRead;
+  }
+
+  /** While the group is being reopened, the sequence numbers on screen may belong to other messages by now. */
+  get #isRendererStale(): boolean {
+    const { attempt } = this.#session;
+    return attempt !== null && attempt.stage.kind !== 'shown';
+  }
+
+  markRead({ seq, topic }: GroupArgs<'markRead'>): null {
+    if (this.#isRendererStale) return null;
+    if (topic !== undefined) {
+      void this.#markReadIn(topic, seq);
+      return null;
+    }
+    this.#session.conversation?.unread.markRead(seq);
+    const readTo = Math.max(seq, this.#session.settings?.readTo ?? 0);
+    const newest = new Map<PersonKey, MessageId>();
+    for (const { author, id } of this.#session.conversation?.pending ?? []) newest.set(author, id);
+    const known = this.#session.settings?.readPending;
+    const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
+    this.#session.updateSettings({ readTo, ...((readPending ?? known) && { readPending }) });
+    this.#onRead();
+    return null;
+  }
+
+  async markPartlyRead({ pending, seq }: GroupArgs<'markPartlyRead'>): Promise<number | null> {
+    const conversation = this.#session.conversation;
+    if (conversation === null || this.#isRendererStale) return null;
+    const end = conversation.pending.findIndex(({ id }) => id === pending) + 1;
+    const read = conversation.pending.slice(0, end).map(({ author, id }) => [author, id] as const);
+    if (this.raise({ readTo: seq, readPending: Object.fromEntries(read) })) this.#onRead();
+    await conversation.unread.recount();
+    const unread = conversation.unread.inView;
+    return unread && unread.count + (unread.pending?.length ?? 0);
+  }
+
+  /** Merges read marks, such as those of another device; the higher mark wins. False if nothing has changed. */
+  raise(marks: ReadMarks): boolean {
+    const stored = this.#session.settings;
+    if (stored === null) return false;
+    const known = {
+      readTo: stored.readTo ?? 0,
+      readIn: stored.readIn ?? {},
+      readPending: stored.readPending ?? {},
+    };
+    const raised = {
+      readTo: Math.max(known.readTo, marks.readTo),
+      readIn: highest(known.readIn, marks.readIn),
+      readPending: highest(known.readPending, marks.readPending),
+    };
+    if (isDeepEqual(known, raised)) return false;
+    this.#session.updateSettings(raised);
+    this.#session.conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
+    return true;
+  }
+
+  /**
+   * Records the user's newest text from another device. Unlike a read mark it is not synced: that device may have been
+   * offline, and only it knows which messages it has shown.
+   */
+  trackSentElsewhere({ sentAt, seq }: SentElsewhere): void {
+    this.#session.updateSettings({ lastSentElsewhere: { sentAt, seq } });
+  }
+
+  /** Reading the last unread topic marks the whole group as read. */
+  async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
+    const conversation = this.#session.conversation;
+    if (conversation === null) return;
+    this.#session.updateSettings({ readIn: { ...this.#session.settings?.readIn, [topic]: seq } });
+    conversation.unread.markReadIn(topic);
+    await conversation.unread.recount();
+    const isAllRead =
+      conversation.unread.total.count + Object.keys(conversation.unread.byTopic).length === 0;
+    if (isAllRead && conversation === this.#session.conversation) this.markRead({ seq });
+  }
+
+  async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
+    this.#session.updateSettings({ topic: topic ?? undefined });
+    await this.#session.conversation?.show(topic);
+    return null;
+  }
+
+  async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
+    this.#session.store.muteTopic(this.#session.ref, topic, isMuted);
+    await this.#session.conversation?.unread.recount();
+    return null;
+  }
+
+  /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
+  rewindTo(after: Seq): void {
+    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#session.settings ?? {};
+    if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
+      this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
+    if (readTo !== null && readTo > after) this.#session.updateSettings({ readTo: after });
+    const kept = Object.entries(readIn).map(
+      ([topic, seq]) => [topic, Math.min(seq, after)] as const,
+    );
+    if (kept.length > 0) this.#session.updateSettings({ readIn: Object.fromEntries(kept) });
+  }
+}

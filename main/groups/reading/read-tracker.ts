@@ -1,0 +1,59 @@
+/** What the user has read in one group, here or on another device, and who hears of it: other members, own devices and the notifier. */
+import type { PendingMessage } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import type { Notifier } from '../notifier.ts';
+import type { PresenceTracker } from '../session/presence.ts';
+import { ReadMarkSync } from './read-mark-sync.ts';
+import { ReadState } from './read-state.ts';
+import type { SessionContext } from '../session/session-context.ts';
+
+export interface ReadTrackerDeps {
+  readonly notifier: Pick<Notifier, 'onRead'>;
+  readonly presence: Pick<PresenceTracker, 'onRead'>;
+}
+
+export class ReadTracker {
+  readonly state: ReadState;
+  readonly sync: ReadMarkSync;
+  readonly #session: SessionContext;
+
+  constructor(session: SessionContext, { notifier, presence }: ReadTrackerDeps) {
+    this.#session = session;
+    this.state = new ReadState(session, () => {
+      presence.onRead();
+      this.sync.onReadHere();
+      notifier.onRead(session.ref);
+      session.onCardChanged();
+    });
+    this.sync = new ReadMarkSync(session, {
+      raise: (marks) => this.state.raise(marks),
+      onReadElsewhere: (unread) => {
+        if (unread === 0) notifier.onRead(session.ref, 'elsewhere');
+        session.emit({ kind: 'read-elsewhere', payload: unread });
+      },
+    });
+  }
+
+  markAllRead(): void {
+    const seq = this.#session.conversation?.allTopics.seq;
+    if (seq !== undefined) this.state.markRead({ seq });
+  }
+
+  /** A text that the user has written on another device shows that the messages before it were read. */
+  trackFinal(entries: readonly Entry[]): void {
+    const sentElsewhere = this.sync.lastSentElsewhereIn(entries);
+    if (sentElsewhere === undefined) return;
+    this.state.trackSentElsewhere(sentElsewhere);
+    this.sync.onSentElsewhere();
+  }
+
+  trackPending(message: PendingMessage): void {
+    if (this.sync.isSentElsewhere(message)) this.sync.onSentElsewhere();
+  }
+
+  /** The conversation has counted its unread messages. */
+  onCounted(): void {
+    this.sync.onCounted(() => this.#session.conversation?.unread.total.count ?? 0);
+    this.#session.onCardChanged();
+  }
+}

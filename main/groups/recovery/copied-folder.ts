@@ -1,0 +1,27 @@
+/** Turns a copied data folder into a new device of the user, after an id conflict with the original. */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { selfOf } from '../../../shared/persons.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { rekeyFolder } from '../../peer/replica-host/membership/rekey.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { rejectionText, notReady } from '../error-text.ts';
+
+export async function rekeyCopy(
+  session: GroupSession,
+  settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
+): Promise<Result<null, PeerError>> {
+  const { lastStatus: last, phase, ref } = session;
+  const stored = settings.group(ref);
+  const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
+  if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);
+  const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
+  if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
+  await session.opener.stopPeer();
+  const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
+  if (!id.ok) return notReady(rejectionText(id.error));
+  settings.rememberGroup({ ...stored, id: id.value });
+  return ok(null);
+}

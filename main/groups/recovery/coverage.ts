@@ -1,0 +1,72 @@
+/** Computes which of the user's groups a recovery file can restore, and which groups could be covered by one. */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
+import {
+  type InviteView,
+  isAdmittedMember,
+  isCurrentMember,
+  isInviteUsable,
+} from '../../../shared/model.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { KnownRecoveryFile } from './recovery-store.ts';
+
+/**
+ * Why a recovery file could not restore this group, or null if it could. A restored device needs another device of the group to
+ * admit it and send it the history, and all other devices must support `FEATURE.devices`.
+ */
+export function obstacleToRecovery({ session, status }: OpenGroupSnapshot): UncoveredGroup | null {
+  const { name } = session.card();
+  const others = status.members.filter(
+    (member) => member.key !== status.key && isCurrentMember(member) && isAdmittedMember(member),
+  );
+  const hasMailbox = status.mailbox?.state === 'on';
+  if (!others.some(({ learner }) => learner !== true || hasMailbox)) return { name, why: 'alone' };
+  const members = membersWithout(FEATURE.devices, others).map((member) => member.name);
+  return members.length > 0 ? { name, why: 'too-old', members } : null;
+}
+
+/** The user's recovery invites that are still valid. */
+export function recoveryInvitesIn({ peer }: OpenGroupSnapshot): readonly InviteView[] {
+  const now = wallNow();
+  return peer.devices
+    .invites()
+    .filter((one) => one.device === 'recovery' && isInviteUsable(one, now));
+}
+
+export async function revokeRecoveryInvites(
+  running: OpenGroupSnapshot,
+  isMeant: (invite: string) => boolean,
+): Promise<void> {
+  for (const { key } of recoveryInvitesIn(running)) {
+    if (isMeant(key)) await running.peer.membership.revokeInvite({ invite: key });
+  }
+}
+
+export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: string): boolean {
+  return file?.groups[id]?.invites.includes(invite) === true;
+}
+
+/** Whether another file has replaced this one in a group, or an admin has revoked it. */
+export function isRevokedIn(file: KnownRecoveryFile, { origin, peer }: OpenGroupSnapshot): boolean {
+  const newest = file.groups[origin]?.invites.at(-1);
+  return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
+}
+
+/**
+ * The ids of the groups that the file restores, directly or through notes in other restored groups. `isIntact` says whether
+ * a group still has the user and the invite.
+ */
+export function restorableGroups(
+  file: KnownRecoveryFile,
+  isIntact: (id: string) => boolean,
+): ReadonlySet<string> {
+  const intact = Object.entries(file.groups).filter(([id]) => isIntact(id));
+  const reached = new Set(
+    intact.filter(([, { carriers }]) => carriers.length === 0).map(([id]) => id),
+  );
+  for (const carrier of reached) {
+    for (const [id, { carriers }] of intact) if (carriers.includes(carrier)) reached.add(id);
+  }
+  return reached;
+}

@@ -1,0 +1,115 @@
+/** Makes recovery files, and leaves recovery notes for the groups that the user has joined since the current file was made. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { hexOf } from '../../peer/bytes.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { secureRandomBytes } from '../../peer/keys/identity.ts';
+import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
+import { groupTitleOf, ownMemberOf } from '../group-card.ts';
+import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import { notReady } from '../error-text.ts';
+import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
+import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
+import { sealRecoveryNote } from './recovery-note.ts';
+import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
+
+/** How many other groups carry the note about a newer group. */
+const CARRIERS = 3;
+
+type Devices = Pick<OwnDevices, 'linked'>;
+
+export class FileMaker {
+  readonly #store: RecoveryStore;
+  readonly #devices: Devices;
+  /** The file that was made, until the user saves or discards it. */
+  #draft: KnownRecoveryFile | null = null;
+
+  constructor(store: RecoveryStore, devices: Devices) {
+    [this.#store, this.#devices] = [store, devices];
+  }
+
+  /** Makes a file. Earlier files stay valid until {@link keep} is called. */
+  async make(all: readonly OpenGroupSnapshot[]): Promise<Result<NewRecoveryFile, PeerError>> {
+    await this.discard(all);
+    const [secret, madeAt] = [secureRandomBytes(KEY_BYTES), wallNow()];
+    const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
+    const groups: RecoveryEntry[] = [];
+    this.#draft = draft;
+    for (const running of all.filter((one) => obstacleToRecovery(one) === null)) {
+      const made =
+        groups.length < RECOVERY_GROUPS_MAX ? await inviteTo(running, this.#devices) : null;
+      if (made === null) continue;
+      draft.groups[running.origin] = { invites: [made.invite], carriers: [] };
+      groups.push(made.entry);
+    }
+    if (groups.length === 0) return notReady(t.recovery.nothingToOpen);
+    const words = createRecoveryWords();
+    const content = { madeAt, secret: hexOf(secret), groups };
+    const text = await sealRecoveryFile(content, words, t.recovery.heading);
+    return ok({ text, words, opens: groups.map(({ title }) => title) });
+  }
+
+  /** Called once the user has saved the new file. Revokes all other files. */
+  async keep(all: readonly OpenGroupSnapshot[]): Promise<void> {
+    const draft = this.#draft;
+    if (draft === null) return;
+    [this.#store.data.file, this.#draft] = [draft, null];
+    this.#store.save();
+    for (const running of all)
+      await revokeRecoveryInvites(running, (key) => !holdsInvite(draft, running.origin, key));
+  }
+
+  async discard(all: readonly OpenGroupSnapshot[]): Promise<void> {
+    const draft = this.#draft;
+    if (draft === null) return;
+    this.#draft = null;
+    for (const running of all)
+      await revokeRecoveryInvites(running, (key) => holdsInvite(draft, running.origin, key));
+  }
+
+  /** Leaves a note with an invite to `newer` in groups that the file opens. */
+  async announce(
+    file: KnownRecoveryFile,
+    newer: OpenGroupSnapshot,
+    opened: readonly OpenGroupSnapshot[],
+  ): Promise<void> {
+    const isInFile = ({ origin }: OpenGroupSnapshot): number =>
+      Number(file.groups[origin]?.carriers.length === 0);
+    const carriers = rankedForDelivery(opened)
+      .toSorted((a, b) => isInFile(b) - isInFile(a))
+      .slice(0, CARRIERS);
+    const made = carriers.length === 0 ? null : await inviteTo(newer, this.#devices);
+    if (made === null) return;
+    const note = sealRecoveryNote(made.entry, file.box);
+    const stored: string[] = [];
+    for (const { origin, peer } of carriers) {
+      if ((await peer.notes.write('recovery', note, { to: [], boxes: [file.box] })).ok)
+        stored.push(origin);
+    }
+    if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
+    const invites = [...(file.groups[newer.origin]?.invites ?? []), made.invite];
+    file.groups[newer.origin] = { invites, carriers: stored };
+    this.#store.save();
+  }
+}
+
+async function inviteTo(
+  { session, origin, peer, status }: OpenGroupSnapshot,
+  devices: Devices,
+): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
+  const made = await peer.devices.makeInvite({ kind: 'recovery' });
+  if (!made.ok) return null;
+  const [title, name] = [
+    groupTitleOf(status) || session.card().name,
+    ownMemberOf(status)?.name ?? '',
+  ];
+  const [{ key, link }, offeredBy] = [
+    made.value,
+    [...(devices.linked?.offeredBy(session.ref) ?? [])],
+  ];
+  return { invite: key, entry: { group: origin, title, name, link, offeredBy } };
+}

@@ -1,0 +1,240 @@
+/** Answers the requests about the recovery file, and reconciles after each change in a group. */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { RecoveryPreview, RecoveryView } from '../../../shared/ipc/recovery.ts';
+import type { Answer, Args } from '../../../shared/ipc/requests.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { lazy } from '../../../shared/lazy.ts';
+import { isDeepEqual } from '../../peer/deep-equal.ts';
+import type { Logger } from '../../peer/logger.ts';
+import { Reconciler } from '../user/reconciler.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
+import type { GroupManager } from '../group-manager.ts';
+import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { notReady } from '../error-text.ts';
+import {
+  holdsInvite,
+  isRevokedIn,
+  obstacleToRecovery,
+  recoveryInvitesIn,
+  restorableGroups,
+  revokeRecoveryInvites,
+} from './coverage.ts';
+import type { FileMaker } from './file-maker.ts';
+import { openRecoveryStore, type RecoveryStore } from './recovery-store.ts';
+import type { Restorer } from './restorer.ts';
+
+export interface RecoveryDeps {
+  readonly manager: GroupManager;
+  readonly settings: SettingsStore;
+  readonly devices: Pick<OwnDevices, 'joinGroups' | 'linked' | 'withholdGroups'>;
+  readonly logger: Logger;
+}
+
+export class RecoveryService {
+  readonly #deps: RecoveryDeps;
+  readonly #store: RecoveryStore;
+  readonly #reconciler: Reconciler;
+  /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
+  readonly #maker: () => Promise<FileMaker>;
+  readonly #restorer: () => Promise<Restorer>;
+  #view: RecoveryView | null = null;
+  /** A new recovery file has been made but not saved yet. A restore would mistake its invites for a thief's. */
+  #isMaking = false;
+
+  constructor(deps: RecoveryDeps) {
+    const store = openRecoveryStore(deps.settings, deps.logger);
+    [this.#deps, this.#store] = [deps, store];
+    this.#reconciler = new Reconciler({
+      reconcile: () => this.#reconcileNow(),
+      save: () => {
+        store.save();
+        this.#updateView();
+      },
+      logger: deps.logger,
+    });
+    this.#maker = lazy(
+      async () => new (await import('./file-maker.ts')).FileMaker(store, deps.devices),
+    );
+    this.#restorer = lazy(
+      async () => new (await import('./restorer.ts')).Restorer({ ...deps, store }),
+    );
+  }
+
+  get view(): RecoveryView | null {
+    return this.#view;
+  }
+
+  /** Whether a restore is under way. */
+  get isWaiting(): boolean {
+    return this.#store.data.restoring !== null;
+  }
+
+  reconcile(): void {
+    this.#reconciler.reconcile();
+  }
+
+  checkRecovery(): null {
+    this.reconcile();
+    return null;
+  }
+
+  onOpenFailed(link: string): void {
+    if (this.isWaiting)
+      void this.#reconciler.command(async () => (await this.#restorer()).onOpenFailed(link));
+  }
+
+  makeRecoveryFile(): Promise<Answer<'makeRecoveryFile'>> {
+    return this.#reconciler.command(async () => {
+      const made = await (await this.#maker()).make(this.#all());
+      this.#isMaking = made.ok;
+      return made;
+    });
+  }
+
+  async keepRecoveryFile({ isKept }: Args<'keepRecoveryFile'>): Promise<null> {
+    await this.#reconciler.command(async () => {
+      const maker = await this.#maker();
+      await (isKept ? maker.keep(this.#all()) : maker.discard(this.#all()));
+      this.#isMaking = false;
+    });
+    return null;
+  }
+
+  async revokeRecoveryFiles({ keepsOwn }: Args<'revokeRecoveryFiles'>): Promise<null> {
+    await this.#reconciler.command(async () => {
+      const { data } = this.#store;
+      if (!keepsOwn) data.file = null;
+      for (const running of this.#all()) {
+        await revokeRecoveryInvites(running, (key) => !holdsInvite(data.file, running.origin, key));
+      }
+    });
+    return null;
+  }
+
+  async dismissRecoveryNotice({ note }: Args<'dismissRecoveryNotice'>): Promise<null> {
+    await this.#reconciler.command(() => {
+      if (note === 'offer') this.#store.data.isOfferDismissed = true;
+      else this.#store.data.refused = [];
+    });
+    return null;
+  }
+
+  async readRecoveryFile({
+    file,
+    words,
+  }: Args<'readRecoveryFile'>): Promise<Result<RecoveryPreview | null, PeerError>> {
+    const { previewRecoveryFile } = await import('./file-preview.ts');
+    return previewRecoveryFile(file, words);
+  }
+
+  async restoreFromFile({
+    file,
+    retires,
+    words,
+  }: Args<'restoreFromFile'>): Promise<Answer<'restoreFromFile'>> {
+    const { unlockRecoveryFile } = await import('./file-preview.ts');
+    const content = await unlockRecoveryFile(file, words);
+    if (!content.ok) return content;
+    return this.#reconciler.command(async () => {
+      const isIn = new Set(this.#all().map(({ origin }) => origin));
+      if (content.value.groups.every(({ group }) => isIn.has(group)))
+        return notReady(t.recovery.restore.isIn);
+      const { devices, manager } = this.#deps;
+      const restorer = await this.#restorer();
+      const isOwn = restorer.isOwn(content.value, this.#all());
+      if (!isOwn && !(await devices.withholdGroups()))
+        return notReady(t.devices.request.alreadyLinked);
+      const withheld = isOwn
+        ? ((this.#store.data.file ?? this.#store.data).withheld ?? [])
+        : manager.list().map(({ ref }) => ref);
+      const isStored = await restorer.begin(content.value, retires, withheld);
+      return isStored ? ok(null) : notReady(t.recovery.restore.notSaved);
+    });
+  }
+
+  reopenAsNewDevice({
+    group: ref,
+  }: Args<'reopenAsNewDevice'>): Promise<Answer<'reopenAsNewDevice'>> {
+    return this.#reconciler.command(async () => {
+      const session = this.#deps.manager.get(ref);
+      if (session === null) return notReady(t.errors.notOpen);
+      const adopted = await (
+        await import('./copied-folder.ts')
+      ).rekeyCopy(session, this.#deps.settings);
+      if (!adopted.ok) return adopted;
+      // The device id is renewed only once, not for each group.
+      if (this.#store.data.isCopy !== true) this.#deps.devices.linked?.renewId();
+      this.#store.data.isCopy = true;
+      // If that fails, the group's card says why.
+      await session.opener.reopen();
+      return adopted;
+    });
+  }
+
+  #all(): readonly OpenGroupSnapshot[] {
+    return allOpenSnapshots(this.#deps.manager);
+  }
+
+  /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
+  #reach(all: readonly OpenGroupSnapshot[]): ReadonlySet<string> {
+    const { manager, settings } = this.#deps;
+    const { file } = this.#store.data;
+    if (file === null) return new Set();
+    const kept = settings
+      .groups()
+      .filter(({ ref }) => manager.get(ref)?.hasMembershipEnded === false);
+    return restorableGroups(
+      file,
+      (id) =>
+        kept.some(({ group }) => group === id) &&
+        !all.some((one) => one.origin === id && isRevokedIn(file, one)),
+    );
+  }
+
+  async #reconcileNow(): Promise<void> {
+    if (this.#deps.manager.hasEnded) return;
+    if (this.isWaiting && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
+    const { file, restoring } = this.#store.data;
+    if (file === null) return;
+    const all = this.#all();
+    const reach = this.#reach(all);
+    const opened = all.filter(
+      (one) => reach.has(one.origin) && obstacleToRecovery(one)?.why !== 'alone',
+    );
+    for (const running of all) {
+      // During a restore, a missing carrier group may still arrive.
+      const isCovered = reach.has(running.origin) || running.origin in (restoring?.groups ?? {});
+      if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
+      if (file.withheld?.includes(running.session.ref) === true) continue;
+      if (opened.length > 0) await (await this.#maker()).announce(file, running, opened);
+    }
+  }
+
+  #updateView(): void {
+    const { manager } = this.#deps;
+    if (manager.hasEnded) return;
+    const { file, isOfferDismissed, refused } = this.#store.data;
+    const all = this.#all();
+    const reach = this.#reach(all);
+    const namesOf = (groups: readonly OpenGroupSnapshot[]): string[] =>
+      groups.map(({ session }) => session.card().name).sort();
+    const opens = namesOf(all.filter(({ origin }) => reach.has(origin)));
+    const view: RecoveryView = {
+      file: file === null || reach.size === 0 ? null : { madeAt: file.madeAt, opens },
+      coverable: namesOf(all.filter((one) => obstacleToRecovery(one) === null)),
+      uncovered: all
+        .flatMap((one) => obstacleToRecovery(one) ?? [])
+        .sort((a, b) => (a.name < b.name ? -1 : 1)),
+      hasOtherFiles: all.some((one) =>
+        recoveryInvitesIn(one).some(({ key }) => !holdsInvite(file, one.origin, key)),
+      ),
+      isOfferDismissed,
+      refused: [...refused],
+    };
+    if (isDeepEqual(view, this.#view)) return;
+    this.#view = view;
+    manager.changed();
+  }
+}

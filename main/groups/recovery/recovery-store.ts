@@ -1,0 +1,68 @@
+/** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds no secret. */
+import * as v from 'valibot';
+import { JsonDocument } from '../../peer/json-document.ts';
+import type { Logger } from '../../peer/logger.ts';
+import type { SettingsStore } from '../settings-store.ts';
+
+const covered = v.object({
+  /** The keys of the recovery invites that the file has, or can find. */
+  invites: v.array(v.string()),
+  /** The groups that carry the note with the newest invite; none if the file itself has it. */
+  carriers: v.array(v.string()),
+});
+
+const file = v.object({
+  madeAt: v.number(),
+  /** The recovery file's X25519 public key, hex. */
+  box: v.string(),
+  /** By group id. */
+  groups: v.record(v.string(), covered),
+  /** The refs of the groups that were here before a restore. The file may be a stranger's, so these groups are never added to it. */
+  withheld: v.optional(v.array(v.string())),
+});
+
+const restoring = v.object({
+  since: v.number(),
+  /** The file's X25519 private key, hex. It is kept until every group's notes have been read. */
+  secret: v.string(),
+  retires: v.boolean(),
+  /** By group id. `invite` is the key of the invite that this device comes with. */
+  groups: v.record(
+    v.string(),
+    v.object({ title: v.string(), invite: v.string(), isDone: v.boolean() }),
+  ),
+});
+
+const schema = v.object({
+  file: v.nullable(file),
+  restoring: v.nullable(restoring),
+  /** The titles of the groups that have refused the file, until the user has seen that. */
+  refused: v.array(v.string()),
+  isOfferDismissed: v.boolean(),
+  /** This data began as a copy of another device's, and has an id of its own by now. */
+  isCopy: v.optional(v.boolean()),
+  /** Stands in for `file.withheld` after that was lost to damage: all groups that this device had at that time. */
+  withheld: v.optional(v.array(v.string())),
+});
+
+export type KnownRecoveryFile = v.InferOutput<typeof file>;
+export type Restoring = v.InferOutput<typeof restoring>;
+export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
+
+/** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
+export function openRecoveryStore(
+  settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
+  logger: Logger,
+): RecoveryStore {
+  const { damage, folder } = settings;
+  const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
+  return new JsonDocument<v.InferOutput<typeof schema>>({
+    folder,
+    name: 'recovery.json',
+    schema,
+    empty,
+    damage,
+    logger,
+    cautious: () => ({ ...empty, withheld: settings.refs() }),
+  });
+}

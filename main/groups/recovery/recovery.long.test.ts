@@ -1,0 +1,216 @@
+import { cpSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
+import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { until, valueOf } from '../../peer/replica-host/testing/peers.ts';
+import { TestApp } from '../devices/testing/apps.ts';
+import { meet, peerIn } from '../direct/testing/chats.ts';
+
+const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
+
+async function makeFile(app: TestApp) {
+  const { text, words } = valueOf(await app.recovery.makeRecoveryFile());
+  await app.recovery.keepRecoveryFile({ isKept: true });
+  for (const group of app.groupNames) await app.untilSettled(group);
+  return { file: Buffer.from(text), words: words.join(' ') };
+}
+
+async function restored(
+  name: string,
+  saved: { file: Uint8Array; words: string },
+): Promise<TestApp> {
+  const app = await TestApp.open(name);
+  valueOf(await app.recovery.restoreFromFile({ ...saved, retires: true }));
+  return app;
+}
+
+/** The keys of the current devices of `app`'s user, as `witness` sees them. */
+function devicesAt(witness: TestApp, app: TestApp, group: string): readonly string[] {
+  const devices = devicesOf(selfOf(app.status(group)), witness.status(group).members);
+  return devices.filter(isCurrentMember).map(({ key }) => key);
+}
+
+const untilOnlyDevice = (witness: TestApp, app: TestApp, group: string) =>
+  until(() => expect(devicesAt(witness, app, group)).toEqual([app.status(group).key]));
+
+test('a file is used twice and finds a newer group; each time the earlier device is out, and the dead disk is refused', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ben, ada);
+  await ada.say('Choir', 'before the lake');
+  const saved = await makeFile(ada);
+  await meet('Chess', ben, ada);
+  await until(() => expect(ada.recovery.view()?.file?.opens).toEqual(['Chess', 'Choir']));
+  await ada.untilSettled('Chess', 'Choir');
+  const [person, keys] = [selfOf(ada.status('Choir')), new Set([ada.status('Choir').key])];
+  await ada.kill();
+
+  for (const name of ['second', 'third']) {
+    const fresh = await restored(name, saved);
+    expect(valueOf(await fresh.recovery.readRecoveryFile(saved))?.opens).toEqual(['Choir']);
+    for (const group of ['Choir', 'Chess']) await untilOnlyDevice(ben, fresh, group);
+    await fresh.untilSettled('Choir', 'Chess');
+    expect([selfOf(fresh.status('Choir')), fresh.people('Choir')]).toEqual([
+      person,
+      ['Ada', 'Ben'],
+    ]);
+    await until(() => expect(fresh.texts('Choir')).toEqual(['before the lake']));
+    // The lost device's thief could have written the note about Chess.
+    const isUntrusted = (group: string) => fresh.devices.isUntrusted(fresh.group(group).ref);
+    expect([isUntrusted('Choir'), isUntrusted('Chess')]).toEqual([false, true]);
+    keys.add(fresh.status('Choir').key);
+    await fresh.kill();
+  }
+  expect(keys.size).toBe(3);
+
+  await ada.start();
+  await until(() => expect(ada.groupNames).toEqual([]));
+});
+
+test('if the dead vote is needed, the restored device goes on without it, as the admin that it was', async () => {
+  const now = performance.now.bind(performance);
+  // Registered first, so it runs after the apps have closed: their clock must not go back.
+  onTestFinished(() => void vi.restoreAllMocks());
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ada, ben);
+  const saved = await makeFile(ada);
+  await until(() => expect(ben.status('Choir').commit).toBe(ada.status('Choir').commit));
+  await ada.kill();
+  await until(() => expect(ben.status('Choir').established).toBe(false));
+
+  const fresh = await restored('second', saved);
+  await untilOnlyDevice(ben, fresh, 'Choir');
+  await fresh.say('Choir', 'back');
+  expect(fresh.status('Choir').established).toBe(false);
+  valueOf(await fresh.group('Choir').forkGroup({ how: 'create' }));
+  // Ben is asked once he has missed the quorum for a while.
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + 15_000);
+  await until(() => expect(ben.group('Choir').phase).toHaveProperty('forkedBy'));
+  valueOf(await ben.group('Choir').forkGroup({ how: 'follow' }));
+  await Promise.all([fresh.untilSettled('Choir'), ben.untilSettled('Choir')]);
+  await until(() => expect(ben.texts('Choir')).toEqual(['back']));
+  expect(
+    ben
+      .status('Choir')
+      .members.filter(({ admin }) => admin)
+      .map(({ key }) => key),
+  ).toEqual([fresh.status('Choir').key]);
+
+  // The group has another id now.
+  await fresh.kill();
+  await untilOnlyDevice(ben, await restored('third', saved), 'Choir');
+});
+
+test('a restore ends a thief’s file and devices, and a replaced file says that it is refused', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ben, ada);
+  const replaced = await makeFile(ada);
+  const saved = await makeFile(ada);
+  const { link } = valueOf(await peerIn(ada, 'Choir').devices.makeInvite({ kind: 'recovery' }));
+  const thief = await TestApp.open('thief');
+  await thief.devices.joinGroups([{ group: ada.card('Choir').group, invite: link, name: 'Ada' }]);
+  await thief.untilSettled('Choir');
+
+  const late = await restored('late', replaced);
+  await until(() => expect(late.recovery.view()?.refused).toEqual(['Choir']));
+  const owner = await restored('owner', saved);
+  await untilOnlyDevice(ben, owner, 'Choir');
+  await until(() =>
+    expect(
+      peerIn(owner, 'Choir')
+        .devices.invites()
+        .map(({ isRevoked }) => isRevoked),
+    ).toEqual([true, false, true]),
+  );
+  expect(await owner.recovery.restoreFromFile({ ...saved, retires: true })).toMatchObject({
+    error: { message: t.recovery.restore.isIn },
+  });
+});
+
+test('a file that is not saved changes nothing, and one does not bring back a group that the user has left', async () => {
+  const [ada, ben] = await openApps('Ada', 'Ben');
+  await meet('Choir', ben, ada);
+  await meet('Chess', ben, ada);
+  const saved = await makeFile(ada);
+  valueOf(await ada.recovery.makeRecoveryFile());
+  await ada.recovery.keepRecoveryFile({ isKept: false });
+  expect(ada.recovery.view()).toMatchObject({
+    file: { opens: ['Chess', 'Choir'] },
+    hasOtherFiles: false,
+  });
+  await ada.session.leaveGroup({ group: ada.group('Chess').ref });
+  await until(() => expect(ben.people('Chess')).toEqual(['Ben']));
+  await ada.kill();
+
+  const fresh = await restored('second', saved);
+  await untilOnlyDevice(ben, fresh, 'Choir');
+  await until(() =>
+    expect(ben.status('Chess').members.filter(({ departed }) => departed)).toHaveLength(2),
+  );
+  expect(fresh.groupNames).toEqual(['Choir']);
+});
+
+test('a copy of the folder that meets its original goes on as another device of the same person', async () => {
+  const [ada, ben, copy] = await openApps('Ada', 'Ben', 'copy');
+  await meet('Choir', ben, ada);
+  await ada.say('Choir', 'one');
+  // So that the copy has the device's id too.
+  await ada.devices.renameDevice({ name: 'laptop' });
+  await Promise.all([ada.quit(), copy.quit()]);
+  cpSync(ada.root, copy.root, { recursive: true });
+  await ada.start();
+  await ada.untilSettled('Choir');
+  await ada.say('Choir', 'two');
+
+  await copy.start();
+  const [group] = copy.manager.list();
+  await until(() =>
+    expect(group.phase).toMatchObject({ kind: 'ended', error: { code: 'ID_IN_USE' } }),
+  );
+  valueOf(await copy.recovery.reopenAsNewDevice({ group: group.ref }));
+  await copy.untilSettled('Choir');
+  await copy.say('Choir', 'three');
+  await until(() => expect(ada.texts('Choir')).toEqual(['one', 'two', 'three']));
+  await ada.say('Choir', 'four');
+  await until(() => expect(copy.texts('Choir')).toEqual(['one', 'two', 'three', 'four']));
+  expect(devicesAt(ben, copy, 'Choir').toSorted()).toEqual(
+    [ada, copy].map((app) => app.status('Choir').key).sort(),
+  );
+  expect(ben.people('Choir')).toEqual(['Ada', 'Ben']);
+  await until(() =>
+    expect([ada.deviceNames, copy.deviceNames]).toEqual([
+      ['laptop', 'copy'],
+      ['copy', 'laptop'],
+    ]),
+  );
+});
+
+test.each(['original', 'copy'])(
+  'an old copy never runs beside its original with the same key, if the %s starts first',
+  async (first) => {
+    const [ada, ben, copy] = await openApps('Ada', 'Ben', 'copy');
+    await meet('Choir', ben, ada);
+    await Promise.all([ada.quit(), copy.quit()]);
+    cpSync(ada.root, copy.root, { recursive: true });
+    // An election that the copy has missed.
+    await ben.quit();
+    await Promise.all([ada.start(), ben.start()]);
+    await ada.untilSettled('Choir');
+    await ada.say('Choir', 'one');
+    await ada.untilSettled('Choir');
+    await ada.quit();
+
+    const [earlier, later] = first === 'copy' ? [copy, ada] : [ada, copy];
+    await earlier.start();
+    await earlier.untilSettled('Choir');
+    await later.start();
+    const [group] = later.manager.list();
+    await until(() =>
+      expect(group.phase).toMatchObject({ kind: 'ended', error: { code: 'ID_IN_USE' } }),
+    );
+    valueOf(await later.recovery.reopenAsNewDevice({ group: group.ref }));
+    await later.untilSettled('Choir');
+    await until(() => expect(earlier.view.list).toHaveLength(2));
+    expect(ben.people('Choir')).toEqual(['Ada', 'Ben']);
+  },
+);

@@ -1,0 +1,174 @@
+/**
+ * Restores from a recovery file. This device joins each group as a new device with fresh keys, discovers groups that are newer than the
+ * file from recovery notes, and retires the user's earlier devices, which thereby stop being voters.
+ */
+import { DAY_MS } from '../../../shared/durations.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { isCurrentMember, isLive, type MemberDevice } from '../../../shared/model.ts';
+import { devicesOf, personOf, selfOf } from '../../../shared/persons.ts';
+import { bytesOfHex } from '../../peer/bytes.ts';
+import { wallNow } from '../../peer/clock.ts';
+import { parseDeviceLink } from '../../peer/keys/invite.ts';
+import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
+import { withProvenance } from '../devices/device-note.ts';
+import type { OwnDevices } from '../devices/own-devices.ts';
+import { ownMemberOf } from '../group-card.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
+import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
+import { openRecoveryNote } from './recovery-note.ts';
+import type { RecoveryStore, Restoring } from './recovery-store.ts';
+
+/** How long the file's private key stays on this device at most, in case a group never answers; milliseconds. */
+const RESTORING_MS = 30 * DAY_MS;
+
+export interface RestorerDeps {
+  readonly devices: Pick<OwnDevices, 'joinGroups'>;
+  readonly manager: Pick<GroupManager, 'leavePermanently'>;
+  readonly store: RecoveryStore;
+}
+
+export class Restorer {
+  readonly #deps: RestorerDeps;
+
+  constructor(deps: RestorerDeps) {
+    this.#deps = deps;
+  }
+
+  /** Starts a restore. False if it could not be saved. */
+  async begin(
+    { groups, madeAt, secret }: RecoveryContent,
+    retires: boolean,
+    withheld: GroupRef[],
+  ): Promise<boolean> {
+    const { data } = this.#deps.store;
+    data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
+    data.restoring = { since: wallNow(), secret, retires, groups: {} };
+    data.refused = [];
+    return this.#join(groups, []);
+  }
+
+  /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
+  isOwn({ groups }: RecoveryContent, all: readonly OpenGroupSnapshot[]): boolean {
+    const held = new Set(groups.map(({ link }) => inviteIn(link)));
+    return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
+  }
+
+  /** Takes each group one step further. */
+  async advance(all: readonly OpenGroupSnapshot[]): Promise<void> {
+    const { data } = this.#deps.store;
+    const { restoring } = data;
+    if (restoring === null) return;
+    for (const running of all) {
+      const step = restoring.groups[running.origin];
+      if (step?.isDone === false)
+        step.isDone = await this.#tryFinishIn(running, step.invite, restoring);
+    }
+    const isOver = Math.abs(wallNow() - restoring.since) > RESTORING_MS;
+    if (isOver || Object.values(restoring.groups).every(({ isDone }) => isDone))
+      data.restoring = null;
+  }
+
+  /** A group has refused the join with this link. */
+  onOpenFailed(link: string): void {
+    const { data } = this.#deps.store;
+    for (const step of Object.values(data.restoring?.groups ?? {})) {
+      if (step.isDone || step.invite !== inviteIn(link)) continue;
+      step.isDone = true;
+      data.refused.push(step.title);
+    }
+  }
+
+  async #join(entries: readonly RecoveryEntry[], carriers: readonly string[]): Promise<boolean> {
+    const { devices, store } = this.#deps;
+    const { file, restoring } = store.data;
+    if (restoring === null) return false;
+    // Of several notes about one group, the last has the newest addresses.
+    const newest = new Map(entries.map((entry) => [entry.group, entry]));
+    const offers = [];
+    for (const { group, link, name, offeredBy, title } of newest.values()) {
+      const invite = group in restoring.groups ? null : inviteIn(link);
+      if (invite === null) continue;
+      restoring.groups[group] = { title, invite, isDone: false };
+      // The user may have made another file meanwhile.
+      const isSameFile = file?.box === x25519PublicKeyOf(bytesOfHex(restoring.secret));
+      if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
+      offers.push({ group, invite: link, name, offeredBy });
+    }
+    return offers.length === 0 || ((await devices.joinGroups(offers)) && store.save());
+  }
+
+  /** Resolves with whether nothing is left to do in this group. */
+  async #tryFinishIn(
+    running: OpenGroupSnapshot,
+    cameWith: string,
+    restoring: Restoring,
+  ): Promise<boolean> {
+    const { session, origin, peer, status } = running;
+    const self = ownMemberOf(status);
+    if (self === null || status.commit === 0 || status.progress !== null) return false;
+    const near = status.peers.filter(isLive);
+    // A peer's commit index is 0 until it has reported one.
+    const hasPeersCommit =
+      near.length > 0 && near.every(({ commit }) => commit > 0 && commit <= status.commit);
+    // Without a quorum, a note may still wait at an absent member.
+    const isCaughtUp = hasPeersCommit && status.established;
+    await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [origin]);
+    // This device was in the group before, unless its admission is still to come.
+    if (self.invitedWith !== cameWith) return isCaughtUp && status.lists.flat().includes(status.id);
+    const earlier = devicesOf(selfOf(status), status.members).filter(({ key }) => key !== self.key);
+    if (
+      hasPeersCommit &&
+      earlier.length > 0 &&
+      earlier.every(({ departed }) => departed === true)
+    ) {
+      // The user has left the group since the file was made.
+      await this.#deps.manager.leavePermanently(session);
+      return true;
+    }
+    if (!restoring.retires) return isCaughtUp;
+    for (const { key } of earlier.filter((device) => isLost(device, self, earlier))) {
+      await peer.devices.retire({ device: key, isLost: true });
+    }
+    // A thief may have made a file too.
+    const own = [cameWith, ...(this.#deps.store.data.file?.groups[origin]?.invites ?? [])];
+    await revokeRecoveryInvites(running, (key) => !own.includes(key));
+    return isCaughtUp;
+  }
+}
+
+function inviteIn(link: string): string | null {
+  const parsed = parseDeviceLink(link);
+  return parsed.ok ? parsed.value.ticket.invite.key : null;
+}
+
+/** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */
+async function newerGroupsIn(
+  { peer, status }: OpenGroupSnapshot,
+  secret: Uint8Array,
+): Promise<RecoveryEntry[]> {
+  const notes = await peer.notes.read('recovery', { secret });
+  return notes
+    .filter(({ author }) => personOf(author, status.members) === selfOf(status))
+    .flatMap(({ author, content }) => {
+      const entry = openRecoveryNote(content, secret);
+      return entry === null ? [] : withProvenance(author, entry);
+    });
+}
+
+/** A device counts as lost unless it descends from this device, or from a later restore of the same file. */
+function isLost(
+  device: MemberDevice,
+  self: MemberDevice,
+  others: readonly MemberDevice[],
+): boolean {
+  if (!isCurrentMember(device)) return false;
+  for (let at: MemberDevice | undefined = device; at !== undefined;) {
+    const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = at;
+    if (linkedBy === self.key) return false;
+    if (invitedWith === self.invitedWith) return linkedAt < (self.linkedAt ?? Infinity);
+    at = others.find(({ key }) => key === linkedBy);
+  }
+  return true;
+}

@@ -1,0 +1,64 @@
+/** Passes the events of one group's conversation to the windows and the notifier. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { notificationLevelAt } from '../../../shared/mute.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { ConversationListener } from '../conversation.ts';
+import { newestMessageOf } from '../group-card.ts';
+import type { NotifiableMessage, Notifier } from '../notifier.ts';
+import type { OverviewState } from '../overview/overview-state.ts';
+import type { ReadTracker } from '../reading/read-tracker.ts';
+import type { GroupSettings } from '../settings-schema.ts';
+import type { SessionContext } from './session-context.ts';
+
+export interface ConversationListenerDeps {
+  readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
+  readonly overview: OverviewState;
+  readonly readTracker: ReadTracker;
+}
+
+/** The listener for the session's current attempt. */
+export function createConversationListener(
+  session: SessionContext,
+  { notifier, overview, readTracker }: ConversationListenerDeps,
+): ConversationListener {
+  const { attempt, emit, ref } = session;
+  return {
+    onRowsChanged: (change) => {
+      // The windows may show the conversation of an earlier or later attempt.
+      if (attempt !== session.attempt || attempt?.stage.kind !== 'shown') return;
+      emit({ kind: 'rows-changed', payload: change });
+      overview.onActivity(session.conversation?.newest ?? null);
+    },
+    onCounted: () => readTracker.onCounted(),
+    onUnread: ({ isInOtherTopic, isMention, isMissed, message, ...unread }) => {
+      const [summary, settings] = [newestMessageOf(unread, session.lastStatus), session.settings];
+      if (summary === null || settings === null) return;
+      overview.onReceived({ isMention });
+      notifier.onMessage({
+        ...notificationFieldsOf(settings),
+        message,
+        author: summary.author,
+        by: unread.author,
+        text: summary.text,
+        isMention,
+        isMissed,
+        ...(isInOtherTopic && { isInOtherTopic }),
+        ...(readTracker.sync.hasConnectedDevice && { hasOtherDeviceOnline: true }),
+      });
+    },
+    onListNotice: (notice) => {
+      const settings = session.settings;
+      if (settings !== null) notifier.onListNotice(notificationFieldsOf(settings), notice);
+      emit({ kind: 'list-notice', payload: notice });
+    },
+    onCorrection: (correction) => notifier.onCorrection(ref, correction),
+  };
+}
+
+function notificationFieldsOf(
+  settings: GroupSettings,
+): Pick<NotifiableMessage, 'notificationLevel' | 'group' | 'title'> {
+  const { ref, title } = settings;
+  const notificationLevel = notificationLevelAt(settings, wallNow());
+  return { group: ref, title: title === '' ? t.common.newGroup : title, notificationLevel };
+}

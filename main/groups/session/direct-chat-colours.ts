@@ -1,0 +1,31 @@
+/** The two colours of a direct chat. This device stores them outside the log, so that they are known before the chat opens. */
+import type { ChatColours } from '../../../shared/ipc/contract.ts';
+import { isDeepEqual } from '../../peer/deep-equal.ts';
+import type { SessionContext } from './session-context.ts';
+
+export class DirectChatColours {
+  readonly #session: SessionContext;
+  /** Cached because the stored join that holds the colours may be removed first. */
+  #colours: ChatColours | undefined;
+
+  constructor(session: SessionContext) {
+    this.#session = session;
+  }
+
+  /** Undefined unless the group is a direct chat. */
+  get colours(): ChatColours | undefined {
+    const { ref, settings, store } = this.#session;
+    this.#colours ??= (settings ?? store.joins().find((join) => join.ref === ref))?.colours;
+    return this.#colours;
+  }
+
+  setColours(colours: ChatColours): void {
+    const { onCardChanged, store } = this.#session;
+    const isNew = !isDeepEqual(colours, this.colours);
+    const join = store.joins().find(({ ref }) => ref === this.#session.ref);
+    this.#colours = colours;
+    this.#session.updateSettings({ colours });
+    if (isNew && join !== undefined) store.rememberJoin({ ...join, colours });
+    if (isNew) onCardChanged();
+  }
+}

@@ -1,0 +1,230 @@
+/** One of the user's groups. It constructs and connects the group's parts, and answers the requests about the group as a whole. */
+import type { Finding } from '../../../shared/diagnostics/findings.ts';
+import type {
+  FormError,
+  GroupCard,
+  GroupRef,
+  GroupSnapshot,
+  PresenceView,
+} from '../../../shared/ipc/contract.ts';
+import type { GroupArgs, GroupHandlers } from '../../../shared/ipc/requests.ts';
+import { isLive, type PeerError, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/result.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { Logger } from '../../peer/logger.ts';
+import type { ViewClient } from '../../peer/view/views.ts';
+import { ClockOffsets } from './clock-offsets.ts';
+import { EMPTY_CONVERSATION_VIEW } from '../conversation.ts';
+import { DirectChatColours } from './direct-chat-colours.ts';
+import { EarlyMessages } from '../drafts/early-messages.ts';
+import { createConversationListener } from './conversation-listener.ts';
+import { PeerEventHandler } from './peer-event-handler.ts';
+import { groupCardOf, ownMemberOf } from '../group-card.ts';
+import { GroupOpener, type GroupOpenerDeps } from '../opening/group-opener.ts';
+import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
+import type { Notifier } from '../notifier.ts';
+import { OverviewState } from '../overview/overview-state.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
+import { PresenceTracker } from './presence.ts';
+import { ReachabilityRequests } from './reachability.ts';
+import { ReadTracker } from '../reading/read-tracker.ts';
+import { SessionContext, type SessionContextDeps } from './session-context.ts';
+import { TraceSharing } from './trace-sharing.ts';
+import { TurnedAwayList } from './turned-away.ts';
+import { hasRecipients } from '../unreplicated.ts';
+import { openConversation } from './open-conversation.ts';
+import { OpenGroup } from '../open-group/open-group.ts';
+
+export interface GroupSessionDeps extends SessionContextDeps {
+  readonly openPeerHandle: PeerOpener<PeerHandle>;
+  readonly views: Pick<ViewClient, 'open'>;
+  readonly logger: Logger;
+  /** The URL of the site, which the user may change; null if there is none. */
+  readonly site: () => string | null;
+  readonly notifier: Omit<Notifier, 'onChatInvitation' | 'onInviteRequest'>;
+  /** Absent or null if this app uses no mailbox in any group. */
+  readonly relayProvider?: MailboxSetupDeps['provider'];
+  /** A new group could not be opened: see {@link GroupOpener.failure}. */
+  readonly onOpenFailed: () => void;
+}
+
+/** A stored group, or one that is being started or joined. */
+export class GroupSession extends SessionContext implements GroupHandlers {
+  readonly opener: GroupOpener;
+  readonly readTracker: ReadTracker;
+  readonly overview: OverviewState;
+  readonly presence: PresenceTracker;
+  readonly traceSharing: TraceSharing;
+  readonly mailbox: MailboxSetup;
+  readonly directChat: DirectChatColours;
+  readonly reachability: ReachabilityRequests;
+  readonly turnedAway: TurnedAwayList;
+  readonly earlyMessages: EarlyMessages;
+  readonly clockOffsets: ClockOffsets;
+  readonly #deps: GroupSessionDeps;
+  readonly #events: PeerEventHandler;
+
+  constructor(ref: GroupRef, deps: GroupSessionDeps) {
+    super(ref, deps);
+    const { logger, notifier, onOpenFailed, openPeerHandle, relayProvider = null, store } = deps;
+    this.#deps = deps;
+    this.clockOffsets = new ClockOffsets(this);
+    this.turnedAway = new TurnedAwayList(this);
+    this.directChat = new DirectChatColours(this);
+    this.earlyMessages = new EarlyMessages(this);
+    this.mailbox = new MailboxSetup(this, { logger, provider: relayProvider });
+    this.presence = new PresenceTracker(this, {
+      clockOffsetOf: (device) => this.clockOffsets.of(device),
+      onViewChanged: () => this.#emitPresence(),
+    });
+    this.traceSharing = new TraceSharing({
+      isAllowed: () => store.settings().shareProtocol,
+      onSubscribersChanged: () => this.#emitPresence(),
+    });
+    this.readTracker = new ReadTracker(this, { notifier, presence: this.presence });
+    this.overview = new OverviewState(this, () => this.readTracker.markAllRead());
+    this.#events = new PeerEventHandler(this, notifier);
+    const openerDeps: GroupOpenerDeps = {
+      logger,
+      onOpenFailed,
+      openPeerHandle,
+      earlyMessages: this.earlyMessages,
+      presence: this.#events.presenceHooks(),
+      createOpenGroup: this.#createOpenGroup.bind(this),
+    };
+    this.opener = new GroupOpener(this, openerDeps, this.#events);
+    this.reachability = new ReachabilityRequests(this, this.opener);
+  }
+
+  get #presenceView(): PresenceView {
+    return { ...this.presence.view, traceSubscribers: this.traceSharing.traceSubscribers };
+  }
+
+  #emitPresence(): void {
+    this.emit({ kind: 'presence-changed', payload: this.#presenceView });
+  }
+
+  /** Whether another member is connected and not suspected of having failed. */
+  get hasConnectedPeer(): boolean {
+    const peers = this.open?.peer.status().peers ?? [];
+    return peers.some(isLive);
+  }
+
+  /** How many of the user's new files no other member has downloaded yet. */
+  get unreplicatedFiles(): number {
+    const peer = this.open?.peer;
+    return peer !== undefined && hasRecipients(peer.status())
+      ? peer.latestInstance.files.undelivered
+      : 0;
+  }
+
+  /**
+   * The user's membership has ended: the local data is corrupt, stale or diverged, or an admin has removed them. They can
+   * join as a new member with an invite.
+   */
+  get hasMembershipEnded(): boolean {
+    const isRemoved = this.lastStatus !== null && ownMemberOf(this.lastStatus)?.removed === true;
+    const error = this.phase.kind === 'ended' ? this.phase.error : null;
+    const isRefused = error !== null && requiresRejoin(error);
+    return isRefused || isRemoved || this.settings?.diverged === true;
+  }
+
+  card(): Omit<GroupCard, 'hasDraft'> {
+    return groupCardOf({
+      ref: this.ref,
+      phase: this.phase,
+      stored: this.settings,
+      colours: this.directChat.colours,
+      status: this.lastStatus,
+      conversation: this.conversation,
+      route: this.attempt?.params.route ?? null,
+      error: this.opener.failure?.error ?? null,
+      now: wallNow(),
+      canUseMailbox: (this.#deps.relayProvider ?? null) !== null,
+    });
+  }
+
+  /** Counts the unread messages now, so that the next snapshot has the current count. */
+  async recountUnread(): Promise<void> {
+    await this.conversation?.unread.recount();
+  }
+
+  /** The renderer's snapshot of the group. Later events apply on top of it. */
+  snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
+    const isOpen = this.phase.kind === 'open';
+    const conversation = isOpen ? this.conversation : null;
+    const deliveries = this.open?.peer.latestInstance.mailbox.deliveries() ?? [];
+    const { saved } = this.overview;
+    return {
+      phase: this.phase,
+      status: this.status,
+      conversation: conversation?.shown ?? EMPTY_CONVERSATION_VIEW,
+      pending: conversation?.pending ?? [],
+      presence: this.#presenceView,
+      ...(deliveries.length > 0 && { deliveries }),
+      verifiedKeys: this.settings?.verifiedKeys ?? [],
+      ...(saved.length > 0 && { saved }),
+      unread: conversation?.unread.inView ?? null,
+    };
+  }
+
+  /** The group's id in its invites, hex; null while it is not known. */
+  get groupId(): string | null {
+    return this.lastStatus?.groupId ?? null;
+  }
+
+  forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
+    return this.opener.fork(how);
+  }
+
+  reopenGroup(): Promise<Result<null, FormError>> {
+    return this.opener.reopen();
+  }
+
+  setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
+    this.store.setMute(this.ref, { notificationLevel, mutedUntil });
+    this.onCardChanged();
+    return null;
+  }
+
+  /** A note has said that the partner of this direct chat has left it. */
+  trackPartnerLeft(): void {
+    this.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
+    if (this.status !== null) this.#events.onStatus(this.status);
+  }
+
+  /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
+  async runDiagnostics(): Promise<readonly Finding[]> {
+    return (await (await this.peer?.whenRunning())?.diagnose()) ?? [];
+  }
+
+  /** Polls the status: some values, such as latencies, change without an event. */
+  pollStatus(): void {
+    if (this.open !== null) this.#events.onPolledStatus(this.open.peer.status());
+  }
+
+  #createOpenGroup(
+    peer: PeerHandle,
+    { origin, self }: { readonly origin: string; readonly self: PersonKey },
+    onFailed: (error: PeerError) => void,
+  ): OpenGroup {
+    const [{ notifier, site, views }, { clockOffsets, overview, readTracker }] = [this.#deps, this];
+    const listener = createConversationListener(this, { notifier, overview, readTracker });
+    return new OpenGroup({
+      peer,
+      origin,
+      site,
+      conversation: openConversation(this, {
+        clockOffsets,
+        listener,
+        onFailed,
+        origin,
+        peer,
+        readTracker,
+        self,
+        views,
+      }),
+      saveVerifiedKeys: (verifiedKeys) => this.updateSettings({ verifiedKeys }),
+    });
+  }
+}

@@ -1,0 +1,81 @@
+/** Opens a session's `Conversation` on its peer's log, with the read state from the group's settings. */
+import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
+import { personOf } from '../../../shared/persons.ts';
+import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
+import { bytesOfHex } from '../../peer/bytes.ts';
+import { wallNow } from '../../peer/clock.ts';
+import type { ClockOffsets } from './clock-offsets.ts';
+import { Conversation, type ConversationDeps } from '../conversation.ts';
+import { ownMemberOf } from '../group-card.ts';
+import type { PeerHandle } from '../peer-handle.ts';
+import type { ReadTracker } from '../reading/read-tracker.ts';
+import type { SessionContext } from './session-context.ts';
+
+export interface OpenConversationDeps extends Pick<
+  ConversationDeps,
+  'listener' | 'onFailed' | 'views'
+> {
+  readonly clockOffsets: ClockOffsets;
+  readonly origin: string;
+  readonly peer: PeerHandle;
+  readonly readTracker: ReadTracker;
+  readonly self: PersonKey;
+}
+
+export function openConversation(
+  session: SessionContext,
+  {
+    clockOffsets,
+    listener,
+    onFailed,
+    origin,
+    peer,
+    readTracker,
+    self,
+    views,
+  }: OpenConversationDeps,
+): Conversation {
+  const status = (): PeerStatus => session.lastStatus ?? peer.status();
+  const { activeAt, readPending, readTo = null } = session.settings ?? {};
+  return new Conversation({
+    listener,
+    onFailed,
+    self,
+    views,
+    folder: session.store.folderOf(session.ref),
+    origin: bytesOfHex(origin),
+    wasTruncated: session.attempt?.params.fork !== undefined,
+
+    // The log
+    commit: peer.status().commit,
+    joined: () => ownMemberOf(peer.status())?.joined ?? null,
+    order: () => pendingOrderOf(status()),
+    personOf: (device) => personOf(device, status().members),
+    isAdmin: (who) => {
+      const { members } = peer.status();
+      return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
+    },
+    isBehind: () => session.isBehind,
+    clocks: () => clockOffsets.update(peer.latestInstance.clocks),
+    read: async (from) => {
+      const instance = await peer.whenRunning();
+      return {
+        packed: await instance.history.packedEntries(from),
+        verdicts: instance.verdictsFrom(from),
+        clocks: clockOffsets.update(instance.clocks),
+      };
+    },
+
+    // The read state
+    activeAt,
+    readPending,
+    readTo,
+    joinedAt: () => session.settings?.joinedAt ?? wallNow(),
+    sentElsewhere: () => session.settings?.lastSentElsewhere,
+    isSentElsewhere: (message) => readTracker.sync.isSentElsewhere(message),
+    topicReadState: () => {
+      const { muted = [], readIn = {} } = session.settings ?? {};
+      return { topics: session.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
+    },
+  });
+}

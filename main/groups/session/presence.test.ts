@@ -1,0 +1,108 @@
+/** Throttling and expiry of typing indicators and read receipts, and last-seen times. */
+import { beforeEach, expect, test, vi } from 'vitest';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import { PresenceTracker } from './presence.ts';
+import { fakeSession } from '../testing/fake-session.ts';
+
+function trackerOf(session, onViewChanged = () => {}) {
+  return new PresenceTracker(fakeSession(session), { clockOffsetOf: () => 0, onViewChanged });
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  return () => vi.useRealTimers();
+});
+
+test('continuous typing and reading are throttled, and the last frame has the final state', () => {
+  const shown: EphemeralFrame[] = [];
+  const stored = { readTo: 0 };
+  const presence = trackerOf({ stored, peer: { sendEphemeral: (one) => shown.push(one) } });
+  for (let time = 0; time < 6_000; time += 100) {
+    presence.setTyping(true);
+    stored.readTo += 1;
+    presence.onRead();
+    vi.advanceTimersByTime(100);
+  }
+  presence.setTyping(false);
+  vi.advanceTimersByTime(1_000);
+  const writing = shown.filter(({ kind }) => kind === 'typing');
+  expect(writing.map((one) => one.kind === 'typing' && one.isTyping)).toEqual([true, true, false]);
+  expect(shown.length - writing.length).toBeLessThanOrEqual(8);
+  expect(shown.findLast(({ kind }) => kind === 'has-read')).toEqual({
+    kind: 'has-read',
+    seq: stored.readTo,
+  });
+});
+
+test('a typing indicator expires if its stop frame is lost', () => {
+  const presence = trackerOf({});
+  presence.receive('ben', { kind: 'typing', isTyping: true });
+  expect(presence.view.typing).toEqual(['ben']);
+  vi.advanceTimersByTime(6_000);
+  expect(presence.view.typing).toEqual([]);
+});
+
+test('the last-seen state of offline members is persisted', () => {
+  const stored = {};
+  const start = () => trackerOf({ stored });
+  const ben = { id: 2, key: 'ben', connected: true, suspected: false, phi: 0, rttMs: 1, commit: 7 };
+  const presence = start();
+  presence.receive('ben', { kind: 'has-read', seq: 6 });
+  presence.updateOnline([ben]);
+  vi.advanceTimersByTime(60_000);
+  presence.trackStopping([ben]);
+  const left = Date.now();
+  vi.advanceTimersByTime(60_000);
+  const again = start();
+  // After a restart, Ben has not connected yet.
+  again.updateOnline([{ ...ben, connected: false, commit: 0 }]);
+  expect(again.view.readTo).toEqual({ ben: 6 });
+  expect(again.view.lastSeen).toMatchObject({ ben: { at: left, storedTo: 7 } });
+});
+
+test('any evidence of activity updates aliveAt, which is persisted', () => {
+  const stored = {};
+  const start = () => trackerOf({ stored });
+  const aliveAt = ({ view }: PresenceTracker, who: string): number | undefined =>
+    view.lastSeen[who]?.aliveAt;
+  const day = 86_400_000;
+  const presence = start();
+  // For days Cleo is connected only to other peers, and nothing else happens.
+  presence.updateOnline([], ['cleo']);
+  vi.advanceTimersByTime(8 * day);
+  presence.updateOnline([]);
+  expect(aliveAt(presence, 'cleo')).toBe(Date.now());
+  vi.advanceTimersByTime(day);
+  presence.trackHeardNow(['ben']);
+  presence.updateOnline([]);
+  expect(aliveAt(start(), 'ben')).toBe(Date.now());
+  expect(aliveAt(start(), 'cleo')).toBe(Date.now() - day);
+  // The clock was ahead, and is right now.
+  vi.setSystemTime(Date.now() - 3 * day);
+  expect(aliveAt(start(), 'ben')).toBe(Date.now());
+});
+
+test('what a leader has committed stays known if it goes before its next heartbeat', () => {
+  const stored = {};
+  const presence = trackerOf({ stored });
+  presence.trackStoredBy('ben', { seq: 7 });
+  presence.trackStopping([{ key: 'ben', connected: true, suspected: false, commit: 6 }]);
+  expect(stored).toMatchObject({ people: { ben: { storedTo: 7 } } });
+});
+
+test.each([
+  ['a letter of an hour ago', {}, -3_600_000, -3_600_000],
+  ['a letter from a clock that is ahead', {}, 3_600_000, 0],
+  ['a letter of a member without read receipts', { hasReadMark: false }, 0, null],
+  ['a letter to a user without read receipts', { showReading: false }, 0, null],
+])('last seen by mail: %s', (_, { hasReadMark = true, showReading = true }, sent, seen) => {
+  const changed = vi.fn();
+  const presence = trackerOf({ settings: { showReading } }, changed);
+  presence.trackLetter('ben', Date.now() + sent, hasReadMark);
+  // Mail arrives in any order.
+  presence.trackLetter('ben', Date.now() - 86_400_000, hasReadMark);
+  expect(presence.view.lastSeen['ben']?.activeAt).toBe(
+    seen === null ? undefined : Date.now() + seen,
+  );
+  expect(changed).toHaveBeenCalledTimes(seen === null ? 0 : 1);
+});

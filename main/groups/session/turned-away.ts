@@ -1,0 +1,31 @@
+/** Stores the joining peers that were refused for an expired or used-up invite, so that the group's card can list them. */
+import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
+import type { GroupArgs, TurnedAwayHandlers } from '../../../shared/ipc/requests.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
+import type { SessionContext } from './session-context.ts';
+
+export class TurnedAwayList implements TurnedAwayHandlers {
+  readonly #session: SessionContext;
+
+  constructor(session: SessionContext) {
+    this.#session = session;
+  }
+
+  onStatus({ turnedAway = [] }: PeerStatus): void {
+    this.#update((stored) => withTurnedAway(stored, turnedAway));
+  }
+
+  dismissTurnedAway({ state }: GroupArgs<'dismissTurnedAway'>): null {
+    this.#update((stored) => stored.map((one) => (one.state === 'new' ? { ...one, state } : one)));
+    return null;
+  }
+
+  /** Writes synchronously, because the mailbox never re-reads a join request that it has refused. */
+  #update(change: (stored: readonly StoredTurnedAway[]) => readonly StoredTurnedAway[]): void {
+    const stored = this.#session.settings?.turnedAway ?? [];
+    const turnedAway = change(stored);
+    if (turnedAway === stored) return;
+    this.#session.store.updateGroupNow(this.#session.ref, { turnedAway });
+    this.#session.onCardChanged();
+  }
+}

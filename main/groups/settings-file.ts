@@ -1,0 +1,168 @@
+/**
+ * Reads and writes the settings file, and recovers from damage. Writes are atomic. A damaged file never prevents a start: it is
+ * renamed, and its valid parts are salvaged. A backup holds the list of groups, without which the user could not reopen them.
+ * Only the main file holds unsent text, since that text may later be sent and deleted.
+ */
+import * as v from 'valibot';
+import { files } from '#platform/files';
+import type { Settings } from '../../shared/ipc/contract.ts';
+import { draftTarget } from '../../shared/ipc/schemas.ts';
+import type { PeerError } from '../../shared/model.ts';
+import type { Logger } from '../peer/logger.ts';
+import { readStateFile, setAsidePaths, type StateFile } from '../peer/state-file.ts';
+import {
+  bookmarkSchema,
+  earlySchema,
+  emptySettingsJson,
+  groupSchema,
+  joinSchema,
+  newerSchema,
+  type SettingsContent,
+  settingsContentSchema,
+  settingsFromJson,
+  type SettingsJson,
+  settingsToJson,
+} from './settings-schema.ts';
+
+const fileName = 'lockstep.json';
+/** A backup, written whenever a group or a pending join is added, updated or removed. */
+const copyName = 'lockstep.copy.json';
+
+/** The privacy settings after the main file is lost: the backup may predate the user's last opt-out. */
+const DISCLOSING_NOTHING: Partial<Settings> = {
+  previews: false,
+  showWriting: false,
+  showReading: false,
+  shareProtocol: false,
+  nearby: false,
+  linkPreviews: false,
+};
+
+/** A newer version wrote the file: this version must neither interpret nor change it. */
+export class NewerSettingsError extends Error {}
+
+export interface LoadedSettings {
+  readonly content: SettingsContent;
+  /** No app has used this data root. */
+  readonly isNew: boolean;
+  /** One warning for each damaged file. */
+  readonly warnings: readonly PeerError[];
+}
+
+/**
+ * Creates the data root if it is missing, and replaces damaged files. Throws if the root can't be created or a file can't be
+ * read. Throws {@link NewerSettingsError}, and writes nothing, if a newer version wrote the settings.
+ */
+export function readSettings(root: string, logger: Logger): LoadedSettings {
+  files.documents.makeFolder(root);
+  const [copy, main] = [read(root, copyName, logger), read(root, fileName, logger)];
+  removeUnsent(root, logger);
+  const isNew = main.kind === 'missing' && copy.kind === 'missing';
+  const backup = contentOf(copy, emptySettingsJson);
+  const settings = { ...backup.settings, ...DISCLOSING_NOTHING };
+  const content = settingsFromJson(contentOf(main, isNew ? backup : { ...backup, settings }));
+  if (main.kind === 'damaged') writeSettings(root, content, logger);
+  if (copy.kind === 'damaged') writeSettingsBackup(root, content, logger);
+  const warnings = [main, copy].flatMap((file) => (file.kind === 'damaged' ? [file.warning] : []));
+  return { content, isNew, warnings };
+}
+
+function read(folder: string, name: string, logger: Logger): StateFile<SettingsJson> {
+  const newer = v.pipe(
+    newerSchema,
+    v.transform(() => 'newer' as const),
+  );
+  const schema = v.union([settingsContentSchema, newer]);
+  const file = readStateFile<SettingsJson | 'newer'>({ folder, name, schema, logger });
+  if (file.kind === 'damaged' && !file.isSetAside) throw new Error(file.why);
+  if (file.kind !== 'read') return file;
+  if (file.data === 'newer')
+    throw new NewerSettingsError('A newer Lockstep has written the settings in it.');
+  return { kind: 'read', data: file.data };
+}
+
+function contentOf(file: StateFile<SettingsJson>, rest: SettingsJson): SettingsJson {
+  if (file.kind === 'missing') return rest;
+  return file.kind === 'read' ? file.data : salvage(file.json, rest);
+}
+
+/** Logs a failure instead of throwing: a lost draft or window position is no reason to end a conversation. */
+export function writeSettings(root: string, content: SettingsContent, logger: Logger): void {
+  write(files.join(root, fileName), content, logger);
+}
+
+/** Like {@link writeSettings}, for the backup. Leaves out unsent text. */
+export function writeSettingsBackup(root: string, content: SettingsContent, logger: Logger): void {
+  write(
+    files.join(root, copyName),
+    { ...content, drafts: {}, draftTargets: {}, early: {} },
+    logger,
+  );
+}
+
+function write(path: string, content: SettingsContent, logger: Logger): void {
+  try {
+    files.documents.write(path, `${JSON.stringify(settingsToJson(content), null, 2)}\n`);
+  } catch (error) {
+    logger.warn('settings-not-saved', { reason: (error as Error).message });
+  }
+}
+
+/** Removes unsent text from all but the main file. A crash, an older version or damage may have left some behind. */
+function removeUnsent(root: string, logger: Logger): void {
+  try {
+    for (const name of [fileName, copyName]) {
+      files.documents.removeLeftover(files.join(root, name));
+    }
+    const [main, copy] = [files.join(root, fileName), files.join(root, copyName)];
+    for (const path of [copy, ...setAsidePaths(main), ...setAsidePaths(copy)]) {
+      const text = files.documents.read(path) ?? '';
+      const rest = withoutUnsent(text);
+      if (rest !== text) files.documents.write(path, rest);
+    }
+  } catch (error) {
+    logger.warn('unsent-text-not-removed', { reason: (error as Error).message });
+  }
+}
+
+/**
+ * Works on raw text, since the JSON may be damaged anywhere. User text cannot match, because its quotes are escaped.
+ */
+function withoutUnsent(text: string): string {
+  return text.replace(
+    /"drafts":.*?(?="place":|$)/s,
+    '"drafts": {},\n  "aims": {},\n  "early": {},\n  ',
+  );
+}
+
+/** Takes every valid part of a damaged file, and the rest from `copy`. */
+function salvage(json: unknown, copy: SettingsJson): SettingsJson {
+  const parts = v.safeParse(v.looseObject({ version: v.literal(1) }), json);
+  if (!parts.success) return copy;
+  const { settings, place, closingExplained } = settingsContentSchema.entries;
+  const found = parts.output;
+  const known = itemsIn(found['groups'], groupSchema).map(([, group]) => group);
+  const others = copy.groups.filter(({ ref }) => !known.some((group) => group.ref === ref));
+  const bookmarks = itemsIn(found['bookmarks'] ?? copy.bookmarks, bookmarkSchema);
+  return {
+    version: 1,
+    groups: [...known, ...others],
+    joins: itemsIn(found['joins'], joinSchema).map(([, join]) => join),
+    settings: v.parse(v.fallback(settings, copy.settings), found['settings']),
+    hasTopicDrafts: found['hasTopicDrafts'] === true,
+    drafts: Object.fromEntries(itemsIn(found['drafts'], v.string())),
+    aims: Object.fromEntries(itemsIn(found['aims'], draftTarget)),
+    early: Object.fromEntries(itemsIn(found['early'], earlySchema)),
+    place: v.parse(v.fallback(place, copy.place), found['place']),
+    closingExplained: v.parse(v.fallback(closingExplained, true), found['closingExplained']),
+    ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(([, bookmark]) => bookmark) }),
+  };
+}
+
+/** The entries of an array or object whose values match the schema. */
+function itemsIn<Item>(list: unknown, schema: v.GenericSchema<unknown, Item>): [string, Item][] {
+  return Object.entries(list ?? {}).flatMap(([name, value]): [string, Item][] => {
+    const item = v.safeParse(schema, value);
+    return item.success ? [[name, item.output]] : [];
+  });
+}

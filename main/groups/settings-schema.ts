@@ -1,0 +1,243 @@
+/**
+ * The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. The
+ * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES_IN_CODE}.
+ */
+import * as v from 'valibot';
+import type { Inferred } from '../../shared/inferred.ts';
+import { TURNED_AWAY_STATES } from '../../shared/invites/turned-away.ts';
+import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
+import {
+  draftTarget,
+  notificationLevel,
+  inviteReach,
+  group,
+  message,
+  settings,
+  topic,
+} from '../../shared/ipc/schemas.ts';
+
+/** The keys of the file and of its groups that have another name in the code. */
+const NAMES_IN_CODE = {
+  announced: 'notificationLevel',
+  compared: 'verifiedKeys',
+  answer: 'lastSentElsewhere',
+  friends: 'inviteReach',
+  doorExplained: 'hasSeenQuitWarning',
+  aims: 'draftTargets',
+  place: 'windowBounds',
+} as const;
+const NAMES_IN_FILE = Object.fromEntries(
+  Object.entries(NAMES_IN_CODE).map(([inFile, inCode]) => [inCode, inFile]),
+);
+
+type NameInCode<Key> = Key extends keyof typeof NAMES_IN_CODE ? (typeof NAMES_IN_CODE)[Key] : Key;
+type Renamed<Value> = { readonly [Key in keyof Value as NameInCode<Key>]: Value[Key] };
+
+/** A stored group: enough to reopen it, and to list it before it is open. */
+export type GroupSettings = Renamed<Inferred<typeof groupSchema>>;
+
+/** A pending join: what the user entered to join a group that has not answered yet. */
+export type StoredJoin = Inferred<typeof joinSchema>;
+
+/** Another member's state when last online. `LastSeen` describes the fields that the renderer gets. */
+export type LastKnownMember = GroupSettings['people'][string];
+
+/** A saved message. Only its id is stored, so that deleting the message leaves no text behind. */
+export type Bookmark = Inferred<typeof bookmarkSchema>;
+
+/** The window's bounds, in screen coordinates. */
+export type WindowBounds = NonNullable<SettingsContent['windowBounds']>;
+
+/** The content of the settings file, with the file's keys. */
+export type SettingsJson = Inferred<typeof settingsContentSchema>;
+
+/** The content of the settings file, with the code's names. */
+export type SettingsContent = Renamed<Omit<SettingsJson, 'groups'>> & {
+  readonly groups: readonly GroupSettings[];
+};
+
+const number = v.pipe(v.number(), v.finite());
+
+export const groupSchema = v.object({
+  // `ref` and `group` become path segments, so they must be safe as such.
+  ref: group,
+  /** Group id, hex. */
+  group: v.pipe(v.string(), v.regex(/^[\da-f]{1,64}$/)),
+  id: v.pipe(v.number(), v.integer(), v.minValue(1)),
+  /** The name of this peer's user in the group. */
+  name: v.string(),
+  /** The host to listen on, as it was when the group was opened. */
+  host: v.string(),
+  port: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535)),
+  /** The group's title in the group list. */
+  title: v.string(),
+  /** When the user last switched to it, milliseconds since 1970. */
+  openedAt: number,
+  /** The time of its latest message, milliseconds since 1970. */
+  activeAt: number,
+  /** The last seq that the user has read; null before the first view. */
+  readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  /** The topic shown last; missing for the view of all topics. */
+  topic: v.optional(topic),
+  /** Read positions of topics that the user has read separately, beyond `readTo`. */
+  readIn: v.optional(v.record(topic, number)),
+  /** Topics that this user has muted. */
+  muted: v.optional(v.array(topic)),
+  /** For each author, the newest message that the user has read while it was not final. */
+  readPending: v.optional(v.record(v.string(), v.string())),
+  /** The newest text that the user has written on another device. See `ReadState.trackSentElsewhere`. */
+  answer: v.optional(v.object({ seq: number, sentAt: number })),
+  /** The other person has deleted this direct chat, and has said so in a note. */
+  hasPartnerLeft: v.optional(v.boolean()),
+  /** Which messages cause a notification; null follows the global setting. */
+  announced: v.nullable(notificationLevel),
+  /** The end of a timed mute, which overrides `announced`; milliseconds since 1970. */
+  mutedUntil: v.optional(number),
+  /** When the user pinned it to the top of the group list, milliseconds since 1970. */
+  pinnedAt: v.optional(number),
+  isArchived: v.optional(v.boolean()),
+  isMarkedUnread: v.optional(v.boolean()),
+  /** Whether invites must work beyond the local network; unset until the user has chosen. */
+  friends: v.optional(inviteReach),
+  /** When this app first opened it, milliseconds since 1970. */
+  joinedAt: number,
+  /** The last known state of the other members, shown while they are offline. */
+  people: v.record(
+    v.string(),
+    v.object({
+      at: number,
+      storedTo: number,
+      /** The person's read receipt; 0 if they send none. */
+      readTo: number,
+      /** See `PresenceView.readOwnTo`. */
+      readOwnTo: v.optional(v.string()),
+      aliveAt: v.optional(number),
+      activeAt: v.optional(number),
+      holds: v.optional(v.array(v.string())),
+    }),
+  ),
+  /** Members whose safety numbers the user has verified. */
+  compared: v.array(v.string()),
+  /** Clock skew of members whose clocks are wrong, milliseconds; positive if ahead. */
+  clocks: v.optional(v.record(v.string(), number)),
+  /** The app has already warned about closing while invites are outstanding. */
+  doorExplained: v.optional(v.boolean()),
+  /** The people who were refused because one of the user's invites was expired or used up. */
+  turnedAway: v.optional(
+    v.array(
+      v.object({
+        invite: v.string(),
+        why: v.picklist(['used', 'expired']),
+        who: v.string(),
+        name: v.string(),
+        state: v.picklist(TURNED_AWAY_STATES),
+      }),
+    ),
+  ),
+  /** The mailbox has been on, or the user has declined its offer. */
+  isMailboxDecided: v.optional(v.boolean()),
+  /** When this app last tried to replace failing relays, milliseconds since 1970. */
+  relaysCheckedAt: v.optional(number),
+  /** For a direct chat: the colours that its two people have in the group where it began. */
+  colours: v.optional(v.object({ own: number, partner: number })),
+  /** See `GroupCard.sentAhead`. */
+  sentAhead: v.optional(v.array(v.string())),
+  /** This peer's log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
+  diverged: v.boolean(),
+});
+
+export const joinSchema = v.object({
+  ref: groupSchema.entries.ref,
+  id: v.nullable(groupSchema.entries.id),
+  name: v.string(),
+  host: v.string(),
+  port: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(65_535)),
+  /** `[ID:]HOST:PORT` of members. */
+  seeds: v.array(v.string()),
+  invite: v.nullable(v.string()),
+  /** `invite` is a device link: see `JoinRoute`. */
+  isDevice: v.optional(v.boolean()),
+  /** A join code; null without one. */
+  code: v.nullable(v.string()),
+  /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
+  pickedId: v.optional(groupSchema.entries.id),
+  /** Only for a direct chat. */
+  colours: groupSchema.entries.colours,
+});
+
+export const earlySchema = v.array(
+  v.union([
+    v.object({ kind: v.literal('queued'), text: v.string() }),
+    v.object({
+      kind: v.literal('greeting'),
+      text: v.string(),
+      sentAt: v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(2 ** 48 - 1)),
+      salt: v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/)),
+      isPosted: v.boolean(),
+    }),
+    // Older versions wrote only the text.
+    v.pipe(
+      v.string(),
+      v.transform((text) => ({ kind: 'queued', text }) as const),
+    ),
+  ]),
+);
+
+export const bookmarkSchema = v.object({ group, message });
+
+export const settingsContentSchema = v.object({
+  version: v.literal(1),
+  groups: v.array(groupSchema),
+  /** Pending joins. */
+  joins: v.optional(v.array(joinSchema), []),
+  settings,
+  /** Missing in files that have one draft for a whole group. */
+  hasTopicDrafts: v.optional(v.boolean()),
+  /** Unsent text, by `draftKey`. */
+  drafts: v.record(v.string(), v.string()),
+  /** What a draft refers to, such as the message that it edits or replies to; by `draftKey`. */
+  aims: v.record(v.string(), draftTarget),
+  /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
+  early: v.optional(v.record(v.string(), earlySchema), {}),
+  place: v.nullable(
+    v.object({ x: number, y: number, width: number, height: number, maximized: v.boolean() }),
+  ),
+  /** The app has explained what closing the window means. */
+  closingExplained: v.boolean(),
+  /** In the order of saving. */
+  bookmarks: v.optional(v.array(bookmarkSchema)),
+});
+
+export const newerSchema = v.looseObject({
+  version: v.pipe(v.number(), v.integer(), v.minValue(2)),
+});
+
+export const emptySettingsJson: SettingsJson = {
+  version: 1,
+  groups: [],
+  joins: [],
+  settings: DEFAULT_SETTINGS,
+  drafts: {},
+  aims: {},
+  early: {},
+  place: null,
+  closingExplained: false,
+};
+
+export function settingsFromJson(json: SettingsJson): SettingsContent {
+  return renameKeys(json, NAMES_IN_CODE) as SettingsContent;
+}
+
+export function settingsToJson(content: SettingsContent): SettingsJson {
+  return renameKeys(content, NAMES_IN_FILE) as SettingsJson;
+}
+
+/** Renames the top-level keys and those of each group. Their order stays, since `withoutUnsent` in settings-file.ts relies on it. */
+function renameKeys(
+  settings: { readonly groups: readonly object[] },
+  names: Readonly<Record<string, string>>,
+): object {
+  const rename = (record: object): object =>
+    Object.fromEntries(Object.entries(record).map(([key, value]) => [names[key] ?? key, value]));
+  return rename({ ...settings, groups: settings.groups.map(rename) });
+}

@@ -1,0 +1,291 @@
+/**
+ * The app's state between runs: the user's groups and read positions, settings, drafts and window position. It is held in memory,
+ * and writes to the settings file are coalesced. It holds no sent message, and no secret except the invites of pending joins.
+ */
+import { crypto } from '#platform/crypto';
+import { files } from '#platform/files';
+import type { DraftTarget, GroupRef, Settings, InviteReach } from '../../shared/ipc/contract.ts';
+import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
+import type { TopicId } from '../../shared/model.ts';
+import type { StoredMute } from '../../shared/mute.ts';
+import { isDeepEqual } from '../peer/deep-equal.ts';
+import type { Logger } from '../peer/logger.ts';
+import { Alarm } from '../peer/clock.ts';
+import { DamageReports } from './damage-reports.ts';
+import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
+import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
+import type {
+  Bookmark,
+  GroupSettings,
+  StoredJoin,
+  SettingsContent,
+  WindowBounds,
+} from './settings-schema.ts';
+
+export type GroupChange = Partial<Omit<GroupSettings, 'ref' | 'group'>>;
+
+/** Delay from a change to its write, so that a burst of keystrokes causes one write. */
+const WRITE_DELAY_MS = 250;
+/** The write delay for {@link SettingsStore.updateGroupLater}, which may be called with every message. */
+const LAZY_WRITE_DELAY_MS = 10_000;
+
+/** The settings of one data root. It must be the only writer of their file. */
+export class SettingsStore {
+  /** Warnings about the damaged files in this data root that belong to no group. */
+  readonly damage = new DamageReports();
+  readonly #root: string;
+  readonly #logger: Logger;
+  #content: SettingsContent;
+  readonly #writeDue = new Alarm(() => this.#write());
+  #lazyWriteDelayMs = LAZY_WRITE_DELAY_MS;
+  /** No app has used this data root before. */
+  #isNew: boolean;
+
+  constructor(root: string, remembered: SettingsContent, logger: Logger, isNew = false) {
+    this.#root = root;
+    this.#content = withTopicDrafts(remembered);
+    this.#logger = logger;
+    this.#isNew = isNew;
+  }
+
+  /** Known groups, most recently opened first. */
+  groups(): readonly GroupSettings[] {
+    return [...this.#content.groups].sort((a, b) => b.openedAt - a.openedAt);
+  }
+
+  group(ref: GroupRef): GroupSettings | null {
+    return this.#content.groups.find((group) => group.ref === ref) ?? null;
+  }
+
+  /** Pending joins. */
+  joins(): readonly StoredJoin[] {
+    return this.#content.joins;
+  }
+
+  /** The refs of all groups and pending joins. */
+  refs(): GroupRef[] {
+    return [...this.#content.groups, ...this.#content.joins].map(({ ref }) => ref);
+  }
+
+  settings(): Settings {
+    return this.#content.settings;
+  }
+
+  windowBounds(): WindowBounds | null {
+    return this.#content.windowBounds;
+  }
+
+  /** The draft of a topic, or of the view of all topics if `topic` is omitted; empty if there is none. */
+  draft(ref: GroupRef, topic?: TopicId): string {
+    return this.#content.drafts[draftKey(ref, topic)] ?? '';
+  }
+
+  /** The message that a draft replies to or edits; null for a plain draft. */
+  draftTarget(ref: GroupRef, topic?: TopicId): DraftTarget | null {
+    return this.#content.draftTargets[draftKey(ref, topic)] ?? null;
+  }
+
+  /** The topics of a group with a draft text or target; undefined stands for the view of all topics. */
+  draftTopics(ref: GroupRef): readonly (TopicId | undefined)[] {
+    return topicsWithEntry({ ...this.#content.drafts, ...this.#content.draftTargets }, ref);
+  }
+
+  /** The messages to send after admission. See {@link SettingsContent.early} for `to`. */
+  early(to: string): readonly EarlyMessage[] {
+    return this.#content.early[to] ?? [];
+  }
+
+  /** A ref for a new group. */
+  newRef(): GroupRef {
+    return crypto.randomUuid();
+  }
+
+  /** The parent of all groups' data folders. */
+  get folder(): string {
+    return files.join(this.#root, 'groups');
+  }
+
+  /** The data folder of a group, known or not. The peer creates it. */
+  folderOf(ref: GroupRef): string {
+    return files.join(this.folder, ref);
+  }
+
+  /** Adds or updates a group, and ends its pending join. Writes synchronously. */
+  rememberGroup(stored: GroupSettings): void {
+    const { ref } = stored;
+    if (isDeepEqual(this.group(ref), stored)) return;
+    this.#changeWithBackup({
+      groups: [...this.#others(ref), stored],
+      joins: this.#otherJoins(ref),
+    });
+  }
+
+  /** Stores a pending join until the group answers or the user cancels. Writes synchronously. */
+  rememberJoin(join: StoredJoin): void {
+    this.#changeWithBackup({ joins: [...this.#otherJoins(join.ref), join] });
+  }
+
+  /** Removes a pending join, and the unsent text that no other attempt could send. Writes synchronously. */
+  forgetJoin(ref: GroupRef): void {
+    if (this.group(ref) === null) this.saveDraft(ref, '');
+    this.saveEarly(ref, []);
+    const joins = this.#otherJoins(ref);
+    if (joins.length < this.#content.joins.length) this.#changeWithBackup({ joins });
+  }
+
+  /** Removes a group with its drafts and bookmarks. Writes synchronously. */
+  forgetGroup(ref: GroupRef): void {
+    for (const topic of this.draftTopics(ref)) {
+      this.saveDraft(ref, '', topic);
+      this.saveDraftTarget(ref, null, topic);
+    }
+    if (this.group(ref) === null) return;
+    const bookmarks = this.#content.bookmarks?.filter(({ group }) => group !== ref);
+    this.#changeWithBackup({ groups: this.#others(ref), ...(bookmarks && { bookmarks }) });
+  }
+
+  /** Updates a known group, with a delayed write: a crash may lose the change. */
+  updateGroupLater(ref: GroupRef, change: GroupChange): void {
+    const known = this.group(ref);
+    if (known === null || isDeepEqual({ ...known, ...change }, known)) return;
+    this.#change(
+      { groups: [...this.#others(ref), { ...known, ...change }] },
+      this.#lazyWriteDelayMs,
+    );
+  }
+
+  /** Shortens the delay of {@link updateGroupLater}, for a host that routinely ends without a flush, as a reloaded page does. */
+  shortenWriteDelay(): void {
+    this.#lazyWriteDelayMs = WRITE_DELAY_MS;
+  }
+
+  /** Updates a known group. Writes synchronously. */
+  updateGroupNow(ref: GroupRef, change: GroupChange): void {
+    const known = this.group(ref);
+    if (known !== null) this.rememberGroup({ ...known, ...change });
+  }
+
+  /** Replaces a group's level and its timed mute. Writes synchronously. */
+  setMute(ref: GroupRef, { notificationLevel, mutedUntil }: StoredMute): void {
+    this.updateGroupNow(ref, { notificationLevel, mutedUntil });
+  }
+
+  /** The saved messages of all groups, in the order of saving. */
+  bookmarks(): readonly Bookmark[] {
+    return this.#content.bookmarks ?? [];
+  }
+
+  /** Writes synchronously. */
+  saveBookmarks(bookmarks: readonly Bookmark[]): void {
+    this.#changeWithBackup({ bookmarks });
+  }
+
+  muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
+    const others = this.group(ref)?.muted?.filter((id) => id !== topic) ?? [];
+    this.updateGroupNow(ref, { muted: isMuted ? [...others, topic] : others });
+  }
+
+  /** Stores where a group's invitees are. */
+  setInviteReach(ref: GroupRef, reach: InviteReach): void {
+    this.updateGroupNow(ref, { inviteReach: reach });
+  }
+
+  saveSettings(settings: Settings): void {
+    this.#change({ settings });
+  }
+
+  saveWindowBounds(windowBounds: WindowBounds): void {
+    this.#change({ windowBounds });
+  }
+
+  saveDraft(ref: GroupRef, text: string, topic?: TopicId): void {
+    if (text === this.draft(ref, topic)) return;
+    const key = draftKey(ref, topic);
+    const { [key]: _old, ...others } = this.#content.drafts;
+    this.#change({ drafts: text === '' ? others : { ...others, [key]: text } });
+  }
+
+  saveDraftTarget(ref: GroupRef, draftTarget: DraftTarget | null, topic?: TopicId): void {
+    if (isDeepEqual(draftTarget, this.draftTarget(ref, topic))) return;
+    const key = draftKey(ref, topic);
+    const { [key]: _old, ...others } = this.#content.draftTargets;
+    this.#change({
+      draftTargets: draftTarget === null ? others : { ...others, [key]: draftTarget },
+    });
+  }
+
+  /** Writes synchronously. */
+  saveEarly(to: string, messages: readonly EarlyMessage[]): void {
+    if (isDeepEqual(messages, this.early(to))) return;
+    const { [to]: _old, ...others } = this.#content.early;
+    this.#change({ early: messages.length === 0 ? others : { ...others, [to]: messages } });
+    this.flush();
+  }
+
+  /** True only for the first call ever on this data root. */
+  takeFirstStart(): boolean {
+    const isFirst = this.#isNew;
+    this.#isNew = false;
+    // The file's existence tells later starts that they are not the first.
+    if (isFirst) writeSettings(this.#root, this.#content, this.#logger);
+    return isFirst;
+  }
+
+  /** Whether the app has explained what closing the window means. */
+  closingExplained(): boolean {
+    return this.#content.closingExplained;
+  }
+
+  trackClosingExplained(): void {
+    this.#change({ closingExplained: true });
+  }
+
+  /** Writes outstanding changes; call it before the process exits. A failure is only logged. */
+  flush(): void {
+    if (this.#writeDue.isSet) this.#write();
+  }
+
+  #write(): void {
+    this.#writeDue.clear();
+    writeSettings(this.#root, this.#content, this.#logger);
+  }
+
+  #others(ref: GroupRef): readonly GroupSettings[] {
+    return this.#content.groups.filter((group) => group.ref !== ref);
+  }
+
+  #otherJoins(ref: GroupRef): readonly StoredJoin[] {
+    return this.#content.joins.filter((join) => join.ref !== ref);
+  }
+
+  /** Applies a change, and writes the file and its backup synchronously. */
+  #changeWithBackup(part: Partial<SettingsContent>): void {
+    this.#change(part);
+    this.flush();
+    writeSettingsBackup(this.#root, this.#content, this.#logger);
+  }
+
+  #change(part: Partial<SettingsContent>, delayMs = WRITE_DELAY_MS): void {
+    this.#content = { ...this.#content, ...part };
+    this.#writeDue.within(delayMs);
+  }
+}
+
+function withTopicDrafts(remembered: SettingsContent): SettingsContent {
+  if (remembered.hasTopicDrafts === true) return remembered;
+  const { draftTargets, drafts, groups } = remembered;
+  return {
+    ...remembered,
+    hasTopicDrafts: true,
+    drafts: movedToShownTopics(drafts, groups),
+    draftTargets: movedToShownTopics(draftTargets, groups),
+  };
+}
+
+/** Throws what {@link readSettings} throws. */
+export function openSettingsStore(root: string, logger: Logger): SettingsStore {
+  const { content, isNew, warnings } = readSettings(root, logger);
+  const store = new SettingsStore(root, content, logger, isNew);
+  for (const warning of warnings) store.damage.report(warning);
+  return store;
+}

@@ -1,0 +1,200 @@
+/**
+ * Suspends peers while the computer sleeps: each leaves its group before the sleep and is reopened after it. The group
+ * keeps one stable handle, so the window does not change, and calls wait for the resume. Invariants: every send gets an
+ * answer, and a data folder is never opened while it is still in use.
+ */
+import type { PeerError, PeerId, PeerStatus } from '../../shared/model.ts';
+import type { PeerEvent } from '../peer/peer-event.ts';
+import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
+import { ok, type Result } from '../../shared/result.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { StopMode, Peer } from '../peer/assembly/peer.ts';
+import type { PeerTraceListener } from '../peer/replica-host/runtime/tracer.ts';
+import { disconnectedStatus } from '../peer/replica-host/runtime/status.ts';
+import { endsGroup } from './opening/form-errors.ts';
+import type { PeerOpener, PeerHandle } from './peer-handle.ts';
+
+/** Delay between attempts to reopen a peer. */
+const RETRY_MS = 1_000;
+/** Failed attempts before the user sees a warning. The network is usually up sooner. */
+const QUIET_TRIES = 10;
+
+/** Opens the peers of all groups, and suspends and resumes them together. */
+export class SuspendablePeers {
+  readonly #open: PeerOpener<Peer>;
+  /** The handles that are not closed. */
+  readonly #peers = new Set<SuspendablePeer>();
+
+  constructor(open: PeerOpener<Peer>) {
+    this.#open = open;
+  }
+
+  /** Opens a peer behind a suspendable handle. */
+  readonly openPeerHandle: PeerOpener<PeerHandle> = async (options, onEvent) => {
+    let peer: SuspendablePeer | null = null;
+    const emit = (event: PeerEvent): void => {
+      if (peer === null || !peer.suppressesEvent(event)) onEvent(event);
+    };
+    const opened = await this.#open(options, emit);
+    if (!opened.ok) return opened;
+    // A fork happens once, and the name may have changed since. Port 0 means the stored port, or a free one if that is in use.
+    const { fork: _, ...lasting } = options;
+    const reopen = () => this.#open({ ...lasting, name: null, port: 0 }, emit);
+    const suspendable = new SuspendablePeer(opened.value, {
+      reopen,
+      emit: onEvent,
+      closed: () => this.#peers.delete(suspendable),
+    });
+    peer = suspendable;
+    this.#peers.add(suspendable);
+    return ok(suspendable);
+  };
+
+  /** Call before the computer sleeps. Resolves when all peers have left their groups. */
+  async suspend(): Promise<void> {
+    await Promise.all([...this.#peers].map((peer) => peer.suspend()));
+  }
+
+  /** Call after the computer wakes. Resolves when all suspended peers are running again. */
+  async resume(): Promise<void> {
+    await Promise.all([...this.#peers].map((peer) => peer.resume()));
+  }
+}
+
+/** A suspension: lasts from leaving until the peer is reopened or closed permanently. */
+interface Suspension {
+  readonly over: Promise<void>;
+  readonly end: () => void;
+}
+
+interface SuspendablePeerDeps {
+  readonly reopen: () => Promise<Result<Peer, PeerError>>;
+  /** Emits an event to the group. */
+  readonly emit: (event: PeerEvent) => void;
+  /** Called when the handle is closed permanently. */
+  readonly closed: () => void;
+}
+
+class SuspendablePeer implements PeerHandle {
+  #peer: Peer;
+  readonly #deps: SuspendablePeerDeps;
+  #suspension: Suspension | null = null;
+  /** The computer sleeps, or is about to. */
+  #asleep = false;
+  #closed = false;
+  #traceListener: PeerTraceListener | null = null;
+  /** Serialises suspending and resuming, however fast the lid is closed and opened. */
+  #queue: Promise<void> = Promise.resolve();
+
+  constructor(peer: Peer, deps: SuspendablePeerDeps) {
+    this.#peer = peer;
+    this.#deps = deps;
+  }
+
+  get latestInstance(): Peer {
+    return this.#peer;
+  }
+
+  /** The group stays open, so the old instance's `closed` and the new one's `ready` are suppressed. */
+  suppressesEvent({ kind }: PeerEvent): boolean {
+    return this.#suspension !== null && (kind === 'closed' || kind === 'ready');
+  }
+
+  suspend(): Promise<void> {
+    this.#asleep = true;
+    this.#queue = this.#queue.then(() => this.#suspend());
+    return this.#queue;
+  }
+
+  resume(): Promise<void> {
+    this.#asleep = false;
+    this.#queue = this.#queue.then(() => this.#resume());
+    return this.#queue;
+  }
+
+  /** Not queued while suspended: there are no connections, and presence would be stale after the resume. */
+  sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {
+    this.#peer.sendEphemeral(frame, to);
+  }
+
+  /**
+   * After a permanent close this returns the closed peer, which rejects commands, so a text returns to the composer.
+   */
+  async whenRunning(): Promise<Peer> {
+    while (this.#suspension !== null) await this.#suspension.over;
+    return this.#peer;
+  }
+
+  status(): PeerStatus {
+    const status = this.#peer.status();
+    return this.#suspension === null ? status : disconnectedStatus(status);
+  }
+
+  setTraceListener(listener: PeerTraceListener | null): void {
+    this.#traceListener = listener;
+    this.#peer.setTraceListener(listener);
+  }
+
+  async stop(mode?: StopMode): Promise<void> {
+    await this.#markClosed();
+    await this.#peer.stop(mode);
+  }
+
+  async close(): Promise<void> {
+    await this.#markClosed();
+    await this.#peer.close();
+  }
+
+  async #markClosed(): Promise<void> {
+    this.#closed = true;
+    this.#deps.closed();
+    this.#endSuspension();
+    await this.#queue;
+  }
+
+  async #suspend(): Promise<void> {
+    // No member depends on a peer that has not joined yet or has diverged, so it is not suspended.
+    const { commit, diverged } = this.#peer.status();
+    // A graceful leave would post the queued mail, so a peer that is not suspended must flush it explicitly.
+    if (commit === 0 || diverged) return this.#peer.mailbox.flush();
+    if (!this.#asleep || this.#closed || this.#suspension !== null) return;
+    let end = (): void => undefined;
+    const over = new Promise<void>((resolve) => {
+      end = resolve;
+    });
+    this.#suspension = { over, end };
+    await this.#peer.stop();
+  }
+
+  /** Retries, because right after waking the network, and with it the listen address, may be missing. */
+  async #resume(): Promise<void> {
+    for (let tries = 1; this.#suspension !== null && !this.#asleep; tries += 1) {
+      const opened = await this.#deps.reopen();
+      if (opened.ok) {
+        this.#peer = opened.value;
+        if (this.#traceListener !== null) this.#peer.setTraceListener(this.#traceListener);
+        this.#endSuspension();
+        return;
+      }
+      if (endsGroup(opened.error)) {
+        this.#deps.emit({ kind: 'error', error: opened.error });
+        return;
+      }
+      if (tries === QUIET_TRIES) this.#deps.emit({ kind: 'error', error: notBackYet() });
+      await Promise.race([this.#suspension.over, pause(RETRY_MS)]);
+    }
+  }
+
+  #endSuspension(): void {
+    this.#suspension?.end();
+    this.#suspension = null;
+  }
+}
+
+function pause(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+function notBackYet(): PeerError {
+  return { code: 'NOT_READY', message: t.errors.notBackYet, fatal: false };
+}

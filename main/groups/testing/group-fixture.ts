@@ -1,0 +1,87 @@
+/** A group manager with one window session, without Electron. */
+import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import { accountName } from '../../platform/account-name.ts';
+import { createLogger } from '../../platform/logger.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import { GroupManager, type GroupManagerDeps } from '../group-manager.ts';
+import type { PeerOpener } from '../peer-handle.ts';
+import { SuspendablePeers } from '../suspendable-peer.ts';
+import { WindowSession, type WindowSessionDeps } from '../window/window-session.ts';
+import { localViews } from './local-views.ts';
+import { DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import { UserState } from '../user-state.ts';
+import { err } from '../../../shared/result.ts';
+
+const nothing = (): void => undefined;
+const later = async (): Promise<void> => undefined;
+
+/** The options that a test overrides; the rest are stubs. */
+type Given = Partial<GroupManagerDeps & WindowSessionDeps>;
+
+export function createGroupFixture(
+  open: PeerOpener<Peer>,
+  store: SettingsStore,
+  given: Given = {},
+): {
+  readonly manager: GroupManager;
+  readonly user: UserState;
+  readonly windowSession: WindowSession;
+} {
+  const manager = new GroupManager({
+    openPeerHandle: new SuspendablePeers(open).openPeerHandle,
+    views: localViews,
+    store,
+    site: () => null,
+    logger: createLogger({ level: 'silent' }),
+    forgetInvite: later,
+    notifier: {
+      close: nothing,
+      onCorrection: nothing,
+      onMessage: nothing,
+      onAdmitted: nothing,
+      onRead: nothing,
+      onListNotice: nothing,
+    },
+    ...given,
+  });
+  // It answers requests, but hears of no changes.
+  const user = new UserState({
+    manager,
+    store,
+    kind: 'computer',
+    defaultName: 'Test',
+    site: () => null,
+    pages: null,
+    logger: createLogger({ level: 'silent' }),
+    openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
+    capabilities: DESKTOP_CAPABILITIES,
+    notifier: { onChatInvitation: nothing },
+    window: () => windowSession,
+  });
+  const windowSession: WindowSession = openSession(manager, store, { user, ...given });
+  return { manager, user, windowSession };
+}
+
+/** Opens a window session on these groups. */
+export function openSession(
+  manager: GroupManager,
+  store: SettingsStore,
+  given: Partial<WindowSessionDeps> & Pick<WindowSessionDeps, 'user'>,
+): WindowSession {
+  const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
+  const discovery = { ...asking, hide: nothing, show: later };
+  return new WindowSession({
+    manager,
+    store,
+    discovery: { ...discovery, view: () => NOBODY_NEARBY },
+    region: 'en-GB',
+    version: '0.0.0',
+    accountName,
+    update: () => null,
+    prefill: {},
+    statusPolls: { add: () => nothing },
+    send: nothing,
+    ...given,
+  });
+}

@@ -1,0 +1,33 @@
+/** Projections that run in the test's thread instead of a worker. */
+import { Projector } from '../../peer/view/projector.ts';
+import type { View, ViewOptions, ViewClient } from '../../peer/view/views.ts';
+
+export const localViews: Pick<ViewClient, 'open'> = {
+  open: ({ onChange, onFailed, read, ...source }: ViewOptions): View => {
+    let isOpen = true;
+    /** Like a worker's messages, callbacks are asynchronous and stop after close. */
+    const later = (tell: () => void): void => {
+      queueMicrotask(() => {
+        if (isOpen) tell();
+      });
+    };
+    const follower = new Projector(source, {
+      requestEntries: (from) => {
+        void read(from).then((part) => later(() => follower.applyChunk(part)));
+      },
+      changed: (change) => later(() => onChange(change)),
+      onRebuild: () => undefined,
+      failed: (error) => later(() => onFailed(error)),
+    });
+    return {
+      commitTo: (upTo) => later(() => follower.commitTo(upTo)),
+      erase: (deletions) => follower.erase(deletions),
+      query: (question) => Promise.resolve(follower.answer(question) as never),
+      close: () => {
+        if (isOpen) follower.close();
+        isOpen = false;
+        return Promise.resolve();
+      },
+    };
+  },
+};

@@ -1,0 +1,65 @@
+/** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. */
+import { hasMailRecipients } from '../../shared/mailbox/availability.ts';
+import { isAdmittedMember, type PeerStatus, type PendingMessage } from '../../shared/model.ts';
+import type { Row } from '../../shared/view/row.ts';
+import { foldPending } from '../../shared/view/changes.ts';
+import type { OpenGroup } from './open-group/open-group.ts';
+import type { GroupSettings, LastKnownMember } from './settings-schema.ts';
+
+/** Counts of one group's unreplicated messages and files. */
+export interface UnreplicatedCounts {
+  readonly name: string;
+  readonly messages: number;
+  readonly files: number;
+  /** Posting to the mailbox is the only step left. */
+  readonly isByMail?: boolean;
+}
+
+/** The state of an open group. */
+export interface ReplicationState {
+  readonly status: PeerStatus;
+  readonly pending: readonly PendingMessage[];
+  /** The newest final rows. In a group of two, one member can make messages final that the other one lacks. */
+  readonly rows: readonly Row[];
+  /** The other members' state when they were last online. */
+  readonly people: readonly LastKnownMember[];
+}
+
+/** Whether any other member could still receive the user's messages. */
+export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
+  const isAwaited = members.some(
+    (one) => one.key !== self && !one.departed && isAdmittedMember(one),
+  );
+  const isOut = diverged || members.some((one) => one.key === self && one.removed === true);
+  return isAwaited && !isOut;
+}
+
+/** Counts a group's unreplicated messages. With a mailbox, these are the ones that are not posted yet. */
+export function unreplicatedMessagesOf({
+  open,
+  settings,
+}: {
+  readonly open: Pick<OpenGroup, 'conversation' | 'peer'> | null;
+  readonly settings: GroupSettings | null;
+}): Pick<UnreplicatedCounts, 'isByMail' | 'messages'> {
+  if (open === null) return { messages: 0 };
+  const status = open.peer.status();
+  if (hasMailRecipients(status)) return { messages: status.mailbox?.unposted ?? 0, isByMail: true };
+  const { allTopics, pending } = open.conversation;
+  const people = Object.values(settings?.people ?? {});
+  return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };
+}
+
+/** Messages written while another peer was connected count as replicated. */
+export function countUnreplicated({ people, rows, status, pending }: ReplicationState): number {
+  const { key: self, peers } = status;
+  if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
+  const partedAt = Math.max(0, ...people.map(({ at }) => at));
+  const storedTo = Math.max(0, ...people.map((one) => one.storedTo));
+  // This peer has never been connected to a member, so it cannot know what they have.
+  if (partedAt === 0) return 0;
+  const isNew = ({ author, sentAt }: Pick<Row, 'author' | 'sentAt'>): boolean =>
+    author === self && sentAt > partedAt;
+  const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldPending(pending).rows];
+  return open.filter((row) => row.kind === 'text' && isNew(row)).length;
+}

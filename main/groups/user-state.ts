@@ -1,0 +1,166 @@
+/**
+ * The user's state across groups: their devices (multi-device sync), direct chats and recovery file. Each is a service
+ * built on user/. This class loads the services lazily, and triggers their reconciliation.
+ */
+import type { AppView, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
+import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
+import { lazy } from '../../shared/lazy.ts';
+import type { PeerStatus } from '../../shared/model.ts';
+import type { Peer } from '../peer/assembly/peer.ts';
+import { withTimeout } from '../peer/with-timeout.ts';
+import type { DeviceHostDeps } from './devices/device-host-deps.ts';
+import { OwnDevices } from './devices/own-devices.ts';
+import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
+import type { GroupListener } from './group-manager.ts';
+import type { GroupSession } from './session/group-session.ts';
+import type { RecoveryService } from './recovery/recovery-service.ts';
+import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
+
+/** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
+const FIRST_SCREEN_MS = 1_000;
+/** Timeout for sending notes before leaving a group. */
+const LEAVING_MS = 5_000;
+
+export interface UserStateOptions
+  extends
+    Omit<DeviceHostDeps, 'onJoining' | 'servePage'>,
+    Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages'> {
+  readonly window: () => ReturnType<DirectServiceDeps['window']> & {
+    readonly selectIfIdle: (ref: GroupRef) => void;
+  };
+}
+
+export class UserState implements GroupListener {
+  readonly devices: OwnDevices;
+  readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
+  readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
+  readonly #logger: UserStateOptions['logger'];
+  readonly #manager: UserStateOptions['manager'];
+  readonly #store: UserStateOptions['store'];
+  readonly #direct: OnDemand<DirectService>;
+  readonly #recovery: OnDemand<RecoveryService>;
+  readonly #afterFirstScreen = lazy(
+    () => new Promise<void>((resolve) => setTimeout(resolve, FIRST_SCREEN_MS)),
+  );
+  /** For each peer, the part of its last status that the services depend on. */
+  readonly #summaries = new WeakMap<Peer, string>();
+
+  constructor(options: UserStateOptions) {
+    const { logger, manager, pages, store: settings, window } = options;
+    const devices = new OwnDevices({
+      ...options,
+      ...(pages && { servePage: (ref) => pages.serve(ref) }),
+      onJoining: (ref) => window().selectIfIdle(ref),
+    });
+    [this.#logger, this.#manager, this.#store] = [logger, manager, settings];
+    this.#direct = new OnDemand(async () => {
+      const { DirectService } = await import('./direct/direct-service.ts');
+      return new DirectService({ ...options, settings, devices });
+    });
+    this.#recovery = new OnDemand(async () => {
+      const { RecoveryService } = await import('./recovery/recovery-service.ts');
+      return new RecoveryService({ manager, settings, devices, logger });
+    });
+    this.devices = devices;
+    this.direct = forward(DIRECT_REQUESTS, this.#direct);
+    this.recovery = forward(RECOVERY_REQUESTS, this.#recovery);
+  }
+
+  view(): Pick<AppView, 'devices' | 'direct' | 'recovery'> {
+    const [direct, recovery] = [this.#direct.loaded?.view, this.#recovery.loaded?.view];
+    const hasDirect = Object.values(direct ?? {}).some(({ length }: []) => length > 0);
+    return {
+      devices: this.devices.view(),
+      ...(direct && hasDirect && { direct }),
+      ...(recovery && { recovery }),
+    };
+  }
+
+  /**
+   * Leaves a group permanently. The departure record reaches only online members, so notes inform the user's other devices
+   * and a direct chat's partner.
+   */
+  async announceAndLeave(session: GroupSession): Promise<void> {
+    const isDirect = session.status?.direct !== undefined;
+    const toDevices = this.devices.linked?.announceLeaving(session.ref);
+    const toPartner = isDirect
+      ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(session))
+      : undefined;
+    await withTimeout(Promise.all([toDevices, toPartner]), LEAVING_MS);
+    if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
+  }
+
+  /** The user has written in a group or chat that has not admitted them yet. */
+  onEarlyMessagesChanged(): void {
+    this.#direct.loaded?.reconcile();
+  }
+
+  onGroupEvent(ref: GroupRef, event: GroupEvent): void {
+    if (event.kind === 'message-accepted' || event.kind === 'rows-changed')
+      this.#direct.loaded?.onMessages(ref);
+    if (event.kind === 'deliveries-changed' || event.kind === 'status-changed')
+      this.#direct.loaded?.onProgress(ref);
+    if (event.kind !== 'status-changed') return;
+    const peer = this.#manager.get(ref)?.peer?.latestInstance;
+    if (peer === undefined) return;
+    const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
+    if (summary === before) return;
+    this.#summaries.set(peer, summary);
+    void this.#reconcile(this.#recovery);
+    // While the user has no direct chat, that service is loaded only once a note arrives.
+    if (this.#direct.loaded !== null || event.payload.direct !== undefined)
+      void this.#reconcile(this.#direct);
+    else if (before === undefined) void this.#reconcile(this.#direct, () => peer.notes.untilAny());
+  }
+
+  async #reconcile(
+    service: OnDemand<DirectService> | OnDemand<RecoveryService>,
+    untilNeeded?: () => Promise<void>,
+  ): Promise<void> {
+    // The screen of a chat that is being joined shows the first texts, which the service holds.
+    const isShown =
+      service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
+    if (service.loaded === null && !isShown) await this.#afterFirstScreen();
+    if (!this.#manager.hasEnded) await untilNeeded?.();
+    if (!this.#manager.hasEnded) (await service.tryLoad(this.#logger))?.reconcile();
+  }
+
+  /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
+  onGroupsChanged(): void {
+    this.devices.scheduleReconcile();
+    for (const { loaded } of [this.#direct, this.#recovery])
+      if (loaded?.isWaiting) loaded.reconcile();
+  }
+
+  /** Removes the card of a group that has refused a device link. */
+  onOpenFailed(session: GroupSession): void {
+    const { failure } = session.opener;
+    const link = failure?.deviceLink ?? null;
+    if (failure === null || link === null) return;
+    void this.#manager.drop(session);
+    this.devices.linked?.linking.onOpenFailed(link, failure.error);
+    void this.#recovery.tryLoad(this.#logger).then((recovery) => recovery?.onOpenFailed(link));
+  }
+
+  onRemoved(ref: GroupRef): void {
+    this.devices.linked?.forget(ref);
+    for (const { loaded } of [this.#direct, this.#recovery]) loaded?.reconcile();
+  }
+
+  beforeShutdown(): Promise<void> | undefined {
+    return this.devices.linked?.close();
+  }
+}
+
+function summaryOf({ direct, mailbox, members, progress }: PeerStatus): string {
+  const people = members.map(({ departed, features, key, name, person, picture, removed }) => [
+    key,
+    name,
+    person,
+    picture,
+    features,
+    departed,
+    removed,
+  ]);
+  return JSON.stringify([direct, mailbox?.state, progress === null, people]);
+}

@@ -1,0 +1,131 @@
+/** The notes of one channel in all of the user's groups. Each is delivered at least once, also across restarts and forks. */
+import type * as v from 'valibot';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { Logger } from '../../peer/logger.ts';
+import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/notes/notes.ts';
+import { decodeNote, encodeNote } from './note-format.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from './open-group-snapshot.ts';
+
+/** The most deferred notes per group. */
+const HELD_MAX = 64;
+
+/** The final notes before `from` have been applied. A fork renumbers entries, so `from` is valid only while the group's id is `fork`. */
+export interface NoteCursor {
+  readonly from: Seq;
+  /** If absent, the id before any fork. */
+  readonly fork?: string | undefined;
+}
+
+export interface ParsedNote<Content> extends Omit<Note, 'content'> {
+  readonly content: Content;
+}
+
+export interface NoteBusDeps<Content> {
+  readonly channel: NoteChannel;
+  readonly schema: v.GenericSchema<unknown, Content>;
+  readonly cursorOf: (via: OpenGroupSnapshot) => NoteCursor;
+  /** Called once the stored notes are handled. Their effects must be durable no later than the cursor. */
+  readonly onRead: (
+    via: OpenGroupSnapshot,
+    cursor: { readonly from: Seq; readonly fork: string },
+  ) => void;
+  /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
+  readonly handle: (via: OpenGroupSnapshot, note: ParsedNote<Content>) => 'done' | 'later';
+  /** Called after a note that has arrived since its group was opened. */
+  readonly onNews?: () => void;
+  readonly logger: Logger;
+}
+
+interface Subscription {
+  readonly peer: Peer;
+  readonly held: Map<MessageId, Note>;
+  /** Absent until the stored notes have been read to their end. */
+  stop?: () => void;
+}
+
+export class NoteBus<Content> {
+  readonly #deps: NoteBusDeps<Content>;
+  readonly #subscriptions = new Map<GroupRef, Subscription>();
+
+  constructor(deps: NoteBusDeps<Content>) {
+    this.#deps = deps;
+  }
+
+  /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
+  async listen(groups: readonly OpenGroupSnapshot[]): Promise<void> {
+    for (const [ref, { peer, stop }] of this.#subscriptions) {
+      if (groups.some((one) => one.session.ref === ref && one.peer === peer)) continue;
+      stop?.();
+      this.#subscriptions.delete(ref);
+    }
+    for (const via of groups) {
+      const known = this.#subscriptions.get(via.session.ref);
+      if (known?.stop === undefined) await this.#subscribe(via);
+      else for (const note of known.held.values()) this.#deliver(via, note);
+    }
+  }
+
+  /** Resolves once every note that the group has stored by now is handled. */
+  async catchUp(via: OpenGroupSnapshot): Promise<void> {
+    const query = { from: this.#firstUnread(via) };
+    for (const note of await via.peer.notes.read(this.#deps.channel, query))
+      this.#deliver(via, note);
+  }
+
+  async #subscribe(via: OpenGroupSnapshot): Promise<void> {
+    const { channel, onNews, onRead } = this.#deps;
+    const { session, peer } = via;
+    const subscription: Subscription = { peer, held: new Map() };
+    this.#subscriptions.set(session.ref, subscription);
+    const { commit, groupId: fork = '' } = peer.status();
+    const next = Math.max(this.#firstUnread(via), commit + 1);
+    await this.catchUp(via);
+    if (peer.notes.isClosed || this.#subscriptions.get(session.ref) !== subscription) return;
+    const held = [...subscription.held.values()].map(({ seq }) => seq ?? next);
+    onRead(via, { from: Math.min(next, ...held), fork });
+    const handle = (note: Note): void => {
+      this.#deliver(via, note);
+      onNews?.();
+    };
+    subscription.stop = peer.notes.subscribe(channel, handle, { from: next });
+  }
+
+  #firstUnread(via: OpenGroupSnapshot): Seq {
+    const { fork, from } = this.#deps.cursorOf(via);
+    return (fork ?? via.origin) === via.status.groupId ? from : 1;
+  }
+
+  #deliver({ session }: OpenGroupSnapshot, note: Note): void {
+    const held = this.#subscriptions.get(session.ref)?.held;
+    if (this.#handle(openSnapshotOf(session), note) === 'done') held?.delete(note.id);
+    else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
+      held.set(note.id, note);
+  }
+
+  /** A note that causes an error must not hide those after it. */
+  #handle(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
+    const { channel, handle, logger, schema } = this.#deps;
+    const content = decodeNote(schema, note.content);
+    if (content === null) return 'done';
+    try {
+      return via === null ? 'later' : handle(via, { ...note, content });
+    } catch (error) {
+      logger.warn('note-not-handled', { channel, why: String(error) });
+      return 'done';
+    }
+  }
+}
+
+/** Resolves with the note's id once it is durable here, or with null. */
+export async function writeNote(
+  { notes }: Pick<Peer, 'notes'>,
+  channel: NoteChannel,
+  content: object,
+  devices: readonly PeerKey[],
+): Promise<MessageId | null> {
+  const to = devices.slice(0, NOTE_RECIPIENTS_MAX);
+  const written = await notes.write(channel, encodeNote(content), { to });
+  return written.ok ? written.value : null;
+}

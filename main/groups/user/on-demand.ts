@@ -1,0 +1,48 @@
+/** A service whose code is loaded when it is first needed, so that it does not delay the start. */
+import type { Answer, Handlers, Args, RequestName } from '../../../shared/ipc/requests.ts';
+import type { Logger } from '../../peer/logger.ts';
+
+/** The handlers of a request table, each of which loads the service first. */
+export type Forwarded<Table> = {
+  readonly [Name in keyof Table & RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;
+};
+
+export class OnDemand<Service> {
+  loaded: Service | null = null;
+  readonly #make: () => Promise<Service>;
+  #loading: Promise<Service> | null = null;
+
+  constructor(make: () => Promise<Service>) {
+    this.#make = make;
+  }
+
+  /** Rejects if the code can't be fetched, as in a page whose server has gone. The next call tries again. */
+  async load(): Promise<Service> {
+    try {
+      return (this.loaded = await (this.#loading ??= this.#make()));
+    } catch (error) {
+      this.#loading = null;
+      throw error;
+    }
+  }
+
+  /** Loads the service for background work that will be retried. Null if its code can't be fetched. */
+  tryLoad(logger: Logger): Promise<Service | null> {
+    return this.load().catch((error: unknown) => {
+      logger.info('service-not-loaded', { why: String(error) });
+      return null;
+    });
+  }
+}
+
+export function forward<Table extends object>(
+  table: Table,
+  service: { readonly load: () => Promise<Handlers<Table>> },
+): Forwarded<Table> {
+  const handlers = Object.keys(table).map((name) => [
+    name,
+    async (args: never) =>
+      ((await service.load()) as Record<string, (args: never) => unknown>)[name]?.(args),
+  ]);
+  return Object.fromEntries(handlers) as Forwarded<Table>;
+}

@@ -1,0 +1,47 @@
+/** An open group as the code that works across groups sees it. */
+import { isCurrentMember, type PeerStatus } from '../../../shared/model.ts';
+import { personsOf } from '../../../shared/persons.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
+
+/** An open group with a snapshot of its peer and status. */
+export interface OpenGroupSnapshot {
+  readonly session: GroupSession;
+  /** The group's id before any fork, hex. */
+  readonly origin: string;
+  /** Replaced after each suspension and each reopening. */
+  readonly peer: Peer;
+  readonly status: PeerStatus;
+}
+
+/** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
+export function openSnapshotOf(
+  session: GroupSession | null,
+  reported?: PeerStatus | null,
+): OpenGroupSnapshot | null {
+  const handle = session?.peer ?? null;
+  if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
+  const status = reported ?? session.completeStatus(handle.status());
+  return { session, origin: session.phase.group, peer: handle.latestInstance, status };
+}
+
+export function allOpenSnapshots(
+  manager: Pick<GroupManager, 'list'>,
+): readonly OpenGroupSnapshot[] {
+  return manager.list().flatMap((session) => openSnapshotOf(session) ?? []);
+}
+
+export function personCountOf({ status }: Pick<OpenGroupSnapshot, 'status'>): number {
+  return personsOf(status.members).filter(isCurrentMember).length;
+}
+
+/** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
+export function rankedForDelivery<Group extends Pick<OpenGroupSnapshot, 'status'>>(
+  groups: readonly Group[],
+): readonly Group[] {
+  const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
+  return groups.toSorted(
+    (a, b) => hasMailbox(b) - hasMailbox(a) || personCountOf(b) - personCountOf(a),
+  );
+}

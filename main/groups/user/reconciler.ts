@@ -1,0 +1,48 @@
+/** A reconciliation loop: runs commands one at a time, and after each a reconciliation that moves the actual state towards the desired one. */
+import type { Logger } from '../../peer/logger.ts';
+import { withTimeout } from '../../peer/with-timeout.ts';
+
+export interface ReconcilerDeps {
+  /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. */
+  readonly reconcile: () => Promise<void>;
+  /** Called after each command and each reconciliation. */
+  readonly save?: () => void;
+  /** The longest that one task blocks the queue, milliseconds; unlimited by default. */
+  readonly turnMs?: number;
+  readonly logger: Logger;
+}
+
+export class Reconciler {
+  readonly #deps: ReconcilerDeps;
+  #queue: Promise<unknown> = Promise.resolve();
+  #isQueued = false;
+
+  constructor(deps: ReconcilerDeps) {
+    this.#deps = deps;
+  }
+
+  /** Queues a reconciliation, unless one is waiting. */
+  reconcile(): void {
+    if (this.#isQueued) return;
+    this.#isQueued = true;
+    this.#enqueue(() => {
+      this.#isQueued = false;
+      return this.#deps.reconcile();
+    }).catch((error: unknown) =>
+      this.#deps.logger.error('reconcile-failed', { why: String(error) }),
+    );
+  }
+
+  /** Queues a command, and a reconciliation after it. */
+  command<Value>(work: () => Value | Promise<Value>): Promise<Value> {
+    return this.#enqueue(work).finally(() => this.reconcile());
+  }
+
+  #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {
+    const { save, turnMs } = this.#deps;
+    const done = this.#queue.then(work).finally(save);
+    const ended = done.catch(() => null);
+    this.#queue = turnMs === undefined ? ended : this.#queue.then(() => withTimeout(ended, turnMs));
+    return done;
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * A window's unsent text: the draft of each group and topic, and early messages, which the user writes before being
+ * admitted. A text stays in the draft until the peer has persisted it, so a crash cannot lose it.
+ */
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
+import {
+  type Answer,
+  type Handlers,
+  type Args,
+  type COMPOSER_REQUESTS,
+  REQUESTS,
+} from '../../../shared/ipc/requests.ts';
+import type { TopicId, TopicView } from '../../../shared/model.ts';
+import { draftKey } from '../drafts/draft-keys.ts';
+import { ComposerDraft } from '../drafts/composer-draft.ts';
+import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { SettingsStore } from '../settings-store.ts';
+
+export interface ComposerStateDeps {
+  readonly manager: Pick<GroupManager, 'get'>;
+  readonly store: SettingsStore;
+  readonly onDraftChanged: () => void;
+  readonly onEarlyMessagesChanged: () => void;
+}
+
+export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
+  readonly #deps: ComposerStateDeps;
+  /** By {@link draftKey}. */
+  readonly #drafts = new Map<string, ComposerDraft>();
+
+  constructor(deps: ComposerStateDeps) {
+    this.#deps = deps;
+  }
+
+  async sendText({
+    group: ref,
+    replyTo,
+    text,
+    topic,
+  }: Args<'sendText'>): Promise<Answer<'sendText'>> {
+    const open = this.#deps.manager.get(ref)?.open ?? null;
+    if (open === null) return REQUESTS.sendText.fallback(t.errors.notOpen);
+    const sent = open.run(({ messages }) =>
+      messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),
+    );
+    // In the all-topics view a reply is sent to its parent's topic, but its text belongs to the all-topics draft.
+    const isInTopic = this.#deps.store.group(ref)?.topic !== undefined;
+    return this.#draftOf(ref, isInTopic ? topic : undefined).keepUntil(sent, text);
+  }
+
+  /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
+  queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
+    this.#deps.manager.get(ref)?.earlyMessages.add(text);
+    this.#deps.onEarlyMessagesChanged();
+    this.sendEarlyMessages(ref);
+    return null;
+  }
+
+  deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
+    this.#deps.manager.get(ref)?.earlyMessages.delete(index);
+    this.#deps.onEarlyMessagesChanged();
+    return null;
+  }
+
+  /** Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
+  sendEarlyMessages(ref: GroupRef): void {
+    const session = this.#deps.manager.get(ref);
+    if (session?.phase.kind !== 'open') return;
+    session.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));
+  }
+
+  /** Persists a draft, even while its group is closing. */
+  saveDraft({ group: ref, text, topic }: Args<'saveDraft'>): null {
+    const session = this.#deps.manager.get(ref);
+    if (session === null) return null;
+    // The renderer saves as the user types, so this also drives the typing indicator.
+    session.presence.setTyping(text !== '');
+    this.#draftOf(ref, topic).setText(text);
+    this.#deps.onDraftChanged();
+    return null;
+  }
+
+  returnToDraft({ group: ref, text, topic }: Args<'returnToDraft'>): null {
+    if (this.#deps.manager.get(ref) !== null) this.#draftOf(ref, topic).restoreUnsent(text);
+    this.#deps.onDraftChanged();
+    return null;
+  }
+
+  /** Persists the draft's target: the message that it replies to or edits. */
+  saveDraftTarget({ draftTarget, group: ref, topic }: Args<'saveDraftTarget'>): null {
+    const session = this.#deps.manager.get(ref);
+    if (session === null) return null;
+    session.presence.setTyping(
+      draftTarget?.kind === 'edit' && draftTarget.typed !== draftTarget.text,
+    );
+    this.#deps.store.saveDraftTarget(ref, draftTarget, topic);
+    void dropDeletedEdits(this.#deps.store, session);
+    return null;
+  }
+
+  /** The text in the composer of a group or topic. */
+  textOf(ref: GroupRef, topic: TopicId | undefined): string {
+    return this.#draftOf(ref, topic).text();
+  }
+
+  /** The draft state and the early messages that a group's card shows. */
+  cardFieldsOf(
+    session: GroupSession,
+  ): Pick<GroupCard, 'draftTopics' | 'early' | 'earlyAuthor' | 'hasDraft' | 'shownTopic'> {
+    const early = session.phase.kind === 'open' ? [] : session.earlyMessages.read();
+    const earlyAuthor = session.opener.prefill?.name ?? '';
+    return { ...this.#draftsOnCard(session.ref), ...(early.length > 0 && { early, earlyAuthor }) };
+  }
+
+  #draftOf(ref: GroupRef, topic: TopicId | undefined): ComposerDraft {
+    const key = draftKey(ref, topic);
+    const known = this.#drafts.get(key) ?? new ComposerDraft(this.#deps.store, ref, topic);
+    this.#drafts.set(key, known);
+    return known;
+  }
+
+  #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {
+    const { store } = this.#deps;
+    const shownTopic = store.group(ref)?.topic;
+    const draftTopics = store
+      .draftTopics(ref)
+      .filter((topic) => this.#draftOf(ref, topic).text() !== '')
+      .map((topic) => topic ?? null);
+    const hasDraft = draftTopics.length > 0;
+    return { hasDraft, ...(hasDraft && { draftTopics }), ...(shownTopic && { shownTopic }) };
+  }
+
+  /** A fork may have dropped topics. Their drafts move to the view of all topics. */
+  moveOrphanedDrafts(ref: GroupRef, topics: readonly TopicView[] = []): void {
+    const { store } = this.#deps;
+    for (const topic of store.draftTopics(ref)) {
+      if (topic === undefined || topics.some(({ id }) => id === topic)) continue;
+      const orphan = this.#draftOf(ref, topic);
+      this.#draftOf(ref, undefined).restoreUnsent(orphan.text());
+      orphan.setText('');
+      store.saveDraftTarget(ref, null, topic);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { RendererEvent } from '../../../shared/ipc/contract.ts';
+import type { PendingMessage } from '../../../shared/model.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { EventBatcher, FRAME_MS } from './event-batcher.ts';
+
+let sent: string[][];
+let batcher: EventBatcher;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.advanceTimersByTime(1_000);
+  sent = [[]];
+  batcher = new EventBatcher((event) => sent.at(-1)?.push(describeEvent(event)));
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+function describeEvent(event: RendererEvent): string {
+  if (event.kind === 'rows-changed') {
+    const { rowCount, rows, finalized } = event.payload;
+    expect(finalized).toEqual(rows.map(({ id }) => id));
+    expect(rowCount).toBe(rows.at(-1)?.rowIndex);
+    return rows.map(({ rowIndex }) => rowIndex).join('+');
+  }
+  return event.kind === 'message-accepted' ? event.payload.id : event.kind;
+}
+
+function final(...rowIndexes: number[]): RendererEvent {
+  return finalIn('a', ...rowIndexes);
+}
+
+function finalIn(group: string, ...rowIndexes: number[]): RendererEvent {
+  const rows = rowIndexes.map((rowIndex) => ({ rowIndex, id: `m${rowIndex}` }) as Row);
+  const last = rowIndexes.at(-1) ?? 0;
+  const view = { rowGeneration: 1, seq: last, rowCount: last, end: null, rows };
+  const finalized = rows.map(({ id }) => id);
+  return {
+    kind: 'rows-changed',
+    group,
+    payload: { ...view, finalized, skipped: null, missedTo: 0 },
+  };
+}
+
+function accepted(id: string): RendererEvent {
+  return { kind: 'message-accepted', group: 'a', payload: { id } as PendingMessage };
+}
+
+function nextFrame(): void {
+  sent.push([]);
+  vi.advanceTimersByTime(FRAME_MS);
+}
+
+test('the first event after an idle frame is sent at once, later ones with the next frame', () => {
+  batcher.push(accepted('a'));
+  vi.advanceTimersByTime(1);
+  batcher.push(accepted('b'));
+  batcher.push(accepted('c'));
+  nextFrame();
+  expect(sent).toEqual([['a'], ['b', 'c']]);
+});
+
+test('adjacent row changes are merged, but not across another event', () => {
+  batcher.push(final(1));
+  batcher.push(final(2, 3));
+  batcher.push(accepted('a'));
+  batcher.push(final(4));
+  batcher.push(final(5));
+  batcher.flush();
+  expect(sent).toEqual([['1+2+3', 'a', '4+5']]);
+});
+
+test('row changes of different groups are not merged', () => {
+  batcher.push(final(1));
+  batcher.push(finalIn('b', 2));
+  batcher.flush();
+  expect(sent).toEqual([['1', '2']]);
+});
+
+test('a backlog of pending messages reaches the renderer as one event, in order', () => {
+  const sent = [];
+  const batcher = new EventBatcher((event) => sent.push(event));
+  const messages = Array.from({ length: 10_000 }, (_, id) => ({ id }));
+  for (const one of messages) batcher.push({ kind: 'message-pending', group: 'a', payload: [one] });
+  batcher.push({ kind: 'message-pending', group: 'b', payload: [{ id: 0 }] });
+  batcher.flush();
+  expect(sent).toEqual([
+    { kind: 'message-pending', group: 'a', payload: messages },
+    { kind: 'message-pending', group: 'b', payload: [{ id: 0 }] },
+  ]);
+});

@@ -1,0 +1,81 @@
+/**
+ * Batches events for the renderer. A catch-up finalises tens of thousands of entries a second, and one IPC message each
+ * would saturate both processes. Events are collected for one frame and sent in order, with adjacent row changes
+ * merged. The first event after an idle frame is not delayed, so a message just sent appears at once. Only adjacent
+ * events are merged, so a message is never reported final before it is reported accepted.
+ */
+import type { RendererEvent } from '../../../shared/ipc/contract.ts';
+import type { PendingMessage } from '../../../shared/model.ts';
+import { Alarm, monotonicNow } from '../../peer/clock.ts';
+
+/** One frame at 60 Hz. */
+export const FRAME_MS = 16;
+
+/** Events that carry complete state, so only the newest of each kind is sent. */
+const REPLACED: ReadonlySet<RendererEvent['kind']> = new Set([
+  'app-changed',
+  'presence-changed',
+  'status-changed',
+]);
+
+export class EventBatcher {
+  readonly #send: (event: RendererEvent) => void;
+  #queue: RendererEvent[] = [];
+  readonly #flushDue = new Alarm(() => this.flush());
+  #flushedAt = 0;
+
+  constructor(send: (event: RendererEvent) => void) {
+    this.#send = send;
+  }
+
+  /** Queues an event. A newer status, for example, replaces one that was not sent yet. */
+  push(event: RendererEvent): void {
+    if (REPLACED.has(event.kind)) {
+      this.#queue = this.#queue.filter((queued) => queued.kind !== event.kind);
+    }
+    const last = this.#queue.at(-1);
+    const merged = last === undefined ? null : mergeRowChanges(last, event);
+    if (merged === null) this.#queue.push(event);
+    else this.#queue[this.#queue.length - 1] = merged;
+    this.#flushDue.set(this.#flushedAt + FRAME_MS);
+  }
+
+  /** Sends what is queued now. */
+  flush(): void {
+    this.#flushDue.clear();
+    this.#flushedAt = monotonicNow();
+    const events = this.#queue;
+    this.#queue = [];
+    for (const event of mergePendingEvents(events)) this.#send(event);
+  }
+}
+
+/** A backlog brings thousands of pending messages at once, and the renderer sorts and folds all of them for each event. */
+function* mergePendingEvents(events: readonly RendererEvent[]): Generator<RendererEvent> {
+  let run: PendingMessage[] = [];
+  for (const [at, event] of events.entries()) {
+    if (event.kind !== 'message-pending') {
+      yield event;
+      continue;
+    }
+    run.push(...event.payload);
+    const next = events[at + 1];
+    if (next?.kind === 'message-pending' && next.group === event.group) continue;
+    yield { ...event, payload: run };
+    run = [];
+  }
+}
+
+/** Merges two adjacent row changes; null if they cannot be merged. */
+function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererEvent | null {
+  if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
+  const [before, now] = [first.payload, second.payload];
+  if (first.group !== second.group || before.rowGeneration !== now.rowGeneration) return null;
+  // The second may contain rows of messages that the first counted as skipped.
+  if (before.skipped !== null || now.skipped !== null) return null;
+  // The first change's rows have moved to other positions.
+  if (now.isShifted === true) return null;
+  const rows = [...before.rows, ...now.rows];
+  const finalized = [...before.finalized, ...now.finalized];
+  return { ...second, payload: { ...before, ...now, rows, finalized } };
+}

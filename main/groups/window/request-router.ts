@@ -1,0 +1,127 @@
+/**
+ * Validates the renderer's requests and routes each to its handler, whatever carries them: Electron's IPC, or messages to
+ * a browser's worker. An exception never reaches the renderer as it is, since its message may contain file paths.
+ */
+import { must } from '../../../shared/assert.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import * as ipc from '../../../shared/ipc/requests.ts';
+import type { Handlers, HandlersInGroup, RequestName } from '../../../shared/ipc/requests.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
+import type { Logger } from '../../peer/logger.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
+import type { UserState } from '../user-state.ts';
+import type { WindowSession } from './window-session.ts';
+
+/** The request handlers. Requests about a group are routed to that group. */
+export interface RequestHandlers {
+  readonly groups: Pick<GroupManager, 'get'>;
+  readonly windowSession: WindowSession;
+  readonly user: UserState;
+  readonly system: Handlers<typeof ipc.SYSTEM_REQUESTS>;
+}
+
+type Answerer<Owner> = (owner: Owner, name: RequestName, args: object) => unknown;
+
+interface Route<Table = object> {
+  readonly table: Table;
+  readonly answer: Answerer<RequestHandlers>;
+}
+
+/** Each request table with its handler: the object that has a method for each of its requests. The compiler checks that it does. */
+const ROUTES: readonly Route[] = [
+  inApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.windowSession),
+  inApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.windowSession.startScreen),
+  inApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.windowSession.nearby),
+  inApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.windowSession.composer),
+  inApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices),
+  inApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
+  inApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
+  inApp(ipc.LISTING_REQUESTS, (handlers) => handlers.windowSession.listings),
+  inApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
+  inGroup(ipc.GROUP_REQUESTS, (session) => session),
+  inGroup(ipc.REACHABILITY_REQUESTS, (session) => session.reachability),
+  inGroup(ipc.TURNED_AWAY_REQUESTS, (session) => session.turnedAway),
+  inGroup(ipc.READ_STATE_REQUESTS, (session) => session.readTracker.state),
+  inGroup(ipc.OVERVIEW_STATE_REQUESTS, (session) => session.overview),
+  inGroup(ipc.MAILBOX_REQUESTS, (session) => session.mailbox),
+  inOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
+  inOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),
+  inOpenGroup(ipc.QUERY_REQUESTS, (open) => open.queries),
+  inOpenGroup(ipc.FILE_REQUESTS, (open) => open.files),
+  inPeer(ipc.MESSAGE_REQUESTS, (peer) => peer.messages),
+  inPeer(ipc.LIST_REQUESTS, (peer) => peer.lists),
+  inPeer(ipc.TOPIC_REQUESTS, (peer) => peer.topics),
+  inPeer(ipc.GROUP_INFO_REQUESTS, (peer) => peer.info),
+  inPeer(ipc.MEMBERSHIP_REQUESTS, (peer) => peer.membership),
+];
+
+/** Rejects with a text for the user if the arguments are invalid or the handler throws. */
+export async function answerRequest(
+  { name, args }: { readonly name: RequestName; readonly args: unknown },
+  handlers: RequestHandlers,
+  logger: Logger,
+): Promise<unknown> {
+  const checked = ipc.checkArgs(name, args);
+  if (!checked.ok) {
+    logger.error('request-refused', { name, reason: checked.error });
+    throw new Error(t.errors.internal);
+  }
+  try {
+    const route = ROUTES.find(({ table }) => Object.hasOwn(table, name));
+    return await must(route, 'every request has a route').answer(handlers, name, checked.value);
+  } catch (error) {
+    logger.error('request-failed', { name, reason: String((error as Error).stack ?? error) });
+    throw new Error(t.errors.internal, { cause: error });
+  }
+}
+
+/** Calls the method that is named like the request. */
+function call(handler: object, name: RequestName, args: object): unknown {
+  return (handler as Record<RequestName, (args: object) => unknown>)[name](args);
+}
+
+function inApp<Table extends Partial<typeof ipc.REQUESTS>>(
+  table: Table,
+  handlerOf: (handlers: RequestHandlers) => NoInfer<Handlers<Table>>,
+): Route<Table> {
+  return { table, answer: (handlers, name, args) => call(handlerOf(handlers), name, args) };
+}
+
+type HandlerOf<Owner, Table> = (owner: Owner) => NoInfer<HandlersInGroup<Table>>;
+
+function inGroup<Table>(table: Table, handlerOf: HandlerOf<GroupSession, Table>): Route<Table> {
+  return {
+    table,
+    answer: withGroup((session, name, args) => call(handlerOf(session), name, args)),
+  };
+}
+
+function inOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>): Route<Table> {
+  return { table, answer: withOpenGroup((open, name, args) => call(handlerOf(open), name, args)) };
+}
+
+function inPeer<Table>(table: Table, handlerOf: HandlerOf<Peer, Table>): Route<Table> {
+  const answer = withOpenGroup((open, name, args) =>
+    open.run((peer) => call(handlerOf(peer), name, args) as never),
+  );
+  return { table, answer };
+}
+
+function withGroup(answer: Answerer<GroupSession>): Answerer<RequestHandlers> {
+  return ({ groups }, name, args) => {
+    const { group: ref, ...others } = args as { readonly group: GroupRef };
+    const session = groups.get(ref);
+    return session === null
+      ? ipc.REQUESTS[name].fallback(t.errors.notInGroup)
+      : answer(session, name, others);
+  };
+}
+
+function withOpenGroup(answer: Answerer<OpenGroup>): Answerer<RequestHandlers> {
+  return withGroup(({ open }, name, args) =>
+    open === null ? ipc.REQUESTS[name].fallback(t.errors.notOpen) : answer(open, name, args),
+  );
+}

@@ -1,0 +1,282 @@
+/** The state of a window's start screen, and the ways in which a user starts or joins a group. */
+import { t } from '../../../shared/i18n/texts.ts';
+import { linksDevice } from '../../../shared/invites/pairing-link.ts';
+import type {
+  FormError,
+  GroupRef,
+  InviteLinkInfo,
+  JoinForm,
+  NewIdentity,
+  StartForm,
+  StartView,
+} from '../../../shared/ipc/contract.ts';
+import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../shared/ipc/requests.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { FIRST_PROPOSED_PORT } from '../../peer/addresses.ts';
+import { hexOf } from '../../peer/bytes.ts';
+import { parseInvite } from '../../peer/keys/invite.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import { type JoinRoute, joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
+import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../opening/onboarding-defaults.ts';
+import { joinParams, type OpenParams, startParams } from '../opening/opening.ts';
+import type { StoredJoin } from '../settings-schema.ts';
+import type { SettingsStore } from '../settings-store.ts';
+import type { UserState } from '../user-state.ts';
+import type { ComposerState } from './composer-state.ts';
+
+export interface StartScreenDeps {
+  readonly manager: GroupManager;
+  readonly store: SettingsStore;
+  readonly user: UserState;
+  readonly version: string;
+  /** The user's login name; empty if there is no usable one. */
+  readonly accountName: () => string;
+  /** Form values from the command line. */
+  readonly prefill: Prefill;
+}
+
+/** The part of `WindowSession` that the start screen uses. */
+interface OwningWindow {
+  readonly composer: ComposerState;
+  readonly selected: GroupRef | null;
+  readonly select: (ref: GroupRef | null) => void;
+  readonly onGroupsChanged: () => void;
+}
+
+function notAnInvitation(): FormError {
+  return { field: 'invite', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
+}
+
+export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
+  readonly #deps: StartScreenDeps;
+  readonly #window: OwningWindow;
+  #prefill: Prefill;
+  #view: StartView;
+
+  constructor(deps: StartScreenDeps, window: OwningWindow) {
+    this.#deps = deps;
+    this.#window = window;
+    this.#prefill = deps.prefill;
+    const proposed = { id: null, name: '', host: ALL_INTERFACES, port: FIRST_PROPOSED_PORT };
+    this.#view = { proposed, invite: '', isCopied: false, error: null, version: deps.version };
+  }
+
+  get view(): StartView {
+    return this.#view;
+  }
+
+  clearError(): void {
+    this.#view = { ...this.#view, error: null };
+  }
+
+  startGroup(form: StartForm): Promise<Result<null, FormError>> {
+    return this.#enter(startParams(form));
+  }
+
+  /**
+   * Joins with the form's values, and succeeds once the peer is up and dialling. An invite to one of the user's groups
+   * selects that group instead of creating a second membership.
+   */
+  async joinGroup({
+    seed,
+    invite,
+    code,
+    ...requested
+  }: JoinForm): Promise<Result<null, FormError>> {
+    if (linksDevice(invite)) return err(notAnInvitation());
+    const route = joinRouteOf({
+      seeds: seed === '' ? [] : [seed],
+      invite: invite === '' ? null : invite,
+      code: code === '' ? null : code,
+    });
+    if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return ok(null);
+    return this.#joinAndRemember(requested, route);
+  }
+
+  /**
+   * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start,
+   * unless it goes by mail: the next command line decides.
+   */
+  async join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
+    if (this.#showMailJoin(route)) return ok(null);
+    if (route.link?.relays) return this.#joinAndRemember(requested, route);
+    return this.#enter(joinParams(requested, route));
+  }
+
+  /** Returns to the start screen with the values that the user had entered. */
+  async cancelJoin({ group: ref }: Args<'cancelJoin'>): Promise<null> {
+    const session = this.#deps.manager.get(ref);
+    if (session?.phase.kind !== 'joining') return null;
+    session.earlyMessages.write([]);
+    if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
+    await this.#deps.manager.drop(session);
+    return null;
+  }
+
+  /** Prefills the start screen to rejoin a group as a new member. */
+  joinAgain({ group }: Args<'joinAgain'>): null {
+    const link = this.#deps.manager.get(group)?.open?.invites.rejoinLink() ?? null;
+    if (link !== null) this.showForm({ invite: link });
+    return null;
+  }
+
+  /** Parses an invite link for the form. */
+  readInvite({ link }: Args<'readInvite'>): Result<InviteLinkInfo, FormError> {
+    if (linksDevice(link)) return err(notAnInvitation());
+    const invite = parseInvite(link);
+    if (!invite.ok) {
+      const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
+      return err({ field: 'invite', code: 'BAD_INVITE', message });
+    }
+    const { by = '', group, name, people, relays, seeds } = invite.value;
+    const known = this.#deps.manager.findByInvite(link)?.ref ?? null;
+    return ok({
+      group: hexOf(group),
+      name,
+      by,
+      seeds,
+      known,
+      ...(people && { people }),
+      ...(relays && { usesMailbox: true }),
+    });
+  }
+
+  /** Shows the start screen with prefilled values and the last attempt's error. */
+  showForm(prefill: Prefill, error: FormError | null = null): void {
+    this.#prefill = { ...this.#prefill, isCopied: false, ...prefill };
+    const { invite = '', isCopied = false } = this.#prefill;
+    this.#view = { ...this.#view, invite, isCopied, error };
+    this.#window.select(null);
+  }
+
+  /**
+   * Handles a link from outside the app. An invite selects its group, or prefills the start screen. A device or pairing
+   * link only opens a confirmation.
+   */
+  async showInvite(invite: string): Promise<void> {
+    if (linksDevice(invite)) {
+      const opened = await this.#deps.user.devices.openDeviceLink({ link: invite });
+      if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
+      else if (this.#window.selected === null) this.showForm({});
+      return;
+    }
+    const route = joinRouteOf({ invite });
+    if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return;
+    // Reuses the name from an unfinished join to the same group.
+    const [older] = this.#joinsTo(route);
+    this.showForm({ invite, ...(older && { name: older.name }) });
+  }
+
+  /**
+   * Joins without the form, for a user who has agreed already: by asking a nearby member, or on the site's invitation page.
+   * Both have explained what joining implies.
+   */
+  async joinWithName(invite: string, name: string): Promise<void> {
+    if (name === '') {
+      if (!(await this.#showGroupOf(joinRouteOf({ invite })))) this.showForm({ name, invite });
+      return;
+    }
+    const asked = { ...this.#view.proposed, name, seed: '', invite, code: '' };
+    const joined = await this.joinGroup(asked);
+    if (!joined.ok) this.showForm({ name, invite }, joined.error);
+  }
+
+  /** Returns to the form after a failed join, with the error at its field. */
+  backToForm(session: GroupSession): void {
+    const { failure } = session.opener;
+    if (failure !== null) this.showForm(failure.prefill, failure.error);
+    void this.#deps.manager.drop(session);
+  }
+
+  /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
+  async propose(): Promise<NewIdentity> {
+    const { accountName, store } = this.#deps;
+    const proposed = await proposeIdentity(store.groups(), this.#prefill, accountName);
+    this.#view = { ...this.#view, proposed };
+    this.#window.onGroupsChanged();
+    return proposed;
+  }
+
+  async #joinAndRemember(
+    requested: NewIdentity,
+    route: JoinRoute,
+  ): Promise<Result<null, FormError>> {
+    const { store, manager } = this.#deps;
+    const waiting = this.#joinsTo(route).find(
+      ({ id, invite, isDevice }) =>
+        joinRouteOf({ invite }).link?.relays && isDevice !== true && (requested.id ?? id) === id,
+    );
+    const stored = storedRouteOf(route);
+    const renewed = waiting && manager.renewJoin({ ...waiting, ...stored, name: requested.name });
+    if (waiting && renewed) {
+      this.#window.select(waiting.ref);
+      return renewed;
+    }
+    const ref = store.newRef();
+    const opening = joinParams(requested, route);
+    const joined = await this.#enter(opening, ref);
+    if (joined.ok) this.#endJoins(route);
+    const isJoining = manager.get(ref)?.phase.kind === 'joining';
+    const picked = route.link?.relays && { pickedId: opening.profile.id };
+    if (isJoining) store.rememberJoin({ ref, ...requested, ...stored, ...picked });
+    return joined;
+  }
+
+  /** Selects the pending join whose request with this invite may already be in the mailbox: a second request would admit the user twice. */
+  #showMailJoin({ link }: JoinRoute): boolean {
+    const joins = this.#deps.store.joins().filter(({ isDevice }) => isDevice !== true);
+    const key = link?.ticket.invite.key;
+    const join = joins.find((each) => joinRouteOf(each).link?.ticket.invite.key === key);
+    if (join === undefined || !joinRouteOf(join).link?.relays) return false;
+    this.#window.select(join.ref);
+    return true;
+  }
+
+  /** Opens a new group. The form stays on screen until the peer has started. */
+  async #enter(
+    opening: OpenParams,
+    ref = this.#deps.store.newRef(),
+  ): Promise<Result<null, FormError>> {
+    const before = this.#window.selected;
+    const { port } = opening.profile;
+    // If the app proposed the port and it is in use by now, another one is chosen silently.
+    const isAnyPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
+    const entered = await this.#deps.manager.enter(ref, opening, isAnyPort);
+    if (!entered.ok) return entered;
+    // A group that answers at once opens before it is listed, so `WindowSession.onGroupEvent` could not send its early messages.
+    this.#window.composer.sendEarlyMessages(ref);
+    this.#prefill = {};
+    this.#view = { ...this.#view, invite: '', error: null };
+    // If the user has selected another group meanwhile, it stays selected.
+    if (this.#window.selected === before) this.#window.select(ref);
+    return entered;
+  }
+
+  /**
+   * Selects the group of an invite; false if the user is not a member. If no member is connected, reopens the group
+   * with the invite's seeds.
+   */
+  async #showGroupOf({ link, text }: JoinRoute): Promise<boolean> {
+    const session = this.#deps.manager.findByInvite(text ?? '');
+    if (session === null) return false;
+    this.#window.select(session.ref);
+    if (!session.hasConnectedPeer) await session.opener.reopen({ seeds: link?.seeds ?? [] });
+    return true;
+  }
+
+  /** Cancels older joins to the same group: two joins would make the user two members. */
+  #endJoins(route: JoinRoute): void {
+    const { manager } = this.#deps;
+    for (const { ref } of this.#joinsTo(route)) {
+      const session = manager.get(ref);
+      if (session !== null) void manager.drop(session);
+    }
+  }
+
+  /** The unfinished joins to the group of this route's link. */
+  #joinsTo({ groupId }: JoinRoute): readonly StoredJoin[] {
+    if (groupId === null) return [];
+    return this.#deps.store.joins().filter((join) => joinRouteOf(join).groupId === groupId);
+  }
+}

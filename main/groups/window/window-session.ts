@@ -1,0 +1,334 @@
+/**
+ * What one window shows: which group is selected, and the snapshots and events that keep its renderer up to date. A second
+ * window would get its own session on the same groups.
+ */
+import { type Capabilities, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
+import type {
+  AppView,
+  AvailableUpdate,
+  DirectChatView,
+  GroupEvent,
+  GroupRef,
+  GroupSnapshot,
+  RendererEvent,
+} from '../../../shared/ipc/contract.ts';
+import type { Answer, Handlers, Args, WINDOW_REQUESTS } from '../../../shared/ipc/requests.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
+import { Alarm, wallNow } from '../../peer/clock.ts';
+import type { SharedTimer } from '../../peer/network/shared-timer.ts';
+import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
+import { forwardFile } from '../forwarding.ts';
+import type { GroupListener } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
+import { MessageListings } from '../overview/message-listings.ts';
+import { ComposerState } from './composer-state.ts';
+import { warningText } from '../error-text.ts';
+import { EventBatcher } from './event-batcher.ts';
+import {
+  createNearbyHandlers,
+  type NearbyHandlers,
+  type NearbyOptions,
+} from './nearby-requests.ts';
+import { StartScreen, type StartScreenDeps } from './start-screen.ts';
+import { StatusPoller } from './status-poller.ts';
+
+export interface WindowSessionDeps extends StartScreenDeps, NearbyOptions {
+  /** The available update, if any. */
+  readonly update: () => AvailableUpdate | null;
+  /** The locale of the system's regional settings. */
+  readonly region: string;
+  /** Defaults to the desktop app's capabilities. */
+  readonly capabilities?: Capabilities;
+  /** See `AppView.download`. */
+  readonly download?: () => string | null;
+  /** See `AppView.isTile`. */
+  readonly isTile?: boolean;
+  /** Ticks when the status panel's latency, phi and lag should be refreshed. */
+  readonly statusPolls: Pick<SharedTimer, 'add'>;
+  /** Sends an event to the renderer, if there is one. */
+  readonly send: (event: RendererEvent) => void;
+}
+
+/** Card updates are delayed by this long, so that the renderer can mark messages as read first. */
+const CARDS_MS = 100;
+
+/** A longer delay would overflow a timer. */
+const ALARM_MAX_MS = 2 ** 30;
+
+/** Events after which the counts in the peer's status have changed without a status event. */
+const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
+  'message-accepted',
+  'message-pending',
+  'rows-changed',
+]);
+
+export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupListener {
+  readonly composer: ComposerState;
+  readonly listings: MessageListings;
+  readonly nearby: NearbyHandlers;
+  readonly startScreen: StartScreen;
+  readonly #deps: WindowSessionDeps;
+  readonly #events: EventBatcher;
+  readonly #poller: StatusPoller;
+  /** Errors that came while their group was not on screen. */
+  readonly #unseenErrors = new Map<GroupRef, PeerError>();
+  #selected: GroupRef | null;
+  /** The invitation to a direct chat that is shown in place of a group. */
+  #invitation: DirectChatView | null = null;
+  #decided: Promise<void> = Promise.resolve();
+  /** The last `AppView` sent to the renderer, as JSON. */
+  #lastSent = '';
+  #isVisible = true;
+  readonly #cardsDue = new Alarm(() => this.#emitAppView());
+
+  constructor(deps: WindowSessionDeps) {
+    const { store, manager, send } = deps;
+    this.#deps = deps;
+    this.#events = new EventBatcher(send);
+    this.#poller = new StatusPoller(deps.statusPolls, () => this.#pollStatus());
+    this.composer = new ComposerState({
+      manager,
+      store,
+      onDraftChanged: () => this.onGroupsChanged(),
+      onEarlyMessagesChanged: () => {
+        deps.user.onEarlyMessagesChanged();
+        this.#emitAppView();
+      },
+    });
+    this.listings = new MessageListings({
+      manager,
+      store,
+      onOutdated: () => this.onGroupsChanged(),
+    });
+    this.nearby = createNearbyHandlers(deps);
+    this.startScreen = new StartScreen(deps, this);
+    this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
+    manager.subscribe(this);
+    store.damage.subscribe(() => this.onGroupsChanged());
+  }
+
+  /** Delays the answer to `getApp` until the startup action has decided the first screen. */
+  wait(decided: Promise<void>): void {
+    this.#decided = decided;
+  }
+
+  /** The selected group; null for the start screen. */
+  get selected(): GroupRef | null {
+    return this.#selected;
+  }
+
+  /** The app-wide state, independent of the selected group. */
+  view(): AppView {
+    const { store, manager, discovery } = this.#deps;
+    const download = this.#deps.download?.() ?? null;
+    const damage = store.damage.warnings.map(warningText);
+    return {
+      groups: manager
+        .list()
+        .map((session) => ({ ...session.card(), ...this.composer.cardFieldsOf(session) })),
+      selected: this.#selected,
+      ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
+      settings: store.settings(),
+      region: this.#deps.region,
+      capabilities: this.#deps.capabilities ?? DESKTOP_CAPABILITIES,
+      ...(this.#deps.isTile === true && { isTile: true }),
+      start: this.startScreen.view,
+      nearby: discovery.view(),
+      ...this.#deps.user.view(),
+      ...(damage.length > 0 && { damage }),
+      update: this.#deps.update(),
+      ...(this.listings.version > 0 && { listingVersion: this.listings.version }),
+      ...(download !== null && { download }),
+    };
+  }
+
+  /** The renderer's initial state; later events apply on top of it. */
+  async getApp(): Promise<AppView> {
+    await this.#decided;
+    // The renderer applies the events that it has received meanwhile on top of this answer, so the last `AppView` event must not be
+    // older than the answer.
+    if (this.#lastSent !== '') this.#emitAppView();
+    const view = this.view();
+    this.#lastSent = JSON.stringify(view);
+    this.#awaitMuteEnd(view);
+    return view;
+  }
+
+  async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
+    const { store, manager } = this.#deps;
+    const before = manager.get(ref);
+    await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
+    this.#events.flush();
+    const { conversation = null, status = null } = manager.get(ref) ?? {};
+    if (status !== null && conversation?.shown.topic === undefined)
+      this.composer.moveOrphanedDrafts(ref, status.topics);
+    const notice = this.#unseenErrors.get(ref) ?? null;
+    this.#unseenErrors.delete(ref);
+    const snapshot = this.peekSnapshot(ref);
+    return snapshot === null ? null : { ...snapshot, notice };
+  }
+
+  /** A snapshot without side effects, and without the stored error that the user has not seen yet. */
+  peekSnapshot(ref: GroupRef): GroupSnapshot | null {
+    const { store, manager } = this.#deps;
+    const view = manager.get(ref)?.snapshot();
+    if (view === undefined) return null;
+    const isOpen = view.phase.kind === 'open';
+    const { topic } = view.conversation;
+    const draft = isOpen || view.phase.kind === 'joining' ? this.composer.textOf(ref, topic) : '';
+    const draftTarget = isOpen ? store.draftTarget(ref, topic) : null;
+    return { ...view, draft, draftTarget, notice: null };
+  }
+
+  /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */
+  selectGroup({ group: named }: Args<'selectGroup'>): null {
+    const { direct } = this.#deps.user.view();
+    const invitation = direct?.invitations.find(({ chat }) => chat === named);
+    if (invitation !== undefined) {
+      this.select(null, invitation);
+      return null;
+    }
+    const group = this.#deps.store.groups().find((one) => one.group === named)?.ref ?? named;
+    if (group !== null) this.#deps.manager.get(group)?.overview.onOpened();
+    this.select(group);
+    return null;
+  }
+
+  forwardFile(args: Args<'forwardFile'>): Promise<Answer<'forwardFile'>> {
+    return forwardFile(this.#deps.manager, args);
+  }
+
+  async leaveGroup({ group: ref }: Args<'leaveGroup'>): Promise<null> {
+    const session = this.#deps.manager.get(ref);
+    if (session !== null) await this.#deps.user.announceAndLeave(session);
+    return null;
+  }
+
+  dismissDamage(): null {
+    this.#deps.store.damage.dismiss();
+    return null;
+  }
+
+  /** Selects a group, or the start screen for null. The other groups stay open. */
+  select(ref: GroupRef | null, invitation: DirectChatView | null = null): void {
+    const { store, manager } = this.#deps;
+    const session = ref === null ? null : manager.get(ref);
+    if ((ref !== null && session === null) || manager.hasEnded) return;
+    if (session !== null && session.opener.failure !== null) {
+      this.startScreen.backToForm(session);
+      return;
+    }
+    this.#selected = ref;
+    this.#invitation = invitation;
+    this.#updatePolling();
+    if (ref === null) {
+      void this.startScreen.propose();
+    } else {
+      store.updateGroupLater(ref, { openedAt: wallNow() });
+      this.startScreen.clearError();
+    }
+    this.#emitAppView();
+  }
+
+  /** Selects a group that the app has joined by itself, unless the user is in another one. */
+  selectIfIdle(ref: GroupRef): void {
+    if (this.#selected === null && this.#deps.store.groups().every((known) => known.ref === ref))
+      this.select(ref);
+  }
+
+  /** Selects a group and jumps to a message in it. */
+  async showMessage(ref: GroupRef, message: MessageId): Promise<void> {
+    this.selectGroup({ group: ref });
+    // The message may be in a topic other than the selected one.
+    await this.#deps.manager.get(ref)?.readTracker.state.showTopic({ topic: null });
+    this.onGroupEvent(ref, { kind: 'message-wanted', payload: message });
+  }
+
+  /** The status is polled only while the window is visible. */
+  setVisible(isVisible: boolean): void {
+    this.#isVisible = isVisible;
+    // Timers stand still in a frozen page, so a mute may have ended meanwhile.
+    if (isVisible) this.onGroupsChanged();
+    this.#updatePolling();
+  }
+
+  /**
+   * Forwards the selected group's events to the renderer. The last error of a hidden group is kept for its next
+   * snapshot.
+   */
+  onGroupEvent(ref: GroupRef, event: GroupEvent): void {
+    const { store, manager } = this.#deps;
+    this.listings.onGroupEvent(event);
+    if (event.kind === 'phase-changed') this.composer.sendEarlyMessages(ref);
+    if (mayIncludeDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
+    if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
+      this.#unseenErrors.set(ref, event.payload);
+      return;
+    }
+    // Clock skew affects all groups, so it is shown in the selected one.
+    const group = event.kind === 'error-reported' ? this.#selected : ref;
+    if (group === null || group !== this.#selected) return;
+    this.#events.push({ ...event, group });
+    if (event.kind === 'phase-changed') this.#events.flush();
+    if (ENTRY_EVENTS.has(event.kind)) this.#poller.pollSoon();
+  }
+
+  #isSeen(ref: GroupRef, { code }: PeerError): boolean {
+    const isOpen = this.#deps.manager.get(ref)?.phase.kind === 'open';
+    return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
+  }
+
+  /** Schedules a card update. */
+  onGroupsChanged(): void {
+    this.#cardsDue.within(CARDS_MS);
+    this.#deselectEndedInvitation();
+  }
+
+  /** If the invitation on screen has been ignored or withdrawn, selects the group through which it arrived. */
+  #deselectEndedInvitation(): void {
+    const shown = this.#invitation;
+    if (shown === null) return;
+    const { chats = [], invitations = [] } = this.#deps.user.view().direct ?? {};
+    if (![...invitations, ...chats].some(({ chat }) => chat === shown.chat))
+      this.select(this.#deps.manager.get(shown.group)?.ref ?? null);
+  }
+
+  onOpenFailed(session: GroupSession): void {
+    if (this.#selected === session.ref) this.startScreen.backToForm(session);
+  }
+
+  onRemoved(ref: GroupRef): void {
+    if (this.#selected === ref) this.select(this.#deps.manager.list()[0]?.ref ?? null);
+    this.#emitAppView();
+  }
+
+  /** Polls the selected group's status while the window is visible. */
+  #updatePolling(): void {
+    if (this.#isVisible && this.#selected !== null) this.#poller.start();
+    else this.#poller.stop();
+  }
+
+  #pollStatus(): void {
+    const { manager } = this.#deps;
+    if (manager.hasEnded) this.#poller.stop();
+    else if (this.#selected !== null) manager.get(this.#selected)?.pollStatus();
+  }
+
+  /** Updates the cards when the next timed mute ends. Notifications don't depend on this: they read the clock. */
+  #awaitMuteEnd({ groups }: AppView): void {
+    const end = Math.min(...groups.map(({ mutedUntil = Infinity }) => mutedUntil));
+    if (end !== Infinity) this.#cardsDue.within(Math.min(end - wallNow(), ALARM_MAX_MS));
+  }
+
+  #emitAppView(): void {
+    this.#cardsDue.clear();
+    if (this.#deps.manager.hasEnded) return;
+    const payload = this.view();
+    this.#awaitMuteEnd(payload);
+    const text = JSON.stringify(payload);
+    if (text === this.#lastSent) return;
+    this.#lastSent = text;
+    this.#events.push({ kind: 'app-changed', payload });
+    this.#events.flush();
+  }
+}
