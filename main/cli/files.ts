@@ -11,7 +11,7 @@ import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts';
 import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';
 import type { MessageContext } from '../peer/replica-host/commands/message-commands.ts';
-import { badCommandAsync } from '../peer/replica-host/commands/command-errors.ts';
+import { badCommand } from '../peer/replica-host/commands/command-errors.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';
 
@@ -38,7 +38,7 @@ export async function sendFileAt(
   try {
     return await sendCopy(peer, path, options, correlationId);
   } catch (error) {
-    return badCommandAsync(`this computer’s disk takes no copy of ${path}: ${String(error)}`);
+    return badCommand(`this computer’s disk takes no copy of ${path}: ${String(error)}`);
   }
 }
 
@@ -50,14 +50,14 @@ async function sendCopy(
   correlationId: unknown,
 ): Promise<SendOutcome> {
   const stats = await stat(path).catch(() => null);
-  if (stats === null) return badCommandAsync(`there is no file ${path}`);
-  if (!stats.isFile()) return badCommandAsync(`${path} is no file`);
-  if (stats.size > FILE_BYTES_MAX) return badCommandAsync(TOO_LARGE);
+  if (stats === null) return badCommand(`there is no file ${path}`);
+  if (!stats.isFile()) return badCommand(`${path} is no file`);
+  if (stats.size > FILE_BYTES_MAX) return badCommand(TOO_LARGE);
   if (!(await peer.files.hasRoom(stats.size))) {
-    return badCommandAsync(`this computer’s disk has no room for ${path}`);
+    return badCommand(`this computer’s disk has no room for ${path}`);
   }
   const intake = await peer.files.startImport();
-  if (intake === null) return badCommandAsync('the group is not open yet');
+  if (intake === null) return badCommand('the group is not open yet');
   const copied = await withSourceAt(path, async (original) => {
     const { metadata, parts } = isUnchanged
       ? ({ metadata: 'none', parts: [[0, original.size]] } as const)
@@ -75,7 +75,7 @@ async function sendCopy(
   }).catch((error: unknown) => `${path} can’t be read: ${String(error)}`);
   if (typeof copied === 'string') {
     await intake.drop();
-    return badCommandAsync(copied);
+    return badCommand(copied);
   }
   const { size } = intake;
   const digest = await intake.end();
@@ -96,12 +96,12 @@ export async function setPictureFrom(
 ): Promise<SendOutcome> {
   if (path === null) return peer.info.setPicture({ of, bytes: null }, correlationId);
   const stats = await stat(path).catch(() => null);
-  if (stats?.isFile() !== true) return badCommandAsync(`there is no file ${path}`);
-  if (stats.size > PICTURE_READ_MAX) return badCommandAsync(BAD_PICTURE);
+  if (stats?.isFile() !== true) return badCommand(`there is no file ${path}`);
+  if (stats.size > PICTURE_READ_MAX) return badCommand(BAD_PICTURE);
   const bytes = await withSourceAt(path, (source) => readRange(source, 0, source.size)).catch(
     String,
   );
-  if (typeof bytes === 'string') return badCommandAsync(`${path} can’t be read: ${bytes}`);
+  if (typeof bytes === 'string') return badCommand(`${path} can’t be read: ${bytes}`);
   return peer.info.setPicture({ of, bytes }, correlationId);
 }
 

@@ -14,7 +14,7 @@ export function describeRole(status: PeerStatus): string {
   return role === 'leader' && !established ? t.hood.provisionalLeader : t.hood.roles[role];
 }
 
-/** “Ben (id 3)”, or “Ben” where nobody typed an id. */
+/** “Ben (id 3)”, or “Ben” if all peer ids were assigned automatically. */
 export function describePeer(status: PeerStatus, id: PeerId): string {
   return hasTypedIds(status) ? withId(status, id) : nameOf(status, id);
 }

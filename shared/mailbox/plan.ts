@@ -67,7 +67,7 @@ export function selectMail(
   const isFull = !tryAddAll(messages.filter(isDue), space.bytes) || to <= last;
   const dueBytes = used;
   if (dueBytes === 0) return null;
-  // A reduced picture never fits into the space for repeats, and would keep the messages before it from being repeated.
+  // Reduced pictures are skipped: they exceed the budget for repeats, and would block the older messages.
   const repeats = messages.filter(
     ({ item, urgency }) => urgency === 'repeat' && recordTypeOf(item.body) !== REDUCED_PICTURE,
   );

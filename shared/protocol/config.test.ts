@@ -9,9 +9,9 @@ test('the default configuration is valid', () => {
 test.each([
   [{ heartbeatMs: 0 }, 'every number'],
   [{ syncMs: Number.NaN }, 'every number'],
-  [{ lookMs: Infinity }, 'every number'],
+  [{ preVoteMs: Infinity }, 'every number'],
   [{ floorIntervals: 1 }, 'floorIntervals'],
-  [{ lookMs: 600 }, 'prepareMs'],
+  [{ preVoteMs: 600 }, 'prepareMs'],
   [{ yieldMs: 61_000 }, 'yieldMaxMs'],
   [{ evictAfterMs: 700_000 }, 'evictMaxMs'],
   [{ evictAfterMs: 3_000 }, 'evictAfterMs'],
@@ -32,13 +32,13 @@ test.each([
 });
 
 test('a slower heartbeat scales the round-trip timeouts up, a faster one leaves them unchanged', () => {
-  const { lookMs, prepareMs, syncMs, reprepareMs } = defaultConfig;
+  const { preVoteMs, prepareMs, syncMs, reprepareMs } = defaultConfig;
   expect(configFor(500, 30_000)).toMatchObject({
     heartbeatMs: 500,
-    lookMs: 2 * lookMs,
+    preVoteMs: 2 * preVoteMs,
     prepareMs: 2 * prepareMs,
     syncMs: 2 * syncMs,
     reprepareMs: 2 * reprepareMs,
   });
-  expect(configFor(50, 30_000)).toMatchObject({ heartbeatMs: 50, lookMs, prepareMs, syncMs });
+  expect(configFor(50, 30_000)).toMatchObject({ heartbeatMs: 50, preVoteMs, prepareMs, syncMs });
 });

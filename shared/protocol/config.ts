@@ -28,7 +28,7 @@ export interface ProtocolConfig {
   /** Election delay per connected voter with a higher id, milliseconds; longer than a LAN round trip. */
   readonly rankWaitMs: number;
   /** Pre-vote timeout: how long a candidate waits for replies to its ELECTION, milliseconds. */
-  readonly lookMs: number;
+  readonly preVoteMs: number;
   /** How long a candidate waits for promises, and a peer that gave one for the COORDINATOR, milliseconds. */
   readonly prepareMs: number;
   /** How long a synchronising winner may make no progress, milliseconds. */
@@ -104,7 +104,7 @@ export const defaultConfig: ProtocolConfig = {
   floorIntervals: 3,
   widenedForMs: 300_000,
   rankWaitMs: 20,
-  lookMs: 150,
+  preVoteMs: 150,
   prepareMs: 500,
   syncMs: 1_500,
   retryMs: 100,
@@ -158,7 +158,7 @@ export function configFor(
     evictAfterMs,
     evictMaxMs: Math.max(defaultConfig.evictMaxMs, evictAfterMs),
     leadAfterMs,
-    lookMs: defaultConfig.lookMs * scale,
+    preVoteMs: defaultConfig.preVoteMs * scale,
     prepareMs: defaultConfig.prepareMs * scale,
     syncMs: defaultConfig.syncMs * scale,
     reprepareMs: defaultConfig.reprepareMs * scale,
@@ -176,8 +176,8 @@ export function validateConfig(config: ProtocolConfig): Result<ProtocolConfig, s
     ],
     [config.floorIntervals >= 2, 'floorIntervals must be at least 2: one late heartbeat is normal'],
     [
-      config.prepareMs >= config.lookMs,
-      'prepareMs must be at least lookMs: a promise needs a disk',
+      config.prepareMs >= config.preVoteMs,
+      'prepareMs must be at least preVoteMs: a promise needs a disk',
     ],
     [config.yieldMaxMs >= config.yieldMs, 'yieldMaxMs must be at least yieldMs'],
     [config.evictMaxMs >= config.evictAfterMs, 'evictMaxMs must be at least evictAfterMs'],

@@ -11,7 +11,7 @@ export function isQuorum<M extends { readonly id: PeerId }>(
   members: readonly M[],
   has: (member: M) => boolean,
 ): boolean {
-  assert(members.length > 0, 'a list of voters is never empty');
+  assert(members.length > 0, 'a voter set is never empty');
   let count = 0;
   let highest = 0;
   let hasHighest = false;
@@ -32,7 +32,7 @@ export function quorumSeq<M extends { readonly id: PeerId }>(
   members: readonly M[],
   storedBy: (member: M) => Seq,
 ): Seq {
-  assert(members.length > 0, 'a list of voters is never empty');
+  assert(members.length > 0, 'a voter set is never empty');
   const stored = members.map(storedBy);
   let highest = 0;
   for (let i = 1; i < members.length; i++) {

@@ -256,12 +256,12 @@ function dispatch(s: ReplicaState, input: Input): void {
       onUnreached(s, input.peer);
       break;
     case 'bytes':
-      s.peers.get(input.from)?.detector.onLife(s.now);
+      s.peers.get(input.from)?.detector.onBytesReceived(s.now);
       break;
     case 'message': {
       const peer = s.peers.get(input.from);
       if (peer === undefined || !peer.hasConnection) break;
-      peer.detector.onLife(s.now);
+      peer.detector.onBytesReceived(s.now);
       if (!peer.diverged) onMessage(s, peer, input.message);
       break;
     }

@@ -91,7 +91,7 @@ export type CampaignReason =
 
 /** Pre-vote phase: collecting support, with nothing promised yet. */
 export interface PreVoting {
-  readonly kind: 'looking';
+  readonly kind: 'pre-voting';
   readonly round: number;
   readonly reason: CampaignReason;
   readonly deadline: number;

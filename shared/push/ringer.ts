@@ -34,7 +34,7 @@ const RECEIPT_MS = 3_000;
 const LATE_SUBSCRIPTION_MS = 60_000;
 /** How long texts wait for a newly admitted device's welcome, before which it could not show them. */
 const WELCOME_MS = 30_000;
-/** A claim from further in the future comes from a wrong clock, and throttles nothing. */
+/** The tolerated clock skew. A claim that is dated further ahead is ignored for throttling. */
 const SKEW_MS = 2_000;
 
 /**

@@ -13,8 +13,8 @@ type Rights = Pick<
   'admins' | 'admittedDevices' | 'isFinalAdmin' | 'isFinalMember' | 'isMember'
 >;
 
-/** A statement with the fields of its record that decide whether it counts. */
-type Signed = LearnerStatement & Pick<Message, 'after' | 'author'>;
+/** A statement with its record's author and predecessor, by which it is authorised. */
+type AuthoredStatement = LearnerStatement & Pick<Message, 'after' | 'author'>;
 
 /**
  * Tracks which members are learners, and whether learners are forbidden. A member declares its own status. Its admitter may
@@ -27,7 +27,7 @@ export class LearnerDirectory {
   /** The first learner to be recorded with an id keeps it. */
   readonly #ids = new Map<PeerId, PeerKey>();
   /** Pending statements in arrival order. They are validated on reading, because the admission may arrive later. */
-  readonly #pending = new Map<MessageId, Signed>();
+  readonly #pending = new Map<MessageId, AuthoredStatement>();
   #isForbidden = false;
   readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
 
@@ -127,7 +127,11 @@ export class LearnerDirectory {
   }
 }
 
-function counts({ after, author, member }: Signed, rights: Rights, isRecorded: boolean): boolean {
+function counts(
+  { after, author, member }: AuthoredStatement,
+  rights: Rights,
+  isRecorded: boolean,
+): boolean {
   if (author === member.key) return true;
   const voucher = rights.admittedDevices.get(member.key)?.voucher;
   return !isRecorded && voucher?.author === author && voucher.id === after;

@@ -290,7 +290,7 @@ function drawConfig(random: Random): ProtocolConfig {
     quietFactor: random.pick([1, 2, 4]),
     quietAfterMs: heartbeatMs * 10,
     largeGroup: random.pick([3, 8, 8]),
-    lookMs: random.pick([60, 150]),
+    preVoteMs: random.pick([60, 150]),
     prepareMs: random.pick([200, 400]),
     syncMs: random.pick([300, 800]),
     retryMs: random.pick([30, 100]),

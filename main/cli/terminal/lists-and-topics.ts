@@ -4,7 +4,7 @@ import { type List, type ListStyle, type NewOption, PRESETS } from '../../../sha
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
 import { NO_LIST } from '../../peer/replica-host/commands/list-commands.ts';
-import { badCommandAsync } from '../../peer/replica-host/commands/command-errors.ts';
+import { badCommand } from '../../peer/replica-host/commands/command-errors.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/replica-host/commands/topic-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { type Lines, parseTarget, report, usageError } from './command.ts';
@@ -51,13 +51,13 @@ export class TerminalListsAndTopics {
     return resultLines(list, this.#nameOf).map((line) => `    ${printable(line)}`);
   }
 
-  #sendList({ messages }: Peer, style: ListStyle, argument: string): Promise<SendOutcome> {
+  async #sendList({ messages }: Peer, style: ListStyle, argument: string): Promise<SendOutcome> {
     const { hasLabels, isSingle, seats } = PRESETS[style];
     const [text = '', ...labels] = hasLabels
       ? argument.split('|').map((part) => part.trim())
       : [argument, ''];
     if (labels.length === 0)
-      return badCommandAsync(`/${style} takes a question and options, with a | before each`);
+      return badCommand(`/${style} takes a question and options, with a | before each`);
     const options = labels.map((typed) => optionIn(typed, seats));
     return messages.sendList({ text, style, isSingle, options, topic: this.#topic });
   }

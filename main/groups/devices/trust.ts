@@ -23,13 +23,13 @@ export interface Trust {
 
 type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 
-interface Roster {
+interface GroupDevices {
   readonly own: readonly (MemberDevice & { readonly device: DeviceId })[];
   readonly state: Pick<SharedGroup, 'offeredBy'>;
   readonly status: PeerStatus;
 }
 
-export function trustOf(known: Known, all: readonly Roster[]): Trust {
+export function trustOf(known: Known, all: readonly GroupDevices[]): Trust {
   // If a group was offered by one device only, a retirement of that device in that group always counts, even if the group is untrusted.
   const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
     retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
@@ -39,19 +39,23 @@ export function trustOf(known: Known, all: readonly Roster[]): Trust {
   return trustAfter(new Set([...first.retired, ...further]), known, all);
 }
 
-function retiredIn({ own, status }: Omit<Roster, 'state'>): readonly DeviceId[] {
+function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly DeviceId[] {
   return own
     .filter(({ departed, retired }) => retired === true && departed !== true)
     .flatMap(({ device, removedBy }) => (removedBy === selfOf(status) ? device : []));
 }
 
 /** Whether a device is in no group any more. *My devices* does not list it, so the user could not retire it if it were stolen. */
-function isGone(id: DeviceId, all: readonly Roster[]): boolean {
+function isGone(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
   return entries.length > 0 && !entries.some(isCurrentMember);
 }
 
-function trustAfter(retired: ReadonlySet<DeviceId>, known: Known, all: readonly Roster[]): Trust {
+function trustAfter(
+  retired: ReadonlySet<DeviceId>,
+  known: Known,
+  all: readonly GroupDevices[],
+): Trust {
   if (retired.size === 0) return { retired, trusts: () => true };
   const vouched = Object.values(known.devices).filter(({ isVouched }) => isVouched === true);
   const ids = [known.self, ...vouched].map(({ id }) => id);

@@ -10,8 +10,9 @@ import type { PeerEvent } from '../../peer/peer-event.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Logger } from '../../peer/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../../peer/replica-host/membership/fork.ts';
+import type { SessionHooks } from '../../peer/replica-host/peer-options.ts';
 import { randomJoinerId } from '../../peer/replica-host/membership/ids.ts';
-import type { StopMode, openPeer } from '../../peer/assembly/peer.ts';
+import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { removeFolder } from '../group-folders.ts';
 import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './opening.ts';
@@ -38,10 +39,8 @@ export interface GroupOpenerDeps {
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
   /** Passed to each peer that is opened. */
-  readonly presence: PresenceHooks;
+  readonly sessionHooks: SessionHooks;
 }
-
-export type PresenceHooks = NonNullable<Parameters<typeof openPeer>[0]['presence']>;
 
 /** The peer events that do not affect the phase. */
 export type ContentEvent = Exclude<
@@ -154,7 +153,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, route } = attempt.params;
-    const { earlyMessages, logger, openPeerHandle, presence } = this.#deps;
+    const { earlyMessages, logger, openPeerHandle, sessionHooks } = this.#deps;
     const { ref, store } = this.#session;
     const data = store.folderOf(ref);
     const opened = await openPeerHandle(
@@ -165,7 +164,7 @@ export class GroupOpener {
         groupName,
         ...peerOptionsOf(route),
         logger,
-        presence,
+        sessionHooks,
         staysReadable: true,
         ...(route.kind === 'invite' && { early: earlyMessages }),
         ...(fork && { fork }),

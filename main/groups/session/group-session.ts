@@ -89,7 +89,7 @@ export class GroupSession extends SessionContext implements GroupHandlers {
       onOpenFailed,
       openPeerHandle,
       earlyMessages: this.earlyMessages,
-      presence: this.#events.presenceHooks(),
+      sessionHooks: this.#events.sessionHooks(),
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
     this.opener = new GroupOpener(this, openerDeps, this.#events);

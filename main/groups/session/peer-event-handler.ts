@@ -2,12 +2,13 @@
 import type { PeerKey, PeerStatus, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
+import type { SessionHooks } from '../../peer/replica-host/peer-options.ts';
 import type { ClockOffsets } from './clock-offsets.ts';
 import type { DirectChatColours } from './direct-chat-colours.ts';
 import { groupTitleOf, ownMemberOf } from '../group-card.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
-import type { ContentEvent, GroupOpenerListener, PresenceHooks } from '../opening/group-opener.ts';
+import type { ContentEvent, GroupOpenerListener } from '../opening/group-opener.ts';
 import type { OverviewState } from '../overview/overview-state.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 import type { PresenceTracker } from './presence.ts';
@@ -17,7 +18,7 @@ import type { TraceSharing } from './trace-sharing.ts';
 import type { TurnedAwayList } from './turned-away.ts';
 import type { SessionContext } from './session-context.ts';
 
-/** A session with the parts that its peer's events concern. */
+/** The session, with the parts that handle its peer's events. */
 export interface SessionParts extends SessionContext {
   readonly clockOffsets: ClockOffsets;
   readonly directChat: DirectChatColours;
@@ -39,7 +40,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.#notifier = notifier;
   }
 
-  presenceHooks(): PresenceHooks {
+  sessionHooks(): SessionHooks {
     const { clockOffsets, presence, readTracker, traceSharing } = this.#session;
     return {
       readTo: () => presence.readTo,

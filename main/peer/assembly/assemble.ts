@@ -75,7 +75,7 @@ export interface AssembledPeer extends FeatureParts {
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
   const { checkedOptions, onEvent, options, store } = inputs;
-  const { data: folder, holdCatchUp, logger, presence } = options;
+  const { data: folder, holdCatchUp, logger, sessionHooks } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
@@ -100,8 +100,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onQueued: () => core.schedule(),
     personOf: (device) => group.personOf(device),
     submit: (submission) => {
-      additions.track(submission);
-      access.applyRemovals([{ ...submission, author: identity.publicKey }]);
+      dispatcher.applySubmitted(submission);
       core.queue(submission);
     },
     onAccepted: (message, correlationId) =>
@@ -215,7 +214,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...host,
     folder,
     greetings,
-    presence,
+    sessionHooks,
     invite: checkedOptions.invite,
     options: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
@@ -223,7 +222,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     openRinging: (ringingHost) => push.openRinging(ringingHost),
   });
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
-  const push: Push = new Push({ ...host, mailbox, presence, transport });
+  const push: Push = new Push({ ...host, mailbox, sessionHooks, transport });
   const parts: FeatureParts = {
     ...host,
     additions,

@@ -28,8 +28,8 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       recent.onConnected(peer, features);
       core.input({ kind: 'link-up', peer });
       clockMonitor.sendTime(peer.id);
-      const seq = deps.options.presence?.readTo() ?? 0;
-      const pending = deps.options.presence?.pendingReads?.();
+      const seq = deps.options.sessionHooks?.readTo() ?? 0;
+      const pending = deps.options.sessionHooks?.pendingReads?.();
       if (seq > 0 || pending !== undefined)
         network.sendEphemeral({ kind: 'has-read', seq, ...(pending && { pending }) }, peer.id);
     },
@@ -118,7 +118,7 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
   if (frame.kind === 'has-read') deps.push.onReadReceipt(from, frame.seq);
   if (frame.kind === 'clock') deps.clockMonitor.receiveTime(from, frame.at);
   else if (!deps.diagnostics.handleEphemeral(from, frame))
-    deps.options.presence?.onEphemeral(from, frame);
+    deps.options.sessionHooks?.onEphemeral(from, frame);
 }
 
 function onRefused(

@@ -2,6 +2,7 @@
 import { assertNever } from '../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { SignedSubmission } from '../record/record-writer.ts';
 import { uncommittedOnDisk } from '../replica-host/history.ts';
 import { fatalError } from '../replica-host/runtime/refusal-handler.ts';
 import type { FeatureParts } from './parts.ts';
@@ -50,6 +51,13 @@ export class ReadyDispatcher {
     detached.trackArrival(entry.id);
     recentSource.applyFinal(entry);
     additions.apply(entry);
+  }
+
+  /** Applies one of this peer's own records as it is submitted, before it is stored: a removal acts at once. */
+  applySubmitted(submission: SignedSubmission): void {
+    const { access, additions, group } = this.#deps;
+    additions.track(submission);
+    access.applyRemovals([{ ...submission, author: group.self }]);
   }
 
   /** A detached message takes effect like a pending one. */

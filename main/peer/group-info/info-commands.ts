@@ -36,7 +36,6 @@ import {
 import { type Result, err, ok } from '../../../shared/result.ts';
 import {
   CLOSED_BEFORE_STORED,
-  badCommandAsync,
   badCommand,
   onlyAdminsCan,
 } from '../replica-host/commands/command-errors.ts';
@@ -77,16 +76,16 @@ export class InfoCommands implements GroupInfoHandlers {
     this.#deps = deps;
   }
 
-  renameGroup({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
+  async renameGroup({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
     const problem = nameError(name);
-    if (problem !== null) return badCommandAsync(problem);
+    if (problem !== null) return badCommand(problem);
     return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), correlationId);
   }
 
   /** Renames the user, in the group and for later starts. */
-  renameSelf({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
+  async renameSelf({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
     const problem = nameError(name);
-    if (problem !== null) return badCommandAsync(problem);
+    if (problem !== null) return badCommand(problem);
     // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
     return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), correlationId);
@@ -102,25 +101,25 @@ export class InfoCommands implements GroupInfoHandlers {
       if (!isOn)
         return isPinned
           ? this.#change({ verb: 'unpin', message }, correlationId)
-          : badCommandAsync('that message is not pinned');
-      if (isPinned) return badCommandAsync('that message is pinned already');
+          : badCommand('that message is not pinned');
+      if (isPinned) return badCommand('that message is pinned already');
       if (info.pins.length >= PINS_MAX)
-        return badCommandAsync({
+        return badCommand({
           message: `a group has at most ${PINS_MAX} pins`,
           reason: 'too-many-pins',
         });
       const found = await history.find(message);
-      if (found === null) return badCommandAsync('this peer has no message with that id');
+      if (found === null) return badCommand('this peer has no message with that id');
       const [{ kind }, author] = [payloadOf(found.body), this.#deps.group.personOf(found.author)];
       if (kind === 'erased' || info.isGone(message, author))
-        return badCommandAsync('that message is deleted or hidden');
-      if (kind !== 'text') return badCommandAsync('only a text, a file or a list can be pinned');
+        return badCommand('that message is deleted or hidden');
+      if (kind !== 'text') return badCommand('only a text, a file or a list can be pinned');
       return this.#change({ verb: 'pin', message, author }, correlationId);
     });
   }
 
   /** An empty text removes the description. */
-  setGroupDescription(
+  async setGroupDescription(
     given: { readonly text: string },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
@@ -128,7 +127,7 @@ export class InfoCommands implements GroupInfoHandlers {
     const problem = descriptionProblem(text);
     if (problem === null)
       return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }, correlationId));
-    return badCommandAsync(
+    return badCommand(
       problem === 'too-long'
         ? {
             message: `a description has at most ${DESCRIPTION_LENGTH_MAX} characters`,
@@ -139,7 +138,7 @@ export class InfoCommands implements GroupInfoHandlers {
   }
 
   /** Restricts changes of the group info to admins, or allows them to every member again. Only admins may call it. */
-  restrictInfo(
+  async restrictInfo(
     { isOn }: { readonly isOn: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
@@ -180,10 +179,10 @@ export class InfoCommands implements GroupInfoHandlers {
     }
   }
 
-  #change(change: InfoChange, correlationId: unknown): Promise<SendOutcome> {
+  async #change(change: InfoChange, correlationId: unknown): Promise<SendOutcome> {
     const { group, info } = this.#deps;
     const needsAdmin = info.isRestricted || change.verb === 'restrict';
-    if (needsAdmin && !group.isAdmin) return badCommandAsync(ADMINS_ONLY);
+    if (needsAdmin && !group.isAdmin) return badCommand(ADMINS_ONLY);
     return this.#send(
       needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO,
       encodeInfoChange(change),
@@ -191,9 +190,9 @@ export class InfoCommands implements GroupInfoHandlers {
     );
   }
 
-  #send(type: number, content: Uint8Array, correlationId: unknown): Promise<SendOutcome> {
+  async #send(type: number, content: Uint8Array, correlationId: unknown): Promise<SendOutcome> {
     return this.#wouldShowPlaceholder()
-      ? badCommandAsync(FIRST_RELEASE)
+      ? badCommand(FIRST_RELEASE)
       : this.#deps.outbox.send(type, content, correlationId);
   }
 

@@ -3,10 +3,9 @@ import { crypto } from '#platform/crypto';
 import { PEER_KEY, type PeerKey } from '../../../shared/model.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
 
-/** Length of an Ed25519 signature, bytes. */
-export const SIGNATURE_BYTES = 64;
 /** Length of a SHA-256 digest and of an HMAC over it, bytes. */
 export const DIGEST_BYTES = 32;
 /** Length of a group id, bytes: as unguessable as a random UUID. */

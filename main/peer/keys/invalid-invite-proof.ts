@@ -16,8 +16,9 @@ import {
   verifyAdmission,
 } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
+import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { encodeRoots, groupOf, readRoots, type GroupRoots } from './group-id.ts';
-import { SIGNATURE_BYTES, verifySignature } from './identity.ts';
+import { verifySignature } from './identity.ts';
 
 /** One use of an invite: the joiner's key, signed with the invite's private key. */
 export type InviteUse = Pick<Admission, 'who' | 'signature'>;

@@ -24,6 +24,7 @@ import {
   writeInviteLimits,
 } from '../../../shared/record/membership.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
+import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../bytes.ts';
 import {
   formatAddress,
@@ -39,7 +40,6 @@ import {
   type Identity,
   identityFromPrivateKey,
   secureRandomBytes,
-  SIGNATURE_BYTES,
 } from './identity.ts';
 
 /** Seeds in one invite link; more only make it unwieldy. */

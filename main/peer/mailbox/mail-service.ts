@@ -53,7 +53,7 @@ export interface MailServiceDeps
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
-  readonly presence: PeerOptions['presence'];
+  readonly sessionHooks: PeerOptions['sessionHooks'];
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
   /** Called with the read mark in a member's receipt. */
@@ -109,15 +109,15 @@ export class MailService {
   readonly #heartbeats = new Map<PeerKey, Seq>();
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
-    const { forkOffers, group, identity, network, presence } = deps;
+    const { forkOffers, group, identity, network, sessionHooks } = deps;
     const { onChange, relays, ringing, topology, state } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     this.#welcomes = new WelcomeSightings({ group, machine: state.machine, topology });
     this.#pushSubscriptions = new SubscriptionStore({ ...deps, state });
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
-    const readTo = (): Seq => presence?.readTo() ?? 0;
-    const pendingReads = (): PendingReads | undefined => presence?.pendingReads?.();
+    const readTo = (): Seq => sessionHooks?.readTo() ?? 0;
+    const pendingReads = (): PendingReads | undefined => sessionHooks?.pendingReads?.();
     this.#pendingReads = JSON.stringify(pendingReads());
     const composer = new LetterComposer({ ...deps, pendingReads, readTo, topology, state });
     this.#relaySubscription = new MailSubscription({
@@ -198,9 +198,9 @@ export class MailService {
     if (isNewest) this.#deps.onReadReceipt(from, seq);
     const { pendingReads: pending } = letter;
     const hasReadMark = seq > 0 || pending !== undefined;
-    if (isNewest) this.#deps.presence?.onLetter?.(from, postedAt, hasReadMark);
+    if (isNewest) this.#deps.sessionHooks?.onLetter?.(from, postedAt, hasReadMark);
     if (isNewest && hasReadMark)
-      this.#deps.presence?.onEphemeral(from, {
+      this.#deps.sessionHooks?.onEphemeral(from, {
         kind: 'has-read',
         seq,
         ...(pending && { pending }),
@@ -247,7 +247,7 @@ export class MailService {
    */
   trackReadMark(): void {
     const { topology, state } = this.#owner;
-    const reads = JSON.stringify(this.#deps.presence?.pendingReads?.());
+    const reads = JSON.stringify(this.#deps.sessionHooks?.pendingReads?.());
     if (reads !== this.#pendingReads && !topology.hasQuorum) state.requireReceipt('due');
     this.#pendingReads = reads;
     this.wake();

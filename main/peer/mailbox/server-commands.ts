@@ -13,7 +13,7 @@ import {
   RELAYS_MAX,
 } from '../../../shared/record/mailbox.ts';
 import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record-types.ts';
-import { badCommandAsync, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
+import { badCommand, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailServiceDeps } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
@@ -30,15 +30,15 @@ export class ServerCommands {
   }
 
   /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
-  chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
+  async chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
     if (!group.roster.mayChooseRelays(group.self))
       return onlyAdminsCan('choose the relays of the mailbox');
     if (unique.length > RELAYS_MAX)
-      return badCommandAsync(`the mailbox has at most ${RELAYS_MAX} relays`);
+      return badCommand(`the mailbox has at most ${RELAYS_MAX} relays`);
     if (!unique.every(isRelayUrl))
-      return badCommandAsync('a relay’s address is like wss://relay.example.org, in lower case');
+      return badCommand('a relay’s address is like wss://relay.example.org, in lower case');
     // The consent to the file servers ends with the mailbox.
     if (unique.length === 0 && this.#topology.fileServers.length > 0)
       void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
@@ -46,16 +46,17 @@ export class ServerCommands {
   }
 
   /** Like {@link chooseRelays}. The servers are used only while the mailbox is on. */
-  chooseFileServers({ servers }: FileServerChoice, correlationId?: unknown): Promise<SendOutcome> {
+  async chooseFileServers(
+    { servers }: FileServerChoice,
+    correlationId?: unknown,
+  ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(servers)];
     if (!group.roster.mayChooseRelays(group.self)) return onlyAdminsCan('choose the file servers');
     if (unique.length > FILE_SERVERS_MAX)
-      return badCommandAsync(`a group has at most ${FILE_SERVERS_MAX} file servers`);
+      return badCommand(`a group has at most ${FILE_SERVERS_MAX} file servers`);
     if (!unique.every(isFileServerUrl))
-      return badCommandAsync(
-        'a file server’s address is like https://files.example.org, in lower case',
-      );
+      return badCommand('a file server’s address is like https://files.example.org, in lower case');
     return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), correlationId);
   }
 

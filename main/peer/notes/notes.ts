@@ -7,7 +7,7 @@ import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model
 import type { Message } from '../../../shared/protocol/types.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
-import { badCommandAsync } from '../replica-host/commands/command-errors.ts';
+import { badCommand } from '../replica-host/commands/command-errors.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { HostParts } from '../replica-host/host-parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
@@ -69,10 +69,10 @@ export class Notes {
     { to, boxes = [] }: NoteRecipients,
   ): Promise<SendOutcome> {
     if (content.length > NOTE_BYTES_MAX) {
-      return badCommandAsync(`a note has at most ${NOTE_BYTES_MAX} bytes`);
+      return badCommand(`a note has at most ${NOTE_BYTES_MAX} bytes`);
     }
     if (to.length + boxes.length > NOTE_RECIPIENTS_MAX) {
-      return badCommandAsync(`a note has at most ${NOTE_RECIPIENTS_MAX} recipients`);
+      return badCommand(`a note has at most ${NOTE_RECIPIENTS_MAX} recipients`);
     }
     const sealed = (await this.#sealer()).seal({ channel: CHANNELS[channel], content }, to, boxes);
     return new Promise((settle) => {

@@ -10,7 +10,7 @@ import type { PeerOptions } from '../replica-host/peer-options.ts';
 import { finalAt, SILENT, startPeer, until, valueOf } from '../replica-host/testing/peers.ts';
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 
-async function startGroup(presence?: PeerOptions['presence']) {
+async function startGroup(sessionHooks?: PeerOptions['sessionHooks']) {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
   onTestFinished(() => relay.close());
   // Each peer has a rate limit of its own.
@@ -22,7 +22,7 @@ async function startGroup(presence?: PeerOptions['presence']) {
   const pools = [];
   onTestFinished(() => Promise.all(pools.map((pool) => pool.close())));
   const mailbox = { relays, choose: [relay.url] };
-  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, presence });
+  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, sessionHooks });
   const ada = host.peer;
   const folders = new Map([[ada, host.data]]);
   // The subscription may come with the join request, before the phone's mail keys. Closed then, the phone would get no mail.
@@ -129,8 +129,12 @@ test('a restarted computer without a quorum still notifies', async () => {
 
 test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
   let localReadMark = 0;
-  const presence = { readTo: () => 0, localReadMark: () => localReadMark, onEphemeral: () => {} };
-  const { ada, join, joinPhone, knows, service } = await startGroup(presence);
+  const sessionHooks = {
+    readTo: () => 0,
+    localReadMark: () => localReadMark,
+    onEphemeral: () => {},
+  };
+  const { ada, join, joinPhone, knows, service } = await startGroup(sessionHooks);
   const [ben, cleo, dora] = [await join(1, false), await join(2, false), await join(14, true)];
   const phones = [
     await joinPhone(11, {}, ada),

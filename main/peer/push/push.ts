@@ -12,7 +12,7 @@ import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 export type PushDeps = PushRecordPublisherDeps &
   Omit<PushSenderDeps, 'readBy' | 'startedAt'> & {
     readonly mailbox: Pick<Mailbox, 'setSubscription'>;
-    readonly presence: PeerOptions['presence'];
+    readonly sessionHooks: PeerOptions['sessionHooks'];
   };
 
 export class Push {
@@ -54,9 +54,9 @@ export class Push {
   }
 
   readonly openRinging: OpenRinging = (host) => {
-    const { group, presence } = this.#deps;
+    const { group, sessionHooks } = this.#deps;
     const readBy = (device: PeerKey): Seq =>
-      (device === group.self ? presence?.localReadMark?.() : this.#readMarks.get(device)) ?? 0;
+      (device === group.self ? sessionHooks?.localReadMark?.() : this.#readMarks.get(device)) ?? 0;
     return (this.#sender ??= import('./push-sender.ts').then(
       ({ PushSender }) =>
         new PushSender({ ...this.#deps, readBy, startedAt: this.#startedAt }, host),

@@ -26,7 +26,7 @@ import type { BaseParts } from './base-parts.ts';
 import type { GroupState } from './membership/group-state.ts';
 import type { DetachedMessages } from './recent/detached-messages.ts';
 
-/** Bytes per read for a worker, which unpacks them in a few milliseconds and can answer queries in between. */
+/** The batch size for the view worker: small, so that it can answer queries between two batches. */
 const PACKED_READ_BYTES = 256 * 1024;
 
 export interface HistoryDeps extends Pick<BaseParts, 'core' | 'store'> {

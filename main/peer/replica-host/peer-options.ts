@@ -122,19 +122,22 @@ export interface PeerOptions {
   readonly logger: Logger;
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
-  /** Typing indicators and read receipts. A headless peer has none. */
-  readonly presence?: {
-    /** The user's read position, sent to each peer that connects; 0 to keep it private. */
-    readonly readTo: () => Seq;
-    /** The read receipt for pending messages, sent together with `readTo`; undefined if none are read, or receipts are private. */
-    readonly pendingReads?: () => PendingReads | undefined;
-    /** The user's read position, also if it is not shared. */
-    readonly localReadMark?: () => Seq;
-    /** Receives another member's presence and trace frames. */
-    readonly onEphemeral: (who: PeerKey, frame: EphemeralFrame) => void;
-    /** Another member has posted a letter at this time, by that member's clock. */
-    readonly onLetter?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
-  };
+  /** A headless peer has none. */
+  readonly sessionHooks?: SessionHooks;
+}
+
+/** What a peer asks of the app's session and tells it, outside the log: read marks, ephemeral frames, and signs of life by mail. */
+export interface SessionHooks {
+  /** The user's read position, sent to each peer that connects; 0 to keep it private. */
+  readonly readTo: () => Seq;
+  /** The read receipt for pending messages, sent together with `readTo`; undefined if none are read, or receipts are private. */
+  readonly pendingReads?: () => PendingReads | undefined;
+  /** The user's read position, also if it is not shared. */
+  readonly localReadMark?: () => Seq;
+  /** Receives another member's presence and trace frames. */
+  readonly onEphemeral: (who: PeerKey, frame: EphemeralFrame) => void;
+  /** Another member has posted a letter at this time, by that member's clock. */
+  readonly onLetter?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
 }
 
 export interface MailboxOptions {

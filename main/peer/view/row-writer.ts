@@ -23,7 +23,7 @@ import {
 import type { SearchIndex } from './search-index.ts';
 import type { TopicsTable } from './topics-table.ts';
 
-const NO_PLACES: readonly RowIndex[] = [];
+const NO_ROWS: readonly RowIndex[] = [];
 
 /** The entries with a seq above `after` became final on this computer at the time `at`, milliseconds since 1970. */
 export interface CommitTiming {
@@ -102,7 +102,7 @@ export class RowWriter {
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
     const leaver = leaverIn(row);
-    return leaver === null ? NO_PLACES : this.#tables.lists.trackDeparture(leaver, row.seq);
+    return leaver === null ? NO_ROWS : this.#tables.lists.trackDeparture(leaver, row.seq);
   }
 
   #authorNumberOf(author: PeerKey): number {

@@ -15,7 +15,7 @@ export type Delivery =
   | { readonly kind: 'sending'; readonly percent?: number }
   /** It waits in the mailbox, and so does its file. */
   | { readonly kind: 'sent' }
-  /** A device of another person has the message, and such a device has its file. */
+  /** Other people's devices hold the message, and its file if it has one. */
   | { readonly kind: 'delivered' }
   | { readonly kind: 'read'; readonly by: number; readonly of: number }
   /** No file server has taken its file. The upload is retried. */

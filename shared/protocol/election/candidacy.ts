@@ -78,7 +78,7 @@ export function beginRound(s: ReplicaState): number {
 
 /** Another candidate may win: postpones this peer's campaign by about one pre-vote timeout. */
 export function postponeCampaign(s: ReplicaState): void {
-  wait(s, jittered(s, s.config.lookMs));
+  wait(s, jittered(s, s.config.preVoteMs));
 }
 
 /** A higher peer has answered and campaigns itself: gives it time to win. */

@@ -185,12 +185,12 @@ export function maybeCampaign(s: ReplicaState): void {
 }
 
 function startPreVote(s: ReplicaState): void {
-  const reason = must(campaignReason(s), 'only who has a reason stands');
+  const reason = must(campaignReason(s), 'a campaign starts only with a reason');
   const attempt: PreVoting = {
-    kind: 'looking',
+    kind: 'pre-voting',
     round: beginRound(s),
     reason,
-    deadline: s.now + replyTimeoutMs(s, s.config.lookMs),
+    deadline: s.now + replyTimeoutMs(s, s.config.preVoteMs),
     awaited: new Set(),
     supports: new Map(),
     answered: false,
@@ -234,7 +234,7 @@ export function onElection(s: ReplicaState, from: PeerState, election: Election)
     if (s.attempt === null) campaignNow(s);
     return;
   }
-  if (from.id > s.self.id && s.attempt?.kind === 'looking') {
+  if (from.id > s.self.id && s.attempt?.kind === 'pre-voting') {
     // Only postpone this peer's campaign: the higher candidate may turn out to be unable to win.
     endAttempt(s);
     postponeCampaign(s);
@@ -282,7 +282,7 @@ export function onPreVoteReply(
   const { attempt } = s;
   const from = peer.id;
   if (reply.kind === 'support') trackReportedVoters(s, peer, reply.voterSets);
-  if (attempt?.kind !== 'looking' || reply.round !== attempt.round) return;
+  if (attempt?.kind !== 'pre-voting' || reply.round !== attempt.round) return;
   attempt.awaited.delete(from);
   switch (reply.kind) {
     case 'answer':
@@ -558,7 +558,7 @@ export function checkAttempt(s: ReplicaState): void {
   if (attempt === null) return;
   const isOver = s.now >= attempt.deadline;
   switch (attempt.kind) {
-    case 'looking':
+    case 'pre-voting':
       forgetLost(s, attempt.awaited);
       if (isOver || attempt.awaited.size === 0) decide(s, attempt);
       return;
@@ -590,7 +590,7 @@ export function retryAttemptOnReconnect(s: ReplicaState, peer: PeerId): void {
   const other = s.peers.get(peer);
   if (attempt === null || other === undefined || !isTrustedPeer(s, other)) return;
   switch (attempt.kind) {
-    case 'looking':
+    case 'pre-voting':
       if (!attempt.supports.has(peer)) askForSupport(s, attempt, peer);
       return;
     case 'preparing': {
@@ -608,6 +608,6 @@ export function retryAttemptOnReconnect(s: ReplicaState, peer: PeerId): void {
 
 /** Discards the votes of `id` after a different key has connected under that id. */
 export function dropVotes({ attempt }: ReplicaState, id: PeerId): void {
-  if (attempt?.kind === 'looking') attempt.supports.delete(id);
+  if (attempt?.kind === 'pre-voting') attempt.supports.delete(id);
   if (attempt?.kind === 'preparing') attempt.promises.delete(id);
 }

@@ -46,7 +46,7 @@ describe('silence', () => {
   test('ends with any received bytes, not only with a heartbeat', () => {
     const [detector, last] = heard(20, heartbeatMs);
     expect(detector.isSuspect(last + 1_500)).toBe(true);
-    detector.onLife(last + 1_500);
+    detector.onBytesReceived(last + 1_500);
     expect(detector.isSuspect(last + 1_500)).toBe(false);
     expect(detector.isSuspect(last + 3_000)).toBe(true);
   });
@@ -110,7 +110,7 @@ describe('pauses and false suspicions', () => {
     const before = patience(detector, last);
     for (let i = 0; i < 50; i++) detector.widen(last);
     const later = last + widenedForMs;
-    detector.onLife(later);
+    detector.onBytesReceived(later);
     expect(patience(detector, later)).toBe(before);
     detector.widen(later);
     expect(patience(detector, later)).toBe(before + heartbeatMs);
@@ -142,7 +142,7 @@ describe('pauses and false suspicions', () => {
     const [detector, last] = heard(20, heartbeatMs);
     const before = patience(detector, last);
     const later = last + 20 * heartbeatMs;
-    detector.onLife(later);
+    detector.onBytesReceived(later);
     detector.onHeartbeat(later, heartbeatMs);
     expect(patience(detector, later)).toBe(before);
   });

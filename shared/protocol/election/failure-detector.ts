@@ -31,7 +31,7 @@ export class FailureDetector {
   }
 
   /** Records that bytes arrived from the peer. */
-  onLife(now: number): void {
+  onBytesReceived(now: number): void {
     const { heartbeatMs, floorIntervals } = this.#config;
     const long = now - this.#lastLifeAt >= heartbeatMs * floorIntervals;
     // Discard only the first such silence. Recurring silences are this peer's normal timing.
@@ -42,7 +42,7 @@ export class FailureDetector {
 
   /** Records a heartbeat: samples the time since the last one, and notes the interval that the peer announces. */
   onHeartbeat(now: number, intervalMs: number): void {
-    this.onLife(now);
+    this.onBytesReceived(now);
     if (this.#lastHeartbeatAt !== null) this.#addSample(now - this.#lastHeartbeatAt);
     this.#lastHeartbeatAt = now;
     const { heartbeatMs } = this.#config;

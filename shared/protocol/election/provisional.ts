@@ -34,7 +34,7 @@ export function considerProvisional(s: ReplicaState, from: PeerId, run: Provisio
       if (!goesBeforeSelf && isSelfVoter(s) && !isStandingDown(s)) return;
       break;
   }
-  if (s.attempt !== null && s.attempt.kind !== 'looking') return;
+  if (s.attempt !== null && s.attempt.kind !== 'pre-voting') return;
   becomeFollowingProvisionally(s, run);
 }
 

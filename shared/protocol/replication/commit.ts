@@ -42,7 +42,7 @@ function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
   for (const member of decoded.value) {
     const known = s.known.get(member.key);
     if (known?.bound !== true) trackFirstVote(s, member.key, decoded.value);
-    // A promise made under another id binds only that former vote (S11).
+    // If the key has a new id, its promise is reset: that belonged to the old id (S11).
     const { nonce, promised } =
       known?.member.id === member.id ? known : { nonce: 0, promised: EPOCH_ZERO };
     saveKnownPeer(s, { member, bound: true, promised, nonce });

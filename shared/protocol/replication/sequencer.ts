@@ -95,7 +95,7 @@ function batchFrom(s: ReplicaState, role: Leading, from: Seq, last: Seq): Batch 
   let bytes = 0;
   let end = from - 1;
   while (end < to) {
-    const more = framedBytes(must(log.at(end + 1), 'a batch lies in memory').body);
+    const more = framedBytes(must(log.at(end + 1), 'the batch is in the in-memory tail').body);
     if (bytes + more > config.batchBytes && end >= from) break;
     bytes += more;
     end++;

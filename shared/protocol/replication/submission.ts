@@ -120,8 +120,8 @@ export function resubmit(s: ReplicaState): void {
   const messages = unorderedMessages(s);
   if (messages.length === 0) return;
   const bytes = messages.reduce((sum, message) => sum + framedBytes(message.body), 0);
-  const secondHand = s.role.kind === 'following' && s.role.via !== null;
-  if (bytes <= s.config.offerBytes || secondHand) {
+  const followsIndirectly = s.role.kind === 'following' && s.role.via !== null;
+  if (bytes <= s.config.offerBytes || followsIndirectly) {
     // A forwarding peer passes on messages, not offers. The rest follows once this window has been ordered.
     let left = s.config.windowBytes;
     for (const message of messages) {

@@ -11,7 +11,7 @@ export const mailMutants: readonly Mutant[] = [
         file: 'replication/mail.ts',
         find: '  if (!trustsCheckpointBy(s, by)) return;',
         replace:
-          '  if (!trustsCheckpointBy(s, by)) return;\n  s.peers.get(voterIdOf(s, by) ?? 0)?.detector.onLife(s.now);',
+          '  if (!trustsCheckpointBy(s, by)) return;\n  s.peers.get(voterIdOf(s, by) ?? 0)?.detector.onBytesReceived(s.now);',
       },
     ],
     within: null,

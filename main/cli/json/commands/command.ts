@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
-import { badCommandAsync } from '../../../peer/replica-host/commands/command-errors.ts';
+import { badCommand } from '../../../peer/replica-host/commands/command-errors.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { SessionActions } from '../../user-interface.ts';
 import type { JsonEventWriter } from '../event-writer.ts';
@@ -58,7 +58,7 @@ export function blockingCommand<Fields>(
     const parsed = v.safeParse(schema, fields, { abortEarly: true });
     const outcome = await (parsed.success
       ? run(parsed.output, context)
-      : badCommandAsync(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
+      : badCommand(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
     if (!outcome.ok) context.events.showError(outcome.error, context.correlationId);
   };
 }

@@ -6,7 +6,7 @@ import { findTopicByName } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
 import { NO_LIST } from '../../../peer/replica-host/commands/list-commands.ts';
-import { badCommandAsync, badCommand } from '../../../peer/replica-host/commands/command-errors.ts';
+import { badCommand } from '../../../peer/replica-host/commands/command-errors.ts';
 import { NO_TOPIC } from '../../../peer/replica-host/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import { blockingCommand, type JsonCommand, type JsonCommandContext } from './command.ts';
@@ -61,17 +61,17 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
     ),
     'rename-topic': blockingCommand(
       v.object({ topic: text, name: text }, MISSING),
-      (fields, { peer, correlationId }) => {
+      async (fields, { peer, correlationId }) => {
         const topic = knownTopic(peer, fields.topic);
-        if (topic === undefined) return badCommandAsync(NO_TOPIC);
+        if (topic === undefined) return badCommand(NO_TOPIC);
         return peer.topics.renameTopic({ topic, name: fields.name }, correlationId);
       },
     ),
     'close-topic': blockingCommand(
       v.object({ topic: text, on }, MISSING),
-      (fields, { peer, correlationId }) => {
+      async (fields, { peer, correlationId }) => {
         const topic = knownTopic(peer, fields.topic);
-        if (topic === undefined) return badCommandAsync(NO_TOPIC);
+        if (topic === undefined) return badCommand(NO_TOPIC);
         return peer.topics.closeTopic({ topic, isClosed: fields.on }, correlationId);
       },
     ),

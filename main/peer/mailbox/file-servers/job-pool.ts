@@ -3,7 +3,7 @@ import { monotonicNow } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 
 const FOREGROUND_MAX = 3;
-/** Includes the jobs in the background, and so bounds their memory. */
+/** The limit on all running jobs, foreground and background. It bounds their memory. */
 const RUNNING_MAX = 16;
 const RETRY_MS = 5_000;
 const RETRY_MS_MAX = 10 * 60_000;

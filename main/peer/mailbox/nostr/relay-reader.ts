@@ -2,7 +2,7 @@
 import { wallNow } from '../../clock.ts';
 import { itemOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
 import { type Backlog, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
-import { fetchPages } from './paging.ts';
+import { fetchPages } from './pagination.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import type { RelaySession } from './relay-session.ts';
 import { KEY_FIELDS, type KeyField, type Subscriber } from './subscriber.ts';

@@ -181,12 +181,12 @@ test.each([true, false])(
         peer: { sendEphemeral: (frame) => started.peer?.sendEphemeral(frame) },
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
-      const presence = {
+      const sessionHooks = {
         readTo: () => 0,
         pendingReads: () => tracker.pendingReads,
         onEphemeral: (who, frame) => tracker.receive(who, frame),
       };
-      const peer = (started.peer = await person.start({ presence }));
+      const peer = (started.peer = await person.start({ sessionHooks }));
       session.self = peer.status().key;
       return { key: session.self, peer, tracker };
     };

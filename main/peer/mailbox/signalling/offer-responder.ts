@@ -20,7 +20,7 @@ import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from '
 
 /** An offer whose time differs more from this computer's is stale. */
 const FRESH_MS = 60_000;
-/** Each computer waits this much longer than the one before it. */
+/** The stagger between computers: the nth waits n times this long before it answers. */
 const TURN_MS = 3_000;
 /** After this long the browser has given up. */
 const ANSWER_MS = 13_000;

@@ -15,8 +15,8 @@ import {
 } from '../../../../shared/record/membership.ts';
 import { verifyAdmission, type Verify } from '../../../../shared/record/roster.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
+import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { encodeRoots, groupOf, readRoots, type GroupRoots } from '../../keys/group-id.ts';
-import { SIGNATURE_BYTES } from '../../keys/identity.ts';
 
 export type Credentials =
   | {

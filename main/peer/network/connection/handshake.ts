@@ -23,6 +23,7 @@ import { concatBytes } from '../../bytes.ts';
 import type { Epoch } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
+import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
 import {
   DIGEST_BYTES,
@@ -30,7 +31,6 @@ import {
   hmac,
   type Identity,
   secretsEqual,
-  SIGNATURE_BYTES,
   verifySignature,
 } from '../../keys/identity.ts';
 import { type Credentials, writeCredentials } from './credentials.ts';

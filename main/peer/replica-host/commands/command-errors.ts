@@ -15,11 +15,6 @@ export function badCommand(why: string | Rejection): Result<never, PeerError> {
   return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });
 }
 
-/** {@link badCommand} as a promise. */
-export function badCommandAsync(why: string | Rejection): Promise<SendOutcome> {
-  return Promise.resolve(badCommand(why));
-}
-
-export function onlyAdminsCan(action: string): Promise<SendOutcome> {
-  return badCommandAsync({ reason: 'not-admin', message: `only admins can ${action}` });
+export function onlyAdminsCan(action: string): SendOutcome {
+  return badCommand({ reason: 'not-admin', message: `only admins can ${action}` });
 }

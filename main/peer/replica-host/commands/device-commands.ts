@@ -25,7 +25,7 @@ import {
 } from '../../keys/invite.ts';
 import type { HostParts } from '../host-parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
-import { badCommandAsync, CLOSED_BEFORE_STORED } from './command-errors.ts';
+import { badCommand, CLOSED_BEFORE_STORED } from './command-errors.ts';
 
 /** The default lifetime of a device link. */
 export const DEVICE_LINK_MS = 10 * 60_000;
@@ -112,18 +112,21 @@ export class DeviceCommands {
    * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
    * durable, or with the rejection; the `accepted` event carries the `correlationId`.
    */
-  retire({ device, isLost = false }: Retiring, correlationId?: unknown): Promise<SendOutcome> {
+  async retire(
+    { device, isLost = false }: Retiring,
+    correlationId?: unknown,
+  ): Promise<SendOutcome> {
     const { core, group, outbox, status } = this.#deps;
     if (device === group.self)
-      return badCommandAsync('a device can not retire itself: leave the group on it');
-    if (!group.roster.isMember(device)) return badCommandAsync('there is no such device');
+      return badCommand('a device can not retire itself: leave the group on it');
+    if (!group.roster.isMember(device)) return badCommand('there is no such device');
     if (!group.roster.mayRetire(group.self, device)) {
-      return badCommandAsync('only its owner and admins can retire a device');
+      return badCommand('only its owner and admins can retire a device');
     }
     const older = errorForOlderApps(status.current().members.filter(({ key }) => key !== device));
-    if (older !== null) return Promise.resolve(err(older));
+    if (older !== null) return err(older);
     if (!isLost && core.replica?.canDecideWithout(device) !== true) {
-      return badCommandAsync({
+      return badCommand({
         message:
           'without that device nothing could become final: leave the group on it, or go on without it',
         reason: 'needed-for-quorum',

@@ -36,12 +36,7 @@ import { wallNow } from '../../clock.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
 import { safetyNumberOf } from '../../keys/safety-number.ts';
 import type { HostParts } from '../host-parts.ts';
-import {
-  badCommandAsync,
-  CLOSED_BEFORE_STORED,
-  badCommand,
-  onlyAdminsCan,
-} from './command-errors.ts';
+import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from './command-errors.ts';
 
 export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',
@@ -128,15 +123,15 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Only the invite's maker and admins may revoke it. */
-  revokeInvite(
+  async revokeInvite(
     { invite: key }: { readonly invite: InviteKey },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const invite = group.roster.invites.get(key);
-    if (invite === undefined) return badCommandAsync('there is no such invite');
+    if (invite === undefined) return badCommand('there is no such invite');
     if (!group.isSelf(invite.maker) && !group.isAdmin) {
-      return badCommandAsync('only its maker and admins can take back an invite');
+      return badCommand('only its maker and admins can take back an invite');
     }
     return outbox.send(REVOCATION, encodeKey(key), correlationId);
   }
@@ -159,7 +154,7 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** For admins. `revokesInvites` also revokes all open invites. */
-  removeMember(
+  async removeMember(
     { revokesInvites = false, who: key }: Removal,
     correlationId?: unknown,
   ): Promise<SendOutcome> {
@@ -167,13 +162,13 @@ export class MembershipCommands implements MembershipHandlers {
     const who = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
     if (group.isSelf(who)) {
-      return badCommandAsync('nobody can remove themselves: leave the group');
+      return badCommand('nobody can remove themselves: leave the group');
     }
-    if (!this.#isMember(who)) return badCommandAsync('there is no such member');
-    if (!this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REJECTION);
+    if (!this.#isMember(who)) return badCommand('there is no such member');
+    if (!this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
     const devices = group.roster.devicesOf(who);
     if (core.replica?.canDecideWithout(...devices) !== true) {
-      return badCommandAsync({
+      return badCommand({
         message:
           'without them nothing could become final: wait until an earlier removal is final, or go on without them',
         reason: 'needed-for-quorum',
@@ -200,17 +195,17 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Grants or revokes admin rights; for admins. */
-  setAdmin(
+  async setAdmin(
     { isAdmin, who }: { readonly who: PersonKey; readonly isAdmin: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
-    if (!this.#isMember(who)) return badCommandAsync('there is no such member');
+    if (!this.#isMember(who)) return badCommand('there is no such member');
     if (group.isSelf(who)) {
-      return badCommandAsync('only another admin can take that from you');
+      return badCommand('only another admin can take that from you');
     }
-    if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommandAsync(EARLIER_ADMIN_REJECTION);
+    if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
     return outbox.send(
       APPOINTMENT,
       encodeAppointment({ who: group.personOf(who), isAdmin }),
@@ -219,11 +214,11 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Forbids or allows learners; for admins. */
-  allowBrowsers(policy: BrowserPolicy, correlationId?: unknown): Promise<SendOutcome> {
+  async allowBrowsers(policy: BrowserPolicy, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('forbid or allow browsers');
     if (!policy.isAllowed && group.learners.has(group.self)) {
-      return badCommandAsync('a browser can not forbid browsers: it would lock itself out');
+      return badCommand('a browser can not forbid browsers: it would lock itself out');
     }
     return outbox.send(BROWSER_POLICY, encodeBrowserPolicy(policy), correlationId);
   }

@@ -52,7 +52,7 @@ import type { RecordRequest } from '../../record/record-writer.ts';
 import type { HostParts } from '../host-parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
 import type { ListDirectory } from '../list-directory.ts';
-import { badCommandAsync, badCommand, onlyAdminsCan } from './command-errors.ts';
+import { badCommand, onlyAdminsCan } from './command-errors.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
@@ -219,10 +219,10 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** Adds or removes a reaction. */
-  react(reaction: Reaction, correlationId?: unknown): Promise<SendOutcome> {
+  async react(reaction: Reaction, correlationId?: unknown): Promise<SendOutcome> {
     // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
-    if (!isAllowed(reaction.emoji)) return badCommandAsync('a reaction is one emoji');
+    if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
     return this.#deps.outbox.send(REACTION, encodeReaction(reaction), correlationId);
   }
 
@@ -238,7 +238,7 @@ export class MessageCommands implements MessageHandlers {
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
-  hideMessage({ isHidden, message }: Hiding, correlationId?: unknown): Promise<SendOutcome> {
+  async hideMessage({ isHidden, message }: Hiding, correlationId?: unknown): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
     return outbox.send(HIDING, encodeHiding({ isHidden, message }), correlationId);

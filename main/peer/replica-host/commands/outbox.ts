@@ -20,7 +20,10 @@ import type { RecordRequest, SignedSubmission } from '../../record/record-writer
 import { CLOSED_BEFORE_STORED } from './command-errors.ts';
 
 export interface SendRequest {
-  /** Echoed in the `accepted` or `error` event. */
+  /**
+   * Echoed in the `accepted` or `error` event. The JSON interface can't wait for the command's promise instead: that settles after the
+   * turn in which the record may become final, and `accepted` has to come before `final`.
+   */
   readonly correlationId: unknown;
   /** Receives the outcome. If null, a rejection is emitted as an error event instead. */
   readonly settle: ((outcome: SendOutcome) => void) | null;

@@ -31,7 +31,7 @@ import { ok, type Result } from '../../../../shared/result.ts';
 import { sha256 } from '../../keys/identity.ts';
 import type { HostParts } from '../host-parts.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
-import { badCommandAsync, badCommand } from './command-errors.ts';
+import { badCommand } from './command-errors.ts';
 
 export type TopicCommandsDeps = Pick<HostParts, 'directories' | 'group' | 'history' | 'outbox'>;
 
@@ -100,24 +100,24 @@ export class TopicCommands implements TopicHandlers {
   }
 
   /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
-  renameTopic(
+  async renameTopic(
     { name, topic }: { readonly topic: TopicId; readonly name: string },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.directories.topics.all, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
-    if (wrong !== null) return badCommandAsync(wrong);
+    if (wrong !== null) return badCommand(wrong);
     return this.#send({ topic, verb: 'rename', name }, correlationId);
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
-  closeTopic(
+  async closeTopic(
     { isClosed, topic }: { readonly topic: TopicId; readonly isClosed: boolean },
     correlationId?: unknown,
   ): Promise<SendOutcome> {
     const wrong = this.#changeError(topic);
-    if (wrong !== null) return badCommandAsync(wrong);
+    if (wrong !== null) return badCommand(wrong);
     return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, correlationId);
   }
 

@@ -114,7 +114,7 @@ export class AdmissionControl {
 
   /**
    * The GONE_ON refusal, which offers this peer's fork to a peer with the group id `remoteGroupId` and the same history. Null if the
-   * other side has to make the offer.
+   * remote peer must offer its fork instead.
    */
   forkRefusalFor(remoteGroupId: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;

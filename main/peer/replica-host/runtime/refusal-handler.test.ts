@@ -8,7 +8,7 @@ import { refusalFor } from '../membership/id-conflicts.ts';
 import {
   fatalErrorFor,
   isTrustedToRefuse,
-  type JoinStage,
+  type BindingState,
   type RefusalContext,
   versionError,
 } from './refusal-handler.ts';
@@ -33,7 +33,7 @@ function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): Co
 }
 
 describe('fatalErrorFor', () => {
-  test.each<[string, ConnectionRefused, JoinStage, PeerError['code'] | null]>([
+  test.each<[string, ConnectionRefused, BindingState, PeerError['code'] | null]>([
     [
       'a proven peer says that this is a copy',
       refused('ID_IN_USE', { proven: true }),

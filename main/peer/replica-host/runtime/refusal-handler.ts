@@ -59,7 +59,7 @@ export const BROWSERS_FORBIDDEN: PeerError = {
   fatal: false,
 };
 
-export type JoinStage =
+export type BindingState =
   /** In no voter set that this peer knows. */
   | 'joining'
   /** In an uncommitted voter set, or a recorded learner. */
@@ -93,7 +93,7 @@ export interface RefusalContext {
 /** The fatal error that follows from a refusal; null if the peer carries on. */
 export function fatalErrorFor(
   refused: ConnectionRefused,
-  stage: JoinStage,
+  stage: BindingState,
   { isUnanimous, isTrusted, isInviteInvalid }: RefusalContext,
 ): PeerError | null {
   const { code, by, proven, seed } = refused;
@@ -194,7 +194,7 @@ export class RefusalHandler {
     const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;
-    const error = fatalErrorFor(refused, this.#joinStage(), {
+    const error = fatalErrorFor(refused, this.#bindingState(), {
       isTrusted,
       isInviteInvalid,
       isUnanimous,
@@ -220,7 +220,7 @@ export class RefusalHandler {
     return this.#wrongSeeds.size >= seeds.length;
   }
 
-  #joinStage(): JoinStage {
+  #bindingState(): BindingState {
     if (this.#deps.group.isBound) return 'bound';
     const { key, members } = this.#deps.status.current();
     if (this.#deps.group.learners.isFinal(key)) return 'unbound';
