@@ -141,6 +141,8 @@ test.runIf(process.platform === 'linux')(
     await ben.say('Shall we get Ada flowers?');
     await ben.hasDelivery(t.delivery.sent);
     await ben.look('3-chat-of-two');
+    // A guest rings the subscription that Ada's laptop knew last night.
+    expect(ben.endpoints).toHaveLength(1);
     await ben.close();
 
     setClock(3, 19);

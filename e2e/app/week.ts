@@ -101,6 +101,7 @@ export async function openWeek(launcher: AppLauncher) {
       ...screenOfApp(name, app),
       app,
       close: () => app.page.goto('about:blank'),
+      endpoints,
       open: () => app.page.goto(home),
       rings: () => endpoints.flatMap((endpoint) => ringsAt(push, { endpoint })),
       say: (text) => phone.say(text),

@@ -23,7 +23,8 @@ export type NotificationNews =
     }
   | { readonly kind: 'group-read'; readonly group: GroupRef }
   /**
-   * Events that call for a new VAPID key: the keys of former members, revoked invites, and groups that were joined or left. The page
+   * Events that call for a new VAPID key: the keys of former members, revoked invites, the end of the invite
+   * with which a group was joined, and groups that were left. The page
    * rotates a key that predates any of them.
    */
   | { readonly kind: 'removals'; readonly removals: readonly string[] };

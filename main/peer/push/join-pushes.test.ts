@@ -4,7 +4,7 @@ import { DAY_MS } from '../../../shared/durations.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { createJoinPushes } from './join-pushes.ts';
 
-test('members who have opened the chat come before those whose subscription ends when they first do', () => {
+test('members who have opened the chat come before those who have not', () => {
   const names = ['Ben', 'Cleo', 'Dev', 'Eva'];
   const members = names.map((name, at) => ({ id: at + 2, key: keyOf(at + 2), name }));
   const byKey = (valueOf) => Object.fromEntries(members.map((one) => [one.key, valueOf(one)]));

@@ -53,7 +53,6 @@ export function createJoinPushes({
     if (group.roster.direct) return [];
     const dayOf = (device: PeerKey): number =>
       Math.floor((mail.members[device]?.heardAt ?? 0) / DAY_MS);
-    // A page replaces the subscription of its join request when it first opens the group, and only the inviter can renew a join push.
     const isIn = (device: PeerKey): number => Number(mail.members[device]?.isIn === true);
     const others = Object.keys(mail.subscriptions).sort(
       (a, b) => isIn(b) - isIn(a) || dayOf(b) - dayOf(a),

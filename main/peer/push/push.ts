@@ -1,5 +1,5 @@
 /** The API of a peer's Web Push (docs/mailbox.md#ringing). Its parts are loaded once the group uses the mailbox. */
-import type { PeerKey, Seq } from '../../../shared/model.ts';
+import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { wallNow } from '../clock.ts';
@@ -40,6 +40,21 @@ export class Push {
     const { group } = this.#deps;
     return [...group.roster.invites.values()].flatMap(({ device, isRevoked, key }) =>
       isRevoked && device === undefined ? key : [],
+    );
+  }
+
+  /**
+   * Whether this device has joined with an invite that admits nobody any more. Its holders can read the subscription in the join
+   * request; until then, they could also get it by joining.
+   */
+  hasOwnInviteEnded(): boolean {
+    const { admission, roster } = this.#deps.group;
+    if (admission === null) return false;
+    // Until the log has the invite, only its terms are known.
+    const { invite } = admission;
+    return !isInviteUsable(
+      roster.invites.get(invite.key) ?? { ...invite, isRevoked: false, used: 1 },
+      wallNow(),
     );
   }
 

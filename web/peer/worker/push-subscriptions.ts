@@ -78,15 +78,15 @@ export class PushSubscriptions implements GroupListener {
       known.given = given;
       void known.push.publish(subscription);
     }
-    // Anyone who holds the invite can read a join request, so rotate the VAPID key that the request carried.
-    this.#report(this.#store.groups().map(({ ref }) => `joined ${ref}`));
   }
 
   onGroupEvent(ref: GroupRef, { kind, payload }: GroupEvent): void {
     if (kind !== 'status-changed') return;
     const gone = payload.members.filter(({ departed, removed }) => (removed ?? departed) === true);
-    const revoked = this.#peers.get(this.#store.folderOf(ref))?.push.revokedInvites() ?? [];
-    this.#report([...gone.map(({ key }) => key), ...revoked]);
+    const push = this.#peers.get(this.#store.folderOf(ref))?.push;
+    // The key of the join request stays while its invite is open: the join pushes in the invite's preview need it.
+    const joined = push?.hasOwnInviteEnded() === true ? [`joined ${ref}`] : [];
+    this.#report([...gone.map(({ key }) => key), ...(push?.revokedInvites() ?? []), ...joined]);
   }
 
   onRemoved(ref: GroupRef): void {
