@@ -253,6 +253,12 @@ export class MailService {
     this.wake();
   }
 
+  /** Sends what waits for a timer, since a hidden page may be stopped before that fires. */
+  onHidden(): void {
+    void this.#joiner?.flush();
+    this.#owner.ringing.onHidden();
+  }
+
   /** Signs this device's push subscription if it has changed, so that a letter or the join request carries it. */
   renewSubscription(): void {
     const subscription = this.#owner.subscription();

@@ -133,7 +133,7 @@ export class Mailbox {
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
     if (this.#state !== null) this.#state.machine.pacing.isPageHidden = isHidden;
-    if (isHidden) void this.#service?.joiner?.flush();
+    if (isHidden) this.#service?.onHidden();
     this.#service?.wake();
   }
 

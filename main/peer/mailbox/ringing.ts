@@ -36,6 +36,8 @@ export interface Ringing {
   readonly onLetter: (letter: Letter) => void;
   /** This peer admits a device, whose join request may have a subscription. */
   readonly onAdmitted: (device: PeerKey, subscription: Subscription | undefined) => void;
+  /** The page was hidden, and may be stopped at any moment. */
+  readonly onHidden: () => void;
   /** Resolves once the due pushes are sent. */
   readonly flush: () => Promise<void>;
 }

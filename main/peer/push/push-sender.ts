@@ -171,6 +171,10 @@ export class PushSender implements Ringing {
     this.#afterLetter();
   }
 
+  onHidden(): void {
+    this.#poll(false);
+  }
+
   async flush(): Promise<void> {
     // A push under way may fail, and then gets its last try.
     await Promise.all(this.#sending);

@@ -59,6 +59,21 @@ test('the writer rings if its leader can’t', async () => {
   await until(() => expect(mia.rings()).toEqual(['Cleo: Cancelled']));
 });
 
+test('the end of a burst rings as its writer’s page is hidden, before any timer', async () => {
+  const { ben, mia } = await clubOfTwo();
+  const peer = await ben.open();
+  for (const text of ['One', 'Cancelled']) {
+    const message = valueOf(await peer.messages.sendText({ text }));
+    await until(() => {
+      expect(peer.mailbox.deliveries().at(-1)).toMatchObject({ message, leftFor: { length: 2 } });
+      expect(mia.rings()).toEqual(['Ben: One']);
+    });
+  }
+  peer.mailbox.setHidden(true);
+  await peer.close();
+  await until(() => expect(mia.rings()).toEqual(['Ben: One', 'Ben: Cancelled']));
+});
+
 test('a request that nobody answers rings the inviter’s phone once, and her opening admits', async () => {
   const { addPhone, asPhone, world } = await startClub();
   const ben = await addPhone('Ben');
@@ -100,8 +115,11 @@ test('for an inviter without a phone, a member who wants every notification is r
   expect(cleo.rings()).toEqual([]);
 
   const { key } = valueOf(parseInvite(asPhone.invite)).ticket.invite;
+  // Until then the page keeps the subscription for which the join push is made.
+  expect(admitter.push.hasOwnInviteEnded()).toBe(false);
   valueOf(await (await openLaptop()).membership.revokeInvite({ invite: key }));
   await until(() => expect(admitter.push.revokedInvites()).toEqual([key]));
+  expect(admitter.push.hasOwnInviteEnded()).toBe(true);
 });
 
 test('a request rings three members at most, and the guest learns which', async () => {
