@@ -23,7 +23,7 @@ test.each([
   deliveries.committed({ id: idOf(1), seq: 5 } as Entry);
   deliveries.received(ben, commit, head && { author: keyOf(1), ...head });
   const reported = deliveries
-    .report([ben], { leftFor: () => [], isStranded: () => false })
+    .report([ben], { leftFor: () => [], isStranded: () => false, hasExpired: () => false })
     .filter(({ deliveredTo }) => deliveredTo.length > 0);
   expect(reported.map(({ message }) => message)).toEqual(delivered.map(idOf));
 });

@@ -74,7 +74,7 @@ export class Deliveries {
   /** The delivery state of the user's newest records. `members` lists the group's devices without this one. */
   report(
     members: readonly PeerKey[],
-    needs: Pick<Needs, 'isStranded' | 'leftFor'>,
+    needs: Pick<Needs, 'hasExpired' | 'isStranded' | 'leftFor'>,
   ): readonly MailDelivery[] {
     const count = Math.floor(NAMES_MAX / Math.max(1, members.length));
     return this.#records.slice(-count).map((record) => {
@@ -84,6 +84,7 @@ export class Deliveries {
         leftFor: needs.leftFor(record.id).filter((key) => !isDelivered(key)),
         deliveredTo: members.filter(isDelivered),
         ...(needs.isStranded(record) && { isStranded: true }),
+        ...(needs.hasExpired(record.id) && { hasExpired: true }),
       };
     });
   }

@@ -180,6 +180,7 @@ test('an expired text for a silent device is stranded until that device is heard
   expect(stranded()).toEqual([true, false]);
   hear({});
   expect(stranded()).toEqual([false, false]);
+  expect(report().deliveries.map(({ hasExpired }) => hasExpired)).toEqual([true, undefined]);
 });
 
 test('a refill is answered once, and not beyond the day’s budget', () => {

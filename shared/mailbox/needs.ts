@@ -104,6 +104,7 @@ export class Needs {
   readonly #state: MailState;
   readonly #group: GroupView;
   readonly #self: number;
+  readonly #wall: number;
   /** The group's current devices, by `recipientOf`. Letters of other senders, such as former members, are not read and so don't count. */
   readonly #senders: ReadonlySet<number | null>;
   readonly #byId = new Map<MessageId, Deposit[]>();
@@ -113,6 +114,7 @@ export class Needs {
 
   constructor(state: MailState, group: GroupView, wall: number) {
     [this.#state, this.#group, this.#self] = [state, group, recipientOf(group.self)];
+    this.#wall = wall;
     this.#senders = new Set(group.devices.map(({ member }) => recipientOf(member.key)));
     for (const deposit of state.deposits) {
       for (const id of deposit.ids) this.#byId.set(id, [...(this.#byId.get(id) ?? []), deposit]);
@@ -311,6 +313,11 @@ export class Needs {
     );
     const canFetch = ({ fetchable }: Reader): boolean => deposits.some((one) => fetchable.has(one));
     return waiting.length > 0 && !waiting.some(canFetch) && !this.isUnposted(record);
+  }
+
+  /** See `MailDelivery.hasExpired`. */
+  hasExpired(id: MessageId): boolean {
+    return this.#byId.get(id)?.some(({ sentAt }) => this.#wall - sentAt > RETENTION_MS) === true;
   }
 
   /** The absent devices that can fetch a record from two relays, whichever list they read. */

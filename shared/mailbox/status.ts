@@ -96,6 +96,8 @@ export interface MailDelivery {
   readonly deliveredTo: readonly string[];
   /** No absent member outside `deliveredTo` can fetch the message, and no post of it is due: typically it has expired, and they are silent. */
   readonly isStranded?: true;
+  /** The message was posted so long ago that this copy has expired. */
+  readonly hasExpired?: true;
 }
 
 interface FileReach {

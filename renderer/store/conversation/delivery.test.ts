@@ -33,6 +33,7 @@ test.each([
   ['is nowhere else', {}, 'Sending…'],
   ['waits on relays', { mail: left }, 'Sent'],
   ['has expired there, and is not posted again', { mail: { isStranded: true } }, null],
+  ['has expired there, and is posted again', { mail: { hasExpired: true } }, 'Sent'],
   ['is on her phone', { mail: { ...left, deliveredTo: [annsPhone] } }, 'Sent'],
   ['is ordered with only her phone connected', { group: { peers: [peer(4)] } }, 'Sending…'],
   ['is ordered with Ben connected', { group: { peers: [peer(2)] } }, 'Delivered'],
