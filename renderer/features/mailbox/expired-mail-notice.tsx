@@ -1,4 +1,4 @@
-/** Warns a user who was away for longer than the relays keep mail. Nothing else shows the gap, since no later message need refer to it. */
+/** Warns a user who was away for longer than the relays keep mail. The conversation marks a gap only if a later message refers to it. */
 import { History } from 'lucide-react';
 import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -11,8 +11,10 @@ const useIsDismissed = create(() => false);
 
 export function ExpiredMailNotice() {
   const mayLackMail = useChat(
-    ({ status }) =>
-      status?.mailbox?.mayLackExpiredMail === true && status.mailbox.isFetching !== true,
+    ({ conversation, status }) =>
+      status?.mailbox?.mayLackExpiredMail === true &&
+      status.mailbox.isFetching !== true &&
+      conversation.belowGap === null,
   );
   const isDismissed = useIsDismissed();
   if (!mayLackMail || isDismissed) return null;

@@ -67,7 +67,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
               {isByMail && <NextStep phase={phase} />}
             </div>
           </div>
-          {phase.mail === 'posted' && hostNote}
+          {isByMail && phase.mail !== 'checking' && hostNote}
           <EarlyComposer phase={phase} />
         </main>
       </div>

@@ -153,8 +153,8 @@ export const conversation = {
           }),
     body: (messages: number) =>
       plural(messages, {
-        one: 'Sie verschwindet von den Computern aller Mitglieder, für immer.',
-        other: 'Sie verschwinden von den Computern aller Mitglieder, für immer.',
+        one: 'Sie verschwindet von den Geräten aller Mitglieder, für immer.',
+        other: 'Sie verschwinden von den Geräten aller Mitglieder, für immer.',
       }),
     others: (messages: number) =>
       plural(messages, {
@@ -169,7 +169,7 @@ export const conversation = {
     title: 'Diese Nachricht ausblenden?',
     body: 'Niemand in der Gruppe sieht sie mehr. Alle sehen, dass du sie ausgeblendet hast, und jeder Admin kann sie wieder anzeigen.',
     stays: (author: string) =>
-      `Sie bleibt auf den Computern aller Mitglieder, bis ${author} sie löscht.`,
+      `Sie bleibt auf den Geräten aller Mitglieder, bis ${author} sie löscht.`,
     older: (names: readonly string[]) =>
       names.length > 3
         ? `${count(names.length)} Leute haben ein älteres Lockstep und sehen sie weiterhin.`

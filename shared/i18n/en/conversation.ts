@@ -156,8 +156,8 @@ export const conversation = {
           }),
     body: (messages: number) =>
       plural(messages, {
-        one: 'It will be gone from the computers of all members, for good.',
-        other: 'They will be gone from the computers of all members, for good.',
+        one: 'It will be gone from the devices of all members, for good.',
+        other: 'They will be gone from the devices of all members, for good.',
       }),
     /** Of the selected messages. */
     others: (messages: number) =>
@@ -173,8 +173,7 @@ export const conversation = {
   hiding: {
     title: 'Hide this message?',
     body: 'Nobody in the group sees it any more. Everybody sees that you have hidden it, and every admin can show it again.',
-    stays: (author: string) =>
-      `It stays on the computers of all members until ${author} deletes it.`,
+    stays: (author: string) => `It stays on the devices of all members until ${author} deletes it.`,
     older: (names: readonly string[]) =>
       names.length > 3
         ? `${count(names.length)} people have an older Lockstep, and go on seeing it.`

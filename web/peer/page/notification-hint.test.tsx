@@ -56,6 +56,20 @@ test.each([
   expect(screen.getByText(on).textContent).toBe(`${on} ${limit}`.trim());
 });
 
+test('a later visit does not confirm again that notifications are on', async () => {
+  vi.spyOn(notifications, 'FORWARDER', 'get').mockReturnValue(FORWARDER);
+  notifications.useNotificationState.setState('on', true);
+  const chat = createChatStore(createFakeBridge({ snapshot: GROUPS.phones }).bridge);
+  onTestFinished(chat.close);
+  await expect.poll(() => chat.store.getState().status).not.toBeNull();
+  render(
+    <ChatProvider chat={chat}>
+      <NotificationHint onAccept={vi.fn()} />
+    </ChatProvider>,
+  );
+  expect(screen.queryByText(usual.on)).toBeNull();
+});
+
 async function invite(
   state,
   { forwarder = FORWARDER, members = phones, relay = '&relay=a.example', app = appView() } = {},

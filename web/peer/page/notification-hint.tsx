@@ -62,7 +62,9 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
     ({ status }) =>
       reach === 'never' && status?.members.length === 1 && status.mailbox === undefined,
   );
-  const lastSent = useChat((chat) => chat.lastSent ?? selectedGroup(chat.app)?.early?.length);
+  const lastSent = useChat(
+    (chat) => chat.lastSent ?? selectedGroup(chat.app)?.early?.length ?? null,
+  );
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || isPremature || state === 'impossible' || state === dismissed) return null;
   // The confirmation that notifications are on is shown once: from the tap that accepts them until the user's next message.
