@@ -29,7 +29,7 @@ import { APP_ID, dataFolder } from './app/app-id.ts';
 import { type AppCommandLine, hasInvite, readCommandLine } from './app/command-line.ts';
 import { enableCrashDumps } from './app/diagnostics/crash-dumps.ts';
 import { exitOnUncaughtErrors } from './app/diagnostics/crash.ts';
-import { openLogFile } from './app/diagnostics/log-file.ts';
+import { openDiagnosticLog } from './app/diagnostics/log-file.ts';
 import { startDrag } from './app/files/drag-out.ts';
 import type { FindFile } from './app/files/file-protocol.ts';
 import { askExportPath, askSavePath } from './app/files/save-dialog.ts';
@@ -148,7 +148,10 @@ function start(line: AppCommandLine): void {
       void exitBeforeReady(0);
       return;
     }
-    ({ logger, file: logFile } = openLogFile(root, process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info'));
+    ({ logger, file: logFile } = openDiagnosticLog(
+      root,
+      process.env['LOCKSTEP_LOG_LEVEL'] ?? 'info',
+    ));
     enableCrashDumps(dirname(logFile));
     store = openSettingsStore(root, logger);
   } catch (error) {

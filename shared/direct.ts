@@ -8,13 +8,13 @@ import {
   type PeerStatus,
   type PersonKey,
 } from './model.ts';
-import { devicesOf, personsOf, selfOf } from './persons.ts';
+import { devicesOf, personsOf, personKeyOf } from './persons.ts';
 
 /** The other person in a direct chat, also after leaving it; null until one has joined. */
 export function partnerOf(
   chat: Pick<PeerStatus, 'key' | 'members' | 'person'>,
 ): MemberDevice | null {
-  const self = selfOf(chat);
+  const self = personKeyOf(chat);
   return personsOf(chat.members).find((one) => one.key !== self && isAdmittedMember(one)) ?? null;
 }
 
@@ -40,7 +40,7 @@ export function directObstacle(
   who: PersonKey,
   host: Pick<Capabilities, 'listens' | 'retention'> & { readonly servesPage: boolean },
 ): DirectObstacle | null {
-  const [self, devices] = [selfOf(status), currentDevicesOf(who, status)];
+  const [self, devices] = [personKeyOf(status), currentDevicesOf(who, status)];
   const isIn = currentDevicesOf(self, status).some(({ key }) => key === status.key);
   if (who === self || devices.length === 0 || !isIn) return 'gone';
   const able = devices.filter(({ features = 0 }) => hasFeature(features, FEATURE.direct));

@@ -9,7 +9,7 @@ import {
 } from './model.ts';
 
 /** The person that a member entry or a peer's status belongs to: `person` for a linked device, otherwise the device's own key. */
-export function selfOf({ key, person }: Pick<MemberDevice, 'key' | 'person'>): PersonKey {
+export function personKeyOf({ key, person }: Pick<MemberDevice, 'key' | 'person'>): PersonKey {
   return person ?? key;
 }
 
@@ -27,11 +27,11 @@ function indexOf(members: readonly MemberDevice[]): Index {
   if (known !== undefined) return known;
   const devices = new Map<PersonKey, MemberDevice[]>();
   for (const member of members) {
-    const own = devices.get(selfOf(member));
-    if (own === undefined) devices.set(selfOf(member), [member]);
+    const own = devices.get(personKeyOf(member));
+    if (own === undefined) devices.set(personKeyOf(member), [member]);
     else own.push(member);
   }
-  const owners = new Map(members.map((member) => [member.key, selfOf(member)]));
+  const owners = new Map(members.map((member) => [member.key, personKeyOf(member)]));
   const index = { owners, devices, persons: Array.from(devices, ([key, own]) => merged(key, own)) };
   indexes.set(members, index);
   return index;

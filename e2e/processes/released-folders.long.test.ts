@@ -19,7 +19,7 @@ import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { webSockets } from '../../main/platform/websocket.ts';
 import { isCurrentMember } from '../../shared/model.ts';
-import { devicesOf, selfOf } from '../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../shared/persons.ts';
 import { releasesSince } from './releases.ts';
 
 const CHOIR = ['We sing on Friday.', 'I will be there.'];
@@ -135,7 +135,7 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
     await until(() => {
       expect([fresh.texts('Choir'), fresh.texts('Ben')]).toEqual([CHOIR, [LIFT]]);
       const own = fresh.status('Choir');
-      const devices = devicesOf(selfOf(own), ben.status('Choir').members);
+      const devices = devicesOf(personKeyOf(own), ben.status('Choir').members);
       expect(devices).toHaveLength(3);
       expect(devices.filter(isCurrentMember)).toMatchObject([{ key: own.key }]);
     });

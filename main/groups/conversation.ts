@@ -87,8 +87,8 @@ export class Conversation {
   readonly #unprojected = new Map<MessageId, Seq>();
   #allTopics = EMPTY_CONVERSATION_VIEW;
   /**
-   * The newest rows that the projection has reported, from which the rows of `#allTopics` are rebuilt. During a catch-up they don't
-   * reach the last row yet: `#allTopics` then has no rows, and these are kept until the missing ones arrive.
+   * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
+   * During a catch-up the last row may be missing: `#allTopics.rows` is then empty, and the rows wait here until it arrives.
    */
   #emitted: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */

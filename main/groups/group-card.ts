@@ -14,7 +14,7 @@ import {
 } from '../../shared/ipc/contract.ts';
 import { isAdmittedMember, type MemberDevice, type PeerStatus } from '../../shared/model.ts';
 import { isMutedForNow } from '../../shared/mute.ts';
-import { personsOf, selfOf } from '../../shared/persons.ts';
+import { personsOf, personKeyOf } from '../../shared/persons.ts';
 import type { MessageSummary } from './reading/incoming-messages.ts';
 import type { Conversation } from './conversation.ts';
 import type { JoinRoute } from './opening/join-route.ts';
@@ -86,12 +86,14 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
 
 /** A chat's own colours, by the order of admission: its founder has the first. */
 function coloursIn(chat: PeerStatus): ChatColours {
-  return chat.direct?.founder === selfOf(chat) ? { own: 0, partner: 1 } : { own: 1, partner: 0 };
+  return chat.direct?.founder === personKeyOf(chat)
+    ? { own: 0, partner: 1 }
+    : { own: 1, partner: 0 };
 }
 
 /** A chat of two shows the other person's picture. */
 function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
-  const other = status.members.find((member) => selfOf(member) !== selfOf(status));
+  const other = status.members.find((member) => personKeyOf(member) !== personKeyOf(status));
   const picture = status.direct === undefined ? status.picture : other?.picture;
   return picture?.isHere === true ? { picture: picture.message } : {};
 }
@@ -114,7 +116,7 @@ export function groupTitleOf(
   if (groupName !== '') return groupName;
   const others = personsOf(members).filter(
     (member) =>
-      member.key !== selfOf(status) && member.departed !== true && isAdmittedMember(member),
+      member.key !== personKeyOf(status) && member.departed !== true && isAdmittedMember(member),
   );
   if (others.length === 0) return null;
   const all = others.map(({ name }) => name);
@@ -148,5 +150,5 @@ export function newestMessageOf(
   const { author, sentAt, text } = message;
   const name =
     personsOf(status.members).find(({ key }) => key === author)?.name ?? t.people.newcomer;
-  return { author: name, isSelf: author === selfOf(status), text, sentAt };
+  return { author: name, isSelf: author === personKeyOf(status), text, sentAt };
 }

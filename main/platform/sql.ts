@@ -4,10 +4,10 @@ import { closeSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Sql } from '../peer/platform/sql.ts';
 import { retryWhileBusySync } from './fs/retry-busy.ts';
-import { openLogFile } from './sqlite/log-file.ts';
+import { openLogDatabaseFile } from './sqlite/log-file.ts';
 
 export const sql: Sql = {
-  openLog: openLogFile,
+  openLog: openLogDatabaseFile,
   open(folder, name) {
     const file = join(folder, name);
     // Owner-only, whatever the folder's permissions.

@@ -7,7 +7,7 @@ import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
-import { selfOf } from '../../shared/persons.ts';
+import { personKeyOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
 import type { Person } from './selectors.ts';
@@ -80,7 +80,7 @@ function describeLoneChat(
   const partner = partnerOf(status);
   if (partner === null) {
     const [{ empty, label }, name] = [t.direct, sanitizeLine(status.direct.to)];
-    const isOwn = status.direct.founder === selfOf(status);
+    const isOwn = status.direct.founder === personKeyOf(status);
     return isOwn ? { label, headline: empty.title(name), detail: empty.body } : null;
   }
   const { detail, headline, label } = t.direct.left;

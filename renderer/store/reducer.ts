@@ -27,7 +27,7 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
-import { selfOf } from '../../shared/persons.ts';
+import { personKeyOf } from '../../shared/persons.ts';
 import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -303,7 +303,7 @@ function groupOf(phase: GroupPhase | LocalPhase): string | null {
 }
 
 function userIn(phase: GroupPhase | LocalPhase): PersonKey | null {
-  return phase.kind === 'open' ? selfOf(phase) : null;
+  return phase.kind === 'open' ? personKeyOf(phase) : null;
 }
 
 /** Replaces the group's state, since a snapshot is complete. */

@@ -14,7 +14,7 @@ import {
   type Seq,
 } from '../../shared/model.ts';
 import { defaultNameOf, hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
-import { devicesOf, memberWithId, personOf, personsOf, selfOf } from '../../shared/persons.ts';
+import { devicesOf, memberWithId, personOf, personsOf, personKeyOf } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
@@ -83,7 +83,7 @@ export interface Person {
 /** The typing indicator's text: “Ben is writing…”, or empty. */
 export function describeTyping({ presence, status }: ChatState): string {
   const devices = status?.members.filter(({ key }) => presence.typing.includes(key)) ?? [];
-  const people = [...new Set(devices.map(selfOf))].filter((who) => !isSelf(status, who));
+  const people = [...new Set(devices.map(personKeyOf))].filter((who) => !isSelf(status, who));
   return people.length === 0
     ? ''
     : t.composer.writing(people.map((who) => authorName(status, who)));
@@ -173,7 +173,9 @@ export function describeRoute(status: PeerStatus | null, { id, isOnline, isSelf 
 /** Whether this is the app's user. */
 export function isSelf(status: PeerStatus | null, who: PersonKey | null | undefined): boolean {
   return (
-    status !== null && typeof who === 'string' && personOf(who, status.members) === selfOf(status)
+    status !== null &&
+    typeof who === 'string' &&
+    personOf(who, status.members) === personKeyOf(status)
   );
 }
 
@@ -224,11 +226,11 @@ export function peopleOf(status: PeerStatus): {
     // A browser connects to few members, so presence between it and the rest is known only indirectly.
     const isHeard = member.heard === true && (isBrowser || member.learner === true);
     return {
-      key: selfOf(member),
+      key: personKeyOf(member),
       id,
       name: authorName(status, key),
       colour: avatarColourOf(status, key),
-      isSelf: selfOf(member) === selfOf(status),
+      isSelf: personKeyOf(member) === personKeyOf(status),
       isLeader,
       // The leader may be reachable only through another peer.
       isOnline: isThis || isResponsive || isLeader || isHeard,

@@ -42,7 +42,7 @@ function partsOfAvif(head: Uint8Array, size: number): readonly FilePart[] | null
 
 const [PNG_ACTL, PNG_IDAT] = [0x61_63_54_4c, 0x49_44_41_54];
 
-/** Without the `acTL` chunk, decoders ignore the other animation chunks. */
+/** Cuts out the `acTL` chunk, which marks a PNG as animated; decoders then show a still image. Null if there is no such chunk. */
 function partsOfPng(view: DataView, size: number): readonly FilePart[] | null {
   let at = 8;
   for (;;) {

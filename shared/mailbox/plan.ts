@@ -1,4 +1,4 @@
-/** Fills one letter with entries and pending records, and finds the heads for its receipt. */
+/** Selects the entries and pending records that fit into one letter, and finds what its receipt acknowledges of each author. */
 import { must } from '../assert.ts';
 import type { PeerKey } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';

@@ -50,8 +50,8 @@ const leading = (leaderSeq: number): Partial<Inspection> => ({
     leaderSeq,
     progress: new Map(),
     ownStored: 0,
-    refusedSince: null,
-    refusedAt: 0,
+    rejectedSince: null,
+    rejectedAt: 0,
   },
 });
 

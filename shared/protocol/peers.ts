@@ -74,16 +74,17 @@ export class PeerState {
   }
 
   /**
-   * Traffic flows in both directions. A dropped connection still counts until a redial is refused or the failure
-   * detector suspects the peer, because reconnecting takes milliseconds.
+   * The specification's *connected*: traffic flows in both directions, and the histories agree. A dropped connection
+   * still counts until a redial is refused or the failure detector suspects the peer, because reconnecting takes
+   * milliseconds.
    */
-  get connected(): boolean {
+  get isHealthy(): boolean {
     return !this.suspected && this.hearsUs && !this.diverged;
   }
 
-  /** Connected, and a connection is open right now. */
-  get reachable(): boolean {
-    return this.hasConnection && this.connected;
+  /** Healthy, and a connection is open right now. */
+  get hasHealthyConnection(): boolean {
+    return this.hasConnection && this.isHealthy;
   }
 
   /**

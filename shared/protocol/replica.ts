@@ -87,15 +87,13 @@ import {
   needsAnotherVoter,
 } from './state.ts';
 import { statusOf } from './status.ts';
+import { onMessageRead, onOffer, onWant } from './replication/offers.ts';
 import {
   onIdsFound,
-  onMessageRead,
-  onOffer,
   onOwnDurable,
   onSubmit,
   onSubmitOwn,
   onTentative,
-  onWant,
   resubmit,
 } from './replication/submission.ts';
 import {
@@ -382,8 +380,8 @@ function onReject(s: ReplicaState, from: number, reject: Reject): void {
   const { role } = s;
   if (role.kind === 'leading' && compareEpochs(reject.epoch, role.epoch) === 0) {
     if (compareEpochs(reject.promised, role.epoch) <= 0) return;
-    role.refusedSince ??= s.now;
-    role.refusedAt = s.now;
+    role.rejectedSince ??= s.now;
+    role.rejectedAt = s.now;
     return;
   }
   onPrepareRejected(s, from, reject);
@@ -425,14 +423,14 @@ function reevaluateRole(s: ReplicaState): void {
   switch (role.kind) {
     case 'following': {
       const at = s.peers.get(role.via ?? role.leader);
-      if (at?.connected === true) break;
+      if (at?.isHealthy === true) break;
       becomeLeaderless(s);
       // The other peers still report that leader, and are about to detect its failure.
       if (role.via === null && yields(s)) waitForPropagation(s);
       break;
     }
     case 'following-provisionally':
-      if (s.peers.get(role.leader)?.connected !== true) becomeLeaderless(s);
+      if (s.peers.get(role.leader)?.isHealthy !== true) becomeLeaderless(s);
       break;
     case 'leading':
       if (!hearsQuorum(s)) becomeLeadingProvisionally(s, role);
@@ -482,13 +480,13 @@ function isSuperseded(s: ReplicaState, epoch: Epoch): boolean {
  */
 function maybePrepareAbove(s: ReplicaState): void {
   const { role } = s;
-  if (role.kind !== 'leading' || role.refusedSince === null) return;
-  if (s.now - role.refusedAt > 3 * s.config.heartbeatMs) {
-    role.refusedSince = null;
+  if (role.kind !== 'leading' || role.rejectedSince === null) return;
+  if (s.now - role.rejectedAt > 3 * s.config.heartbeatMs) {
+    role.rejectedSince = null;
     return;
   }
-  if (s.now - role.refusedSince < epochRaiseDelayMs(s)) return;
-  role.refusedSince = null;
+  if (s.now - role.rejectedSince < epochRaiseDelayMs(s)) return;
+  role.rejectedSince = null;
   if (!isQuorumOfEach(s, activeVoterIds(s), (id) => isConnected(s, id))) return;
   trackEpochRaise(s);
   prepare(s);
@@ -542,11 +540,11 @@ function perform(s: ReplicaState, action: AfterWrite): void {
 function wakeAt(s: ReplicaState): number {
   const { attempt, config, now, peers, role } = s;
   // An idle group only needs to wake for heartbeats and failure detection.
-  const isCalm = isGroupIdle(s) && attempt === null && role.kind !== 'leaderless';
+  const canTickSlowly = isGroupIdle(s) && attempt === null && role.kind !== 'leaderless';
   const soon = now + config.heartbeatMs / 4;
   // Incoming heartbeats must not postpone the tick: only ticks check the long timeouts.
-  const nextLook = s.tickedAt + config.heartbeatMs * config.quietFactor;
-  let at = isCalm ? Math.max(soon, nextLook) : soon;
+  const idleTickAt = s.tickedAt + config.heartbeatMs * config.quietFactor;
+  let at = canTickSlowly ? Math.max(soon, idleTickAt) : soon;
   for (const peer of peers.values()) {
     if (peer.hasConnection) at = Math.min(at, peer.nextHeartbeatAt);
     if (!peer.suspected) at = Math.min(at, Math.max(soon, peer.detector.floorEndsAt(now)));

@@ -59,9 +59,9 @@ export interface Leading {
   /** This leader's own disk has stored the log up to here (S5). */
   ownStored: Seq;
   /** Since when a peer has been rejecting this epoch for a higher promise; null while none does. */
-  refusedSince: number | null;
+  rejectedSince: number | null;
   /** Time of the latest rejection. */
-  refusedAt: number;
+  rejectedAt: number;
 }
 
 export interface LeadingProvisionally {

@@ -81,11 +81,11 @@ export class ReplicaState {
   readonly log: Log;
   /** commit.ts: every entry up to here is final. */
   readonly commitIndex: Seq;
-  /** submission.ts adds messages; append.ts removes them on append and restores them on truncation. */
+  /** submission.ts and order-messages.ts add messages; append.ts removes them on append and restores them on truncation. */
   readonly pending: PendingQueue;
   /** submission.ts: this peer's last message. */
   readonly lastOwn: MessageId | null;
-  /** submission.ts: messages requested from other peers. */
+  /** offers.ts: messages requested from other peers. */
   readonly wanted = new MissingMessages();
 
   /** known-peers.ts */
@@ -134,9 +134,9 @@ export class ReplicaState {
   };
   readonly ordering: ReadonlyPart<Ordering> = {
     positions: new Map(),
-    held: new Map(),
-    heldIds: new Set(),
-    heldBytes: 0,
+    deferred: new Map(),
+    deferredIds: new Set(),
+    deferredBytes: 0,
     lookups: new Map(),
     reading: new Map(),
     strangers: allowanceForStrangers(),
@@ -294,9 +294,9 @@ export function activeVoterIds(s: ReplicaState): readonly VoterIds[] {
   return activeVoterSets(s).map((voterSet) => voterSet.voters);
 }
 
-/** See `PeerState.connected`; always true for this peer itself. */
+/** See `PeerState.isHealthy`; always true for this peer itself. */
 export function isConnected(s: ReplicaState, id: PeerId): boolean {
-  return id === s.self.id || s.peers.get(id)?.connected === true;
+  return id === s.self.id || s.peers.get(id)?.isHealthy === true;
 }
 
 /** This peer and its connected peers are a quorum of each active voter set. */
@@ -328,7 +328,7 @@ export function isHandingOver(s: ReplicaState): boolean {
   if (set === null || set.seq > s.commitIndex || !isSelfVoter(s)) return false;
   return set.voters.some((voter) => {
     const peer = s.peers.get(voter.id);
-    return peer?.connected === true && !peer.leaving && hasKeyOf(s, voter);
+    return peer?.isHealthy === true && !peer.leaving && hasKeyOf(s, voter);
   });
 }
 
@@ -343,7 +343,7 @@ export function heardLeader(s: ReplicaState): PeerId | null {
   if (s.role.kind === 'leading') return isStandingDown(s) ? null : s.self.id;
   if (s.role.kind !== 'following' || s.role.via !== null) return null;
   const leader = s.peers.get(s.role.leader);
-  return leader !== undefined && leader.connected && !leader.leaving ? leader.id : null;
+  return leader !== undefined && leader.isHealthy && !leader.leaving ? leader.id : null;
 }
 
 /** The current wall-clock time, milliseconds since 1970. */

@@ -1,6 +1,6 @@
 /**
  * All role transitions, and the start and end of election attempts. Each function also does the cleanup that the change
- * implies, so that callers need not: it discards the positions of an old provisional run, drops held and requested
+ * implies, so that callers need not: it discards the positions of an old provisional run, drops deferred and requested
  * messages (their holders offer them again), resubmits pending messages to the new leader, and triggers immediate
  * heartbeats.
  */
@@ -27,7 +27,8 @@ import {
   clearElectionDelay,
 } from './election/candidacy.ts';
 import { type ReplicaState, entryId, wallNow } from './state.ts';
-import { forgetOrder, orderOwn, resubmit } from './replication/submission.ts';
+import { orderOwn } from './replication/order-messages.ts';
+import { forgetOrder, resubmit } from './replication/submission.ts';
 import { type Epoch, type PeerId, compareEpochs } from './types.ts';
 
 /** Mutable view of the state fields that this file owns. */
@@ -125,8 +126,8 @@ export function becomeLeading(s: ReplicaState, epoch: Epoch): void {
     leaderSeq,
     progress: new Map(),
     ownStored: 0,
-    refusedSince: null,
-    refusedAt: 0,
+    rejectedSince: null,
+    rejectedAt: 0,
   };
   changeRole(s, role);
   for (const peer of s.peers.values()) if (peer.hasConnection) startProgress(s, role, peer.id);

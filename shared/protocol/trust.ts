@@ -40,7 +40,7 @@ export function isTrustedPeer(s: ReplicaState, peer: PeerState): boolean {
   if (s.membership.bound && s.learners.has(peer.key)) return false;
   if (s.now - peer.metAt < s.config.aloneMs) return false;
   if (isNeededForAll(s)) return false;
-  for (const other of s.peers.values()) if (other.connected && wasVoter(s, other)) return false;
+  for (const other of s.peers.values()) if (other.isHealthy && wasVoter(s, other)) return false;
   return true;
 }
 

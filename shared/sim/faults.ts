@@ -19,7 +19,7 @@ function isQuorumAlone({ id }: Host, disk: Disk): boolean {
   return disk.voterSets().some(({ voters }) => isQuorum(voters, (member) => member.id === id));
 }
 
-/** A Byzantine peer takes no more new identities once there are this many hosts, because each slows the run. */
+/** Once there are this many hosts, a Byzantine peer stops creating identities: each adds a host, which slows the simulation. */
 const MACHINES_MAX = 16;
 
 type Trap = Extract<SimAction, { kind: 'trap' }>;

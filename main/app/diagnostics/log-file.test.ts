@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { rotatingFile, openLogFile } from './log-file.ts';
+import { rotatingFile, openDiagnosticLog } from './log-file.ts';
 
 let root = '';
 
@@ -17,7 +17,7 @@ test.each([
   ['info', ['b']],
   ['loud', ['log-level-unknown', 'b']],
 ])('the level %s lets through %j', (level, events) => {
-  const { logger, file } = openLogFile(root, level);
+  const { logger, file } = openDiagnosticLog(root, level);
   logger.debug('a');
   logger.info('b');
   const lines = readFileSync(file, 'utf8').trim().split('\n');

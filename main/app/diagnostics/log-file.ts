@@ -13,7 +13,7 @@ import type { Logger } from '../../peer/logger.ts';
 const LOG_BYTES_MAX = 480 * 1024;
 
 /** Opens the log of a data root. An unknown `level` falls back to `info`, with a warning. */
-export function openLogFile(root: string, level: string): { logger: Logger; file: string } {
+export function openDiagnosticLog(root: string, level: string): { logger: Logger; file: string } {
   const folder = join(root, 'logs');
   const file = join(folder, 'lockstep.log');
   makePrivateFolder(folder);

@@ -1,7 +1,7 @@
 /** Serialises the events of the JSON interface, one object per line. */
 import { assertNever } from '../../../shared/assert.ts';
 import type { PeerError, PeerStatus, PendingMessage, Seq } from '../../../shared/model.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Verdicts, isRetiredAt, personAt } from '../../../shared/record/verdicts.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
@@ -125,7 +125,7 @@ function lineOf(event: ShownEvent): string {
   switch (event.kind) {
     case 'ready': {
       const { kind, ...fields } = event;
-      return JSON.stringify({ event: kind, ...fields, person: selfOf(event) });
+      return JSON.stringify({ event: kind, ...fields, person: personKeyOf(event) });
     }
     case 'accepted':
       return `{"event":"accepted","message":"${event.message.id}"${refField(event.correlationId)}}`;
@@ -134,8 +134,8 @@ function lineOf(event: ShownEvent): string {
     case 'status': {
       // Every field of PeerStatus is published: a new one needs no change here.
       const { status } = event;
-      const members = status.members.map((member) => ({ ...member, person: selfOf(member) }));
-      return JSON.stringify({ event: 'status', ...status, person: selfOf(status), members });
+      const members = status.members.map((member) => ({ ...member, person: personKeyOf(member) }));
+      return JSON.stringify({ event: 'status', ...status, person: personKeyOf(status), members });
     }
     case 'file': {
       const { digest, here, isHeldBack, isWanted, mail, size, sources } = event;

@@ -1,6 +1,6 @@
 /** The terminal's commands for the user's other devices. */
 import { isCurrentMember, type MemberDevice } from '../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, type SlashCommandTable, usageError } from './command.ts';
 import { printable } from './status-lines.ts';
@@ -18,7 +18,9 @@ export const DEVICE_COMMANDS: SlashCommandTable = {
 
 function listDevices(peer: Peer): Lines {
   const status = peer.status();
-  const lines = devicesOf(selfOf(status), status.members).map((one) => describe(one, status.key));
+  const lines = devicesOf(personKeyOf(status), status.members).map((one) =>
+    describe(one, status.key),
+  );
   return [printable(lines.join('\n'))];
 }
 

@@ -1,7 +1,7 @@
 /** Runs the lines typed at the terminal: a slash command, or a message to send. */
 import { english } from '../../../shared/i18n/en.ts';
 import type { FileState, MessageId, SendOutcome } from '../../../shared/model.ts';
-import { personOf, selfOf } from '../../../shared/persons.ts';
+import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
@@ -193,7 +193,8 @@ function onMessage(
   return async (peer, argument, name) => {
     const [entry, text] = await parseTarget(peer, argument);
     const isText = entry !== null && payloadOf(entry.body).kind === 'text';
-    const isOwn = isText && personOf(entry.author, peer.status().members) === selfOf(peer.status());
+    const isOwn =
+      isText && personOf(entry.author, peer.status().members) === personKeyOf(peer.status());
     if (AUTHOR_ONLY.includes(name) && !isOwn)
       return usageError(`${name} takes the number of a message of yours`);
     if (!isText) return usageError(`${name} takes the number of a message`);

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { linkOf, startPeer, until, valueOf } from '../../peer/replica-host/testing/peers.ts';
 import { DEVICES_FILE, PAIRING_REF } from './device-host-deps.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
@@ -81,7 +81,7 @@ describe('linking', () => {
     expect(desktop.deviceNames).toEqual(['Desktop', 'Laptop']);
     expect(desktop.people('Choir')).toEqual(['Ada']);
     const status = desktop.status('Choir');
-    expect(selfOf(status)).toBe(laptop.status('Choir').key);
+    expect(personKeyOf(status)).toBe(laptop.status('Choir').key);
     expect(status.members.find(({ key }) => key === status.key)?.admin).toBe(true);
     await until(() => {
       expect(desktop.texts('Choir')).toEqual(['Before the link']);

@@ -9,7 +9,7 @@ import {
   type PeerKey,
   type PeerStatus,
 } from '../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { DeviceProfile } from './device-note.ts';
@@ -91,7 +91,7 @@ export class Memberships {
 function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): readonly OwnMember[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
-  return devicesOf(selfOf(status), status.members)
+  return devicesOf(personKeyOf(status), status.members)
     .toSorted((a, b) => (a.joined ?? last) - (b.joined ?? last))
     .map((member) => {
       const { invitedWith = '', key } = member;

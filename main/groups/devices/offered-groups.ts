@@ -1,6 +1,6 @@
 /** Joins the groups that another of the user's devices has offered. group-offers.ts is the sending side. */
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
 import { joinParams } from '../opening/opening.ts';
@@ -55,7 +55,7 @@ async function advance(
 ): Promise<boolean> {
   const { deviceStore, manager, memberships, store } = deps;
   const person = link.person ?? '';
-  const membership = here.find(({ status }) => selfOf(status) === person);
+  const membership = here.find(({ status }) => personKeyOf(status) === person);
   const isTrusted = (offer.offeredBy ?? []).every(memberships.trust().trusts);
   if (membership !== undefined) {
     for (const [key, claim] of Object.entries(offer.keys ?? {}))
@@ -79,7 +79,7 @@ async function advance(
   if (here.length > 0 && !isTrusted) return true;
   // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
   const isEarlier = ({ status }: Membership): boolean =>
-    joinedOf(selfOf(status), status.members) < joinedOf(person, status.members);
+    joinedOf(personKeyOf(status), status.members) < joinedOf(person, status.members);
   if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key)) return true;
   await join(deps, offer, link);
   return false;

@@ -8,7 +8,7 @@
  */
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isCurrentMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import type { DeviceState, SharedGroup } from './device-store.ts';
 
 export interface Trust {
@@ -30,7 +30,8 @@ interface GroupDevices {
 }
 
 export function trustOf(known: Known, all: readonly GroupDevices[]): Trust {
-  // If a group was offered by one device only, a retirement of that device in that group always counts, even if the group is untrusted.
+  // A device's retirement counts even in an untrusted group if no other device offered that group. This is safe: only that device
+  // could have fabricated the group, so a thief could retire nothing but the stolen device.
   const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
     retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
   );
@@ -42,7 +43,7 @@ export function trustOf(known: Known, all: readonly GroupDevices[]): Trust {
 function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly DeviceId[] {
   return own
     .filter(({ departed, retired }) => retired === true && departed !== true)
-    .flatMap(({ device, removedBy }) => (removedBy === selfOf(status) ? device : []));
+    .flatMap(({ device, removedBy }) => (removedBy === personKeyOf(status) ? device : []));
 }
 
 /** Whether a device is in no group any more. *My devices* does not list it, so the user could not retire it if it were stolen. */

@@ -1,7 +1,7 @@
 /** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
 import { currentDevicesOf, partnerOf } from '../../../shared/direct.ts';
 import { isCurrentMember, type PersonKey } from '../../../shared/model.ts';
-import { personOf, personsOf, selfOf } from '../../../shared/persons.ts';
+import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { bytesOfBase64Url, hexOf } from '../../peer/bytes.ts';
 import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
@@ -108,8 +108,8 @@ export class ChatFinder {
     return (
       terms?.person === contact.person &&
       hexOf(terms.group) === contact.via.origin &&
-      status.direct?.founder === selfOf(status) &&
-      !status.members.some(({ key, retired }) => key === selfOf(status) && retired === true) &&
+      status.direct?.founder === personKeyOf(status) &&
+      !status.members.some(({ key, retired }) => key === personKeyOf(status) && retired === true) &&
       !this.#deps.devices.isUntrusted(session.ref)
     );
   }
@@ -137,7 +137,7 @@ export class ChatFinder {
   /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
   addresseeOf({ peer, status }: OpenGroupSnapshot): Contact | null {
     const { terms } = peer.direct;
-    if (terms === null || status.direct?.founder !== selfOf(status)) return null;
+    if (terms === null || status.direct?.founder !== personKeyOf(status)) return null;
     const via = this.groups.find(({ origin }) => origin === hexOf(terms.group));
     return via === undefined ? null : { via, person: terms.person };
   }
@@ -209,7 +209,7 @@ export class ChatFinder {
 export function stateOf({ status }: OpenGroupSnapshot): DirectChatPhase | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
-  return status.direct?.founder === selfOf(status) ? 'offered' : 'joining';
+  return status.direct?.founder === personKeyOf(status) ? 'offered' : 'joining';
 }
 
 export function isUnopened({ phase }: GroupSession): boolean {

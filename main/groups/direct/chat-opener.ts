@@ -4,7 +4,7 @@ import { currentDevicesOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef, NewIdentity } from '../../../shared/ipc/contract.ts';
 import type { PeerError, PeerStatus, PersonKey } from '../../../shared/model.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { bytesOfHex } from '../../peer/bytes.ts';
@@ -98,5 +98,5 @@ export async function joinChat(
 
 function identityIn({ session, status }: OpenGroupSnapshot, settings: SettingsStore): NewIdentity {
   const host = must(settings.group(session.ref), 'an open group is stored').host;
-  return { id: null, name: nameOf(selfOf(status), status), host, port: 0 };
+  return { id: null, name: nameOf(personKeyOf(status), status), host, port: 0 };
 }

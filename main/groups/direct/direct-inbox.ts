@@ -4,7 +4,7 @@
  */
 import { currentDevicesOf } from '../../../shared/direct.ts';
 import type { PeerKey, PersonKey } from '../../../shared/model.ts';
-import { personOf, selfOf } from '../../../shared/persons.ts';
+import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../peer/clock.ts';
 import type { Logger } from '../../peer/logger.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
@@ -62,7 +62,7 @@ export class DirectInbox {
         .slice(-ANSWERS_MAX);
     const [ignored, closed] = [chatsThatAre('ignored'), chatsThatAre('closed')];
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
-    const to = currentDevicesOf(selfOf(status), status)
+    const to = currentDevicesOf(personKeyOf(status), status)
       .map(({ key }) => key)
       .filter((key) => key !== status.key && !inbox.told.includes(key));
     if (to.length === 0 || blocks.length + ignored.length + closed.length === 0) return;
@@ -77,7 +77,7 @@ export class DirectInbox {
     const { origin, status } = via;
     const inbox = this.#store.inboxOf(origin);
     const person = personOf(author, status.members);
-    const isOwn = person === selfOf(status);
+    const isOwn = person === personKeyOf(status);
     const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
     if (note.kind === 'answers') {
       if (isOwn && isCurrent) applyAnswers(inbox, note);

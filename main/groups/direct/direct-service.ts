@@ -10,7 +10,7 @@ import type { Capabilities } from '../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { base64UrlOf } from '../../peer/bytes.ts';
@@ -316,7 +316,7 @@ export class DirectService {
     // A peer that catches up may not have its own aliases yet.
     if (chat.status.progress !== null) return;
     const known = direct.aliases;
-    for (const alias of aliasesFor(chat.origin, selfOf(chat.status), finder.groups)) {
+    for (const alias of aliasesFor(chat.origin, personKeyOf(chat.status), finder.groups)) {
       if (!known.some((one) => bytesEqual(one, alias))) await direct.addAlias(alias);
     }
   }

@@ -1,6 +1,6 @@
 /** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
 import type { ChatFace, DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { ChatFinder, Contact, Received } from './chat-finder.ts';
 import { nameOf } from './chat-opener.ts';
 
@@ -31,7 +31,7 @@ function withTexts(received: Received): DirectChatView {
 
 function viewOf(chat: string, contact: Contact): DirectChatView {
   const { via } = contact;
-  const own = faceOf({ via, person: selfOf(via.status) });
+  const own = faceOf({ via, person: personKeyOf(via.status) });
   return { ...faceOf(contact), chat, group: via.session.ref, own, texts: [] };
 }
 

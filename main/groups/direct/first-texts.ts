@@ -4,7 +4,7 @@
  * once it is outdated.
  */
 import { currentDevicesOf } from '../../../shared/direct.ts';
-import { personOf, selfOf } from '../../../shared/persons.ts';
+import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { concatBytes, hexOf } from '../../peer/bytes.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
@@ -51,7 +51,7 @@ export function isHandedOff({ peer }: OpenGroupSnapshot, { firstTexts }: ChatOff
   return (
     status.pending === 0 &&
     status.peers.some(
-      ({ connected, key }) => connected && personOf(key, status.members) !== selfOf(status),
+      ({ connected, key }) => connected && personOf(key, status.members) !== personKeyOf(status),
     )
   );
 }

@@ -10,7 +10,7 @@ import {
   type PendingMessage,
   type Seq,
 } from '../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
@@ -49,7 +49,7 @@ export class ReadMarkSync {
   }
 
   onStatus(status: PeerStatus): void {
-    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
+    const own = devicesOf(personKeyOf(status), status.members).filter(isCurrentMember);
     this.#ownDevices = new Set(own.map(({ key }) => key));
     const near = status.peers.filter(
       ({ connected, key }) => connected && this.#ownDevices.has(key),
@@ -90,14 +90,14 @@ export class ReadMarkSync {
     // Entries can become final before the first status event.
     const status = this.#session.lastStatus ?? this.#session.peer?.status();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
-    const own = devicesOf(selfOf(status), status.members).filter(isCurrentMember);
+    const own = devicesOf(personKeyOf(status), status.members).filter(isCurrentMember);
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
   }
 
   /** Whether the user has written this pending text on another device. */
   isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
     const status = this.#session.lastStatus;
-    const isOwn = status !== null && author === selfOf(status);
+    const isOwn = status !== null && author === personKeyOf(status);
     return (
       isOwn &&
       payload.kind === 'text' &&

@@ -2,7 +2,7 @@
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { rekeyFolder } from '../../peer/replica-host/membership/rekey.ts';
 import type { GroupSession } from '../session/group-session.ts';
@@ -20,7 +20,7 @@ export async function rekeyCopy(
   const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
   if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
   await session.opener.stopPeer();
-  const id = await rekeyFolder(settings.folderOf(ref), selfOf(last));
+  const id = await rekeyFolder(settings.folderOf(ref), personKeyOf(last));
   if (!id.ok) return notReady(rejectionText(id.error));
   settings.rememberGroup({ ...stored, id: id.value });
   return ok(null);

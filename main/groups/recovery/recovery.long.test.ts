@@ -2,7 +2,7 @@ import { cpSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { until, valueOf } from '../../peer/replica-host/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
@@ -27,7 +27,7 @@ async function restored(
 
 /** The keys of the current devices of `app`'s user, as `witness` sees them. */
 function devicesAt(witness: TestApp, app: TestApp, group: string): readonly string[] {
-  const devices = devicesOf(selfOf(app.status(group)), witness.status(group).members);
+  const devices = devicesOf(personKeyOf(app.status(group)), witness.status(group).members);
   return devices.filter(isCurrentMember).map(({ key }) => key);
 }
 
@@ -42,7 +42,7 @@ test('a file is used twice and finds a newer group; each time the earlier device
   await meet('Chess', ben, ada);
   await until(() => expect(ada.recovery.view()?.file?.opens).toEqual(['Chess', 'Choir']));
   await ada.untilSettled('Chess', 'Choir');
-  const [person, keys] = [selfOf(ada.status('Choir')), new Set([ada.status('Choir').key])];
+  const [person, keys] = [personKeyOf(ada.status('Choir')), new Set([ada.status('Choir').key])];
   await ada.kill();
 
   for (const name of ['second', 'third']) {
@@ -50,7 +50,7 @@ test('a file is used twice and finds a newer group; each time the earlier device
     expect(valueOf(await fresh.recovery.readRecoveryFile(saved))?.opens).toEqual(['Choir']);
     for (const group of ['Choir', 'Chess']) await untilOnlyDevice(ben, fresh, group);
     await fresh.untilSettled('Choir', 'Chess');
-    expect([selfOf(fresh.status('Choir')), fresh.people('Choir')]).toEqual([
+    expect([personKeyOf(fresh.status('Choir')), fresh.people('Choir')]).toEqual([
       person,
       ['Ada', 'Ben'],
     ]);

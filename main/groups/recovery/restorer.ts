@@ -5,7 +5,7 @@
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember, isLive, type MemberDevice } from '../../../shared/model.ts';
-import { devicesOf, personOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personOf, personKeyOf } from '../../../shared/persons.ts';
 import { bytesOfHex } from '../../peer/bytes.ts';
 import { wallNow } from '../../peer/clock.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
@@ -117,7 +117,9 @@ export class Restorer {
     await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [origin]);
     // This device was in the group before, unless its admission is still to come.
     if (self.invitedWith !== cameWith) return isCaughtUp && status.lists.flat().includes(status.id);
-    const earlier = devicesOf(selfOf(status), status.members).filter(({ key }) => key !== self.key);
+    const earlier = devicesOf(personKeyOf(status), status.members).filter(
+      ({ key }) => key !== self.key,
+    );
     if (
       hasPeersCommit &&
       earlier.length > 0 &&
@@ -150,7 +152,7 @@ async function newerGroupsIn(
 ): Promise<RecoveryEntry[]> {
   const notes = await peer.notes.read('recovery', { secret });
   return notes
-    .filter(({ author }) => personOf(author, status.members) === selfOf(status))
+    .filter(({ author }) => personOf(author, status.members) === personKeyOf(status))
     .flatMap(({ author, content }) => {
       const entry = openRecoveryNote(content, secret);
       return entry === null ? [] : withProvenance(author, entry);

@@ -187,7 +187,7 @@ export class GroupSession extends SessionContext implements GroupHandlers {
     return null;
   }
 
-  /** A note has said that the partner of this direct chat has left it. */
+  /** Call when a note reports that the partner of this direct chat has left it. */
   trackPartnerLeft(): void {
     this.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
     if (this.status !== null) this.#events.onStatus(this.status);

@@ -12,7 +12,7 @@ import {
   type PendingMessage,
   type Seq,
 } from '../../../shared/model.ts';
-import { memberWithId, selfOf } from '../../../shared/persons.ts';
+import { memberWithId, personKeyOf } from '../../../shared/persons.ts';
 import {
   lastReadOf,
   type PendingReads,
@@ -175,7 +175,7 @@ export class PresenceTracker {
     if (isOrdered) this.#trackAuthors([message]);
     this.#trackLastSeen([message]);
     const status = this.#session.lastStatus;
-    if (isOrdered && status !== null && message.author === selfOf(status))
+    if (isOrdered && status !== null && message.author === personKeyOf(status))
       this.#trackStoredByLeader({ ids: [message.id] });
   }
 

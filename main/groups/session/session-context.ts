@@ -1,7 +1,7 @@
 /** The state that all parts of one group's session share: its settings, its phase, its current peer, and its last status. */
 import type { GroupEvent, GroupPhase, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isLive, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
-import { devicesOf, selfOf } from '../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { Conversation } from '../conversation.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import type { OpeningAttempt } from '../opening/attempt.ts';
@@ -95,7 +95,7 @@ export class SessionContext {
   completeStatus(status: PeerStatus): PeerStatus {
     const groupName = status.groupName || (this.attempt?.params.route.link?.name ?? '');
     if (this.settings?.hasPartnerLeft !== true) return { ...status, groupName };
-    const own = devicesOf(selfOf(status), status.members);
+    const own = devicesOf(personKeyOf(status), status.members);
     const members = status.members.map((member) =>
       own.includes(member) ? member : { ...member, departed: true as const },
     );

@@ -17,7 +17,7 @@ import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { Alarm, wallNow } from '../../peer/clock.ts';
 import type { SharedTimer } from '../../peer/network/shared-timer.ts';
 import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
-import { forwardFile } from '../forwarding.ts';
+import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { MessageListings } from '../overview/message-listings.ts';

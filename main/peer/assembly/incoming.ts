@@ -70,7 +70,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   if (wasNeverVoter && core.replica?.acceptsFrom(from, message) === false) return;
   const verified = wasNeverVoter ? group.known?.verifier.withoutForgeries(message, key) : message;
   if (!verified) return;
-  const pending = (id: MessageId): Message | undefined => core.replica?.pendingMessage(id);
+  const pending = (id: MessageId): Message | undefined => core.pendingMessage(id);
   if (group.known?.verifier.areIntact(verified, pending) === false) {
     const what = 'a forged or altered message';
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });

@@ -279,11 +279,11 @@ test('the group and its members keep their newest names across a restart', async
 test('a message with a pending deletion can’t be edited', async () => {
   const opened = await openPeer(optionsOn({}), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { messages: speech } = opened.value;
-  const said = await speech.sendText({ text: 'The pin is 1234' });
+  const { messages } = opened.value;
+  const said = await messages.sendText({ text: 'The pin is 1234' });
   const id = said.ok ? said.value : '';
-  const deletion = speech.deleteMessage({ message: id });
-  expect(await speech.editMessage({ message: id, text: 'The pin is 9876' })).toMatchObject({
+  const deletion = messages.deleteMessage({ message: id });
+  expect(await messages.editMessage({ message: id, text: 'The pin is 9876' })).toMatchObject({
     ok: false,
     error: { code: 'BAD_COMMAND' },
   });
@@ -295,8 +295,8 @@ test('a peer that has left for good reopens only in the app, and an empty text i
   const folder = temporaryFolder();
   const opened = await openPeer(optionsOn({ folder }), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { messages: speech } = opened.value;
-  expect(await speech.sendText({ text: '' })).toMatchObject({ error: { code: 'BAD_COMMAND' } });
+  const { messages } = opened.value;
+  expect(await messages.sendText({ text: '' })).toMatchObject({ error: { code: 'BAD_COMMAND' } });
   await opened.value.stop('depart');
   const again = await openPeer(optionsOn({ folder }), () => undefined);
   expect(again).toMatchObject({ ok: false, error: { code: 'BAD_OPTION' } });
@@ -344,10 +344,10 @@ test.each([false, true])(
       if (event.kind === 'status') told(event.status);
     });
     if (!ada.ok) throw new Error(ada.error.message);
-    const { membership: belonging } = ada.value;
+    const { membership } = ada.value;
     const invite = await inviteBy(ada.value);
     await inviteBy(ada.value);
-    await belonging.makeInvite({ until: 1, uses: 0 });
+    await membership.makeInvite({ until: 1, uses: 0 });
     const isOver = new Promise<void>((resolve) => {
       let isAsked = false;
       told = ({ members }) => {
@@ -355,7 +355,7 @@ test.each([false, true])(
         if (eve?.removed === true) resolve();
         else if (eve !== undefined && !isAsked) {
           isAsked = true;
-          void belonging.removeMember({ who: eve.key, revokesInvites });
+          void membership.removeMember({ who: eve.key, revokesInvites });
         }
       };
     });
@@ -363,7 +363,7 @@ test.each([false, true])(
     if (!eve.ok) throw new Error(eve.error.message);
     await isOver;
     // The removal holds before it is stored, and the rest soon after it.
-    const areRevoked = () => belonging.invites().map(({ isRevoked }) => isRevoked);
+    const areRevoked = () => membership.invites().map(({ isRevoked }) => isRevoked);
     await expect.poll(areRevoked).toEqual([true, revokesInvites, false]);
     await eve.value.close();
     await ada.value.close();
@@ -458,14 +458,14 @@ test('a file is dropped if its caption is too long', async () => {
   const data = mkdtempSync(join(tmpdir(), 'lockstep-peer-'));
   const opened = await openPeer({ ...optionsOn({}), data }, () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { files, messages: speech } = opened.value;
+  const { files, messages } = opened.value;
   const intake = await files.startImport();
   await intake?.add(Buffer.from('photo'));
   const digest = (await intake?.end()) ?? '';
   const media = { media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) } as const;
   const file = { ...media, digest, size: 5, name: 'photo' };
   const text = 'x'.repeat(100_000);
-  expect(await speech.sendFile(file, { text })).toMatchObject({ error: { code: 'TOO_LONG' } });
+  expect(await messages.sendFile(file, { text })).toMatchObject({ error: { code: 'TOO_LONG' } });
   expect(readdirSync(join(data, 'files.noindex'))).toEqual([]);
   await opened.value.close();
   rmSync(data, { recursive: true });
@@ -474,16 +474,16 @@ test('a file is dropped if its caption is too long', async () => {
 test('a reaction is one emoji, and a message is found by its id as soon as it is stored', async () => {
   const opened = await openPeer(optionsOn({}), () => undefined);
   if (!opened.ok) throw new Error(opened.error.message);
-  const { history, messages: speech } = opened.value;
-  const said = await speech.sendText({ text: 'Who rows?' });
+  const { history, messages } = opened.value;
+  const said = await messages.sendText({ text: 'Who rows?' });
   const message = said.ok ? said.value : '';
   const outcomes = ['👍', '👩🏽‍💻', '🇩🇪', '1️⃣', '👍👍', '👍🎉', '🇩🇪🇫🇷', 'ok'].map((emoji) =>
-    speech.react({ message, emoji, isOn: true }).then(({ ok: isAccepted }) => isAccepted),
+    messages.react({ message, emoji, isOn: true }).then(({ ok: isAccepted }) => isAccepted),
   );
   const one = [true, true, true, true];
   expect(await Promise.all(outcomes)).toEqual([...one, ...one.map((is) => !is)]);
   // The first release allowed it.
-  expect(await speech.react({ message, emoji: '👍👍', isOn: false })).toMatchObject({ ok: true });
+  expect(await messages.react({ message, emoji: '👍👍', isOn: false })).toMatchObject({ ok: true });
   expect(await history.find(message)).toMatchObject({ id: message });
   const other = `${message.slice(0, -1)}${message.endsWith('0') ? 1 : 0}`;
   expect([await history.find(other), history.mayStillArrive(other)]).toEqual([null, false]);

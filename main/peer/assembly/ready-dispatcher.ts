@@ -4,6 +4,7 @@ import type { CoreEvent, DurableState, Ready } from '../../../shared/protocol/re
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import type { SignedSubmission } from '../record/record-writer.ts';
 import { uncommittedOnDisk } from '../replica-host/history.ts';
+import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
 import { fatalError } from '../replica-host/runtime/refusal-handler.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
@@ -12,17 +13,38 @@ export interface ReadyDispatcherDeps extends FeatureParts {
   readonly shutdown: Pick<Shutdown, 'onLeft'>;
 }
 
-type Source = 'live' | 'replay';
-
 export class ReadyDispatcher {
   readonly #deps: ReadyDispatcherDeps;
+  /** The state that is derived from messages, in the order in which it gets each. */
+  readonly #messageListeners: readonly MessageListener[];
   /** The parts that react to a turn's records and status, in order, before the host hears of them. */
   readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
 
   constructor(deps: ReadyDispatcherDeps) {
-    const { access, detached, forkOffers, memberDescriber, online } = deps;
     this.#deps = deps;
-    this.#afterTurnListeners = [detached, access, online, memberDescriber, forkOffers];
+    // File sharing reads its stored records in the background, after the start.
+    const files: MessageListener = {
+      apply: (message, { isReplay }) => {
+        if (!isReplay) deps.files.apply(message);
+      },
+    };
+    this.#messageListeners = [
+      deps.infoDirectory,
+      deps.listDirectory,
+      files,
+      deps.deviceDeletions,
+      deps.notes,
+      deps.detached,
+      deps.recentSource,
+      deps.additions,
+    ];
+    this.#afterTurnListeners = [
+      deps.detached,
+      deps.access,
+      deps.online,
+      deps.memberDescriber,
+      deps.forkOffers,
+    ];
   }
 
   /** Applies one `Ready`, the replica's output for one batch of inputs, and reports the result to the peer's host. */
@@ -32,7 +54,7 @@ export class ReadyDispatcher {
     clockMonitor.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
-    for (const entry of committed) this.#applyFinal(entry, 'live');
+    for (const entry of committed) this.#applyFinal(entry, false);
     for (const part of this.#afterTurnListeners) part.afterTurn(ready);
     if (status.isDirty) infoDirectory.refresh();
     if (committed.length > 0 && !lifecycle.isClosingOrFailed)
@@ -42,15 +64,25 @@ export class ReadyDispatcher {
     push.afterTurn(ready);
   }
 
-  #applyFinal(entry: Entry, source: Source): void {
-    const { access, additions, detached, directories, group, recentSource } = this.#deps;
+  #applyFinal(entry: Entry, isReplay: boolean): void {
+    const { access, directories, group } = this.#deps;
     group.trackFirstEntry(entry);
     if (directories.applyFinal(entry)) access.onFinalChange(entry);
-    if (entry.kind !== 'message') return;
-    this.#applyMessage(entry, entry, source);
-    detached.trackArrival(entry.id);
-    recentSource.applyFinal(entry);
-    additions.apply(entry);
+    if (entry.kind === 'message') this.#tellListeners(entry, { stage: 'final', entry, isReplay });
+  }
+
+  #applyUncommitted(message: Message, stage: 'detached' | 'pending', isReplay = false): void {
+    const { access, directories } = this.#deps;
+    if (directories.applyPending(message) && !isReplay) access.onPendingChange(message);
+    this.#tellListeners(message, { stage, entry: null, isReplay });
+  }
+
+  #tellListeners(message: Message, arrival: Arrival): void {
+    const { group, outbox } = this.#deps;
+    // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
+    // during a burst of messages.
+    if (message.author !== group.self) outbox.observe(message);
+    for (const listener of this.#messageListeners) listener.apply(message, arrival);
   }
 
   /** Applies one of this peer's own records as it is submitted, before it is stored: a removal acts at once. */
@@ -63,33 +95,8 @@ export class ReadyDispatcher {
   /** A detached message takes effect like a pending one. */
   applyDetached(message: Message): void {
     const { history, lifecycle } = this.#deps;
-    this.#applyPending(message, 'live');
+    this.#applyUncommitted(message, 'detached');
     lifecycle.emit({ kind: 'pending', message: history.describeDetached(message) });
-  }
-
-  #applyPending(message: Message, source: Source): void {
-    if (source === 'live') this.#deps.access.applyPending(message);
-    else this.#deps.directories.applyPending(message);
-    this.#applyMessage(message, null, source);
-  }
-
-  /** Passes a message to each feature, after the roster has applied it. `entry` is null unless the message is final. */
-  #applyMessage(message: Message, entry: Entry | null, source: Source): void {
-    const { deviceDeletions, infoDirectory, files, group, notes, outbox, status } = this.#deps;
-    // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
-    // during a burst of messages.
-    if (message.author !== group.self) outbox.observe(message);
-    const hasInfoChanged = infoDirectory.apply(message, entry);
-    this.#deps.listDirectory.apply(message, entry);
-    if (source === 'replay') {
-      // File sharing replays its own records after the start, and notes are read on demand.
-      deviceDeletions.retain(message);
-      return;
-    }
-    if (hasInfoChanged) status.invalidate();
-    files.apply(message);
-    deviceDeletions.apply(message);
-    notes.apply(message, entry?.seq ?? null);
   }
 
   /** Rebuilds the derived state from the stored log. Returns entry 1, if it is committed. */
@@ -107,15 +114,13 @@ export class ReadyDispatcher {
     }
     for (const kind of ['control-records', 'voters'] as const) {
       for await (const entries of history.all(kind, commitIndex)) {
-        for (const entry of entries) this.#applyFinal(entry, 'replay');
+        for (const entry of entries) this.#applyFinal(entry, true);
       }
     }
     const pending = uncommittedOnDisk(durable);
     const detached = await this.#deps.detached.load(pending);
     this.#replayPending(detached, pending);
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
-    for (const message of pending) if (message.author === group.self) additions.track(message);
-    for (const message of pending) additions.apply(message);
     this.#deps.infoDirectory.refresh();
     await this.#deps.deviceDeletions.repair();
     return first;
@@ -128,24 +133,24 @@ export class ReadyDispatcher {
   #replayPending(detached: readonly Message[], pending: readonly Message[]): void {
     const deferred: Message[] = [];
     for (const message of detached) {
-      if (this.#deps.group.roster.isMember(message.author)) this.#applyPending(message, 'replay');
+      if (this.#deps.group.roster.isMember(message.author))
+        this.#applyUncommitted(message, 'detached', true);
       else deferred.push(message);
     }
-    for (const message of [...pending, ...deferred]) this.#applyPending(message, 'replay');
+    for (const message of pending) this.#applyUncommitted(message, 'pending', true);
+    for (const message of deferred) this.#applyUncommitted(message, 'detached', true);
   }
 
   #applyEvent(event: CoreEvent): void {
-    const { additions, detached, group, history, lifecycle, outbox, shutdown } = this.#deps;
+    const { detached, group, history, lifecycle, outbox, shutdown } = this.#deps;
     switch (event.kind) {
       case 'accepted':
         outbox.onStored(event.message);
-        this.#applyPending(event.message, 'live');
+        this.#applyUncommitted(event.message, 'pending');
         return;
       case 'provisional':
       case 'mailed': {
-        this.#applyPending(event.message, 'live');
-        detached.trackArrival(event.message.id);
-        additions.apply(event.message);
+        this.#applyUncommitted(event.message, 'pending');
         const provisionalSeq = event.kind === 'mailed' ? null : event.n;
         const message = history.toPendingMessage(event.message, provisionalSeq);
         lifecycle.emit({ kind: 'pending', message });

@@ -3,12 +3,13 @@ import { GroupInfo, type PictureRecord } from '../../../shared/group-info/group-
 import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { PictureView } from '../../../shared/group-info/views.ts';
 import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
-import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import type { HostParts } from '../replica-host/host-parts.ts';
+import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
 
-export type InfoDirectoryDeps = Pick<HostParts, 'directories' | 'files' | 'group'>;
+export type InfoDirectoryDeps = Pick<HostParts, 'directories' | 'files' | 'group' | 'status'>;
 
-export class InfoDirectory {
+export class InfoDirectory implements MessageListener {
   readonly info: GroupInfo;
   readonly #deps: InfoDirectoryDeps;
   /** A cache; null after a change of the roster. */
@@ -22,15 +23,13 @@ export class InfoDirectory {
     this.info = new GroupInfo(deps.group.hasValidSignature);
   }
 
-  /**
-   * Call after the roster has applied the message. `entry` is null unless the message is final. Returns whether the status may
-   * have changed.
-   */
-  apply(message: Message, entry: Entry | null): boolean {
-    const { roster } = this.#deps.group;
-    return entry === null
-      ? this.info.applyPending(message, roster)
-      : this.info.applyFinal(entry, roster);
+  apply(message: Message, { entry, isReplay }: Arrival): void {
+    const { group, status } = this.#deps;
+    const hasChanged =
+      entry === null
+        ? this.info.applyPending(message, group.roster)
+        : this.info.applyFinal(entry, group.roster);
+    if (hasChanged && !isReplay) status.invalidate();
   }
 
   /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed, too. */

@@ -68,6 +68,7 @@ test.each([
   const reader = new MailReader({
     core: {
       replica,
+      commitIndex: 0,
       input: (input: Input) => inputs.push(input),
       drain: nothing,
       durable: nothing,

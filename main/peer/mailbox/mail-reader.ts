@@ -147,7 +147,7 @@ export class MailReader {
     const ids = new Set(
       messages
         .map(({ id }) => id)
-        .filter((id) => core.replica?.pendingMessage(id) === undefined && !detached.has(id)),
+        .filter((id) => core.pendingMessage(id) === undefined && !detached.has(id)),
     );
     for (const id of ids.size === 0 ? [] : await store.findIds([...ids])) ids.delete(id);
     return ids;
@@ -177,7 +177,7 @@ export class MailReader {
     const trusted = (run === null ? [] : checkpoints).filter(
       ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
     );
-    const final = Math.max(this.#commit, ...trusted.map(({ seq }) => seq));
+    const final = Math.max(this.#deps.core.commitIndex, ...trusted.map(({ seq }) => seq));
     const isNewest = state.machine.read(letter, events, final, now());
     if (run !== null) this.#advanceSeen(run, final);
     onLetter(letter, isNewest, postedAt);
@@ -186,7 +186,7 @@ export class MailReader {
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */
   #advanceSeen({ entries, prev }: EntryRun, final: Seq): void {
     const { data } = this.#deps.state;
-    const commit = this.#commit;
+    const commit = this.#deps.core.commitIndex;
     const isFollowing = data.seen > commit && prev.seq <= data.seen;
     const end = Math.min(prev.seq + entries.length, final);
     if (isFollowing || Math.min(prev.seq, end) - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX)
@@ -210,25 +210,21 @@ export class MailReader {
     });
   }
 
-  get #commit(): Seq {
-    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
-  }
-
   /**
    * Gives the replica the buffered entries that a trusted checkpoint covers. Each adoption may make another signer trusted.
    * Call it again when the log has grown.
    */
   adopt(): void {
     for (let round = 0; round < ADOPTIONS_AT_ONCE; round++) {
-      const commit = this.#commit;
+      const commit = this.#deps.core.commitIndex;
       this.#entries.prune(commit);
       const trusted = this.#entries.checkpoints.filter(({ by }) => this.#mayExtendLog(by));
       for (const checkpoint of trusted) {
         const run = this.#entries.runTo(checkpoint, commit);
         if (run !== null) this.#step({ kind: 'checkpoint', ...checkpoint, promised: null, run });
-        if (this.#commit > commit) break;
+        if (this.#deps.core.commitIndex > commit) break;
       }
-      if (this.#commit === commit) return;
+      if (this.#deps.core.commitIndex === commit) return;
     }
   }
 
@@ -236,7 +232,9 @@ export class MailReader {
   #mayExtendLog(by: PeerKey): boolean {
     const { core, group } = this.#deps;
     const mayBegin = by === group.known?.roots.founder || this.#welcomeSigners.has(by);
-    return (this.#commit > 0 || mayBegin) && core.replica?.trustsCheckpointBy(by) === true;
+    return (
+      (this.#deps.core.commitIndex > 0 || mayBegin) && core.replica?.trustsCheckpointBy(by) === true
+    );
   }
 
   /** Each signer's highest checkpoint, without entries: the replica compares it with its own history. */
@@ -257,7 +255,7 @@ export class MailReader {
   /** Entries that no checkpoint has made final count as pending. */
   #applyRecords(letters: readonly Letter[]): void {
     const { detached, group } = this.#deps;
-    const commit = this.#commit;
+    const commit = this.#deps.core.commitIndex;
     const isOpen = (one: Message | Entry): boolean =>
       (!('seq' in one) || one.seq > commit) && group.hasValidSignature(one);
     const [partial, whole] = [true, false].map((isPartial) =>
@@ -285,9 +283,9 @@ export class MailReader {
     fresh: ReadonlySet<MessageId>,
   ): Promise<void> {
     const { core, state, store } = this.#deps;
-    const open = [...fresh].filter((id) => core.replica?.pendingMessage(id) === undefined);
+    const open = [...fresh].filter((id) => core.pendingMessage(id) === undefined);
     const isDetached = open.length > 0 && (await store.findIds(open)).length < open.length;
-    const seen = Math.max(this.#commit, state.data.seen);
+    const seen = Math.max(this.#deps.core.commitIndex, state.data.seen);
     const isBehind = letters.some(
       ({ run, sender, sentAt }) =>
         run !== null && run.prev.seq > seen && state.data.members[sender.key]?.letterAt === sentAt,

@@ -291,8 +291,7 @@ export class Mailbox {
 
   get #shouldRun(): boolean {
     const isJoining =
-      (this.#state?.data.joining ?? null) !== null &&
-      (this.#deps.core.replica?.inspect().commitIndex ?? 0) === 0;
+      (this.#state?.data.joining ?? null) !== null && this.#deps.core.commitIndex === 0;
     return this.#takesPart && (this.isOn || isJoining);
   }
 

@@ -11,6 +11,7 @@ import { badCommand } from '../replica-host/commands/command-errors.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { HostParts } from '../replica-host/host-parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
+import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;
 export const NOTE_RECIPIENTS_MAX = 64;
@@ -50,7 +51,7 @@ export type NotesDeps = Pick<
 
 type Opener<Opened = Note> = (message: Message, seq: Seq | null) => Promise<Opened | null>;
 
-export class Notes {
+export class Notes implements MessageListener {
   readonly #deps: NotesDeps;
   readonly #subscribers = new Set<(message: Message, seq: Seq | null) => void>();
   readonly #sealer: () => Promise<NoteSealer>;
@@ -139,10 +140,10 @@ export class Notes {
     });
   }
 
-  /** Called for each message that arrives; `seq` is null while it is pending. */
-  apply(message: Message, seq: Seq | null): void {
-    if (recordTypeOf(message.body) !== NOTE) return;
-    for (const subscriber of this.#subscribers) subscriber(message, seq);
+  /** Stored notes are read on demand. */
+  apply(message: Message, { entry, isReplay }: Arrival): void {
+    if (isReplay || recordTypeOf(message.body) !== NOTE) return;
+    for (const subscriber of this.#subscribers) subscriber(message, entry?.seq ?? null);
   }
 
   async *#stored<Opened>(open: Opener<Opened>, { from = 1 }: NoteQuery): AsyncGenerator<Opened> {

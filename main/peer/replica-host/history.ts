@@ -63,7 +63,7 @@ export class History {
 
   /** The message with this id, final or not; null if this peer does not have it. */
   async find(message: MessageId): Promise<Message | null> {
-    const waiting = this.#deps.core.replica?.pendingMessage(message);
+    const waiting = this.#deps.core.pendingMessage(message);
     if (waiting !== undefined) return waiting;
     for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
     return this.#deps.detached.get(message) ?? null;
@@ -96,7 +96,7 @@ export class History {
 
   /** At most `limit` committed entries from `from` on. */
   async entries(from: Seq, limit: number): Promise<Entry[]> {
-    const to = Math.min(this.#commitIndex, from + limit - 1);
+    const to = Math.min(this.#deps.core.commitIndex, from + limit - 1);
     return from > to ? [] : this.read({ from: Math.max(1, from), to });
   }
 
@@ -107,7 +107,7 @@ export class History {
   async packedEntries(from: Seq): Promise<Uint8Array> {
     return this.#deps.store.readPacked({
       from,
-      to: this.#commitIndex,
+      to: this.#deps.core.commitIndex,
       bytesMax: PACKED_READ_BYTES,
     });
   }
@@ -152,10 +152,6 @@ export class History {
 
   describeDetached(message: Message): PendingMessage {
     return { ...this.toPendingMessage(message, null), isDetached: true };
-  }
-
-  get #commitIndex(): Seq {
-    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
   }
 }
 

@@ -24,6 +24,7 @@ import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../shared/view/seats.ts';
 import type { HostParts } from './host-parts.ts';
+import type { Arrival, MessageListener } from './message-listener.ts';
 
 export type ListDirectoryDeps = Pick<HostParts, 'group' | 'history' | 'status'>;
 
@@ -43,7 +44,7 @@ const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_
  */
 const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
 
-export class ListDirectory {
+export class ListDirectory implements MessageListener {
   readonly #deps: ListDirectoryDeps;
   /**
    * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, so that validating a pick reads no earlier picks.
@@ -59,8 +60,7 @@ export class ListDirectory {
     this.#deps = deps;
   }
 
-  /** Call with every new message, and with the control records replayed at startup. `entry` is null unless the message is final. */
-  apply(message: Message, entry: Entry | null): void {
+  apply(message: Message, { entry }: Pick<Arrival, 'entry'>): void {
     const target = targetOf(message);
     if (target === null) return;
     const records = this.#recordsOf(target);
@@ -96,7 +96,7 @@ export class ListDirectory {
     if (list === null) return null;
     if (isFinal(list) && !this.#listsWithLoadedOptions.has(message)) {
       const additions = await this.#additionsTo(list, status.current().commit);
-      for (const entry of additions) if (targetOf(entry) === message) this.apply(entry, entry);
+      for (const entry of additions) if (targetOf(entry) === message) this.apply(entry, { entry });
       this.#listsWithLoadedOptions.add(message);
     }
     const records = [...(this.#records.get(message)?.values() ?? [])];

@@ -19,7 +19,7 @@ import { type BeaconAnswer, BEACON_ENTRY_BYTES, BEACON_NONCE_BYTES } from './ser
 const ANSWER_MS = 5_000;
 /** Entries are padded with random ones to a multiple of this, which hides how many groups a user has. */
 const PACK = 8;
-/** More do not fit into one datagram. Further groups are not announced. */
+/** The most entries that fit into one datagram. Groups beyond this limit are not announced. */
 const ENTRIES_MAX = 64;
 /** Addresses reported to one peer in one network: a hostile member could announce all of its ports. */
 const PLACES_MAX = 64;

@@ -16,7 +16,7 @@ import {
   lastingWalDamage,
   LOCK_WAIT_MS,
   openingError,
-  openLogFile,
+  openLogDatabaseFile,
 } from './log-file.ts';
 import { JOURNAL_BYTES, readJournal } from './legacy-journal.ts';
 import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';
@@ -42,7 +42,7 @@ export function copyClosedDatabase(folder: string, to: string): PeerError | null
     if (wal !== 'none' && lacksJournal(db, folder)) {
       // Closing deletes the WAL, the only evidence that the journal held writes. So the folder is marked as stale now.
       db.close();
-      const marked = LogDatabase.open(folder, openLogFile(folder, wal));
+      const marked = LogDatabase.open(folder, openLogDatabaseFile(folder, wal));
       if (!marked.ok) return marked.error;
       marked.value.close();
       return copyClosedDatabase(folder, to);

@@ -31,7 +31,10 @@ const WAL_SCAN_PAUSE_MS = 50;
  * Closing a database deletes its WAL. A caller that has just opened and closed this one passes the WAL's earlier state as
  * `walBefore`.
  */
-export function openLogFile(folder: string, walBefore?: WalState): Result<LogFile, PeerError> {
+export function openLogDatabaseFile(
+  folder: string,
+  walBefore?: WalState,
+): Result<LogFile, PeerError> {
   const missing = addonError();
   if (missing !== null) return err(missing);
   let db: SqlDatabase | null = null;

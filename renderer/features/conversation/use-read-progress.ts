@@ -7,7 +7,10 @@ import type { RowVirtualizer } from './virtual-rows.tsx';
 /** A row counts as read once its end has been on screen for this long. */
 const DWELL_MS = 500;
 
-/** `first` is the index of the virtualizer's first row. `isReading`: the list has the focus, and rests above its end. */
+/**
+ * `first` is the index of the virtualizer's first row. `isReading`: the list has the focus, is not moving, and is not
+ * scrolled to the bottom.
+ */
 export function useReadProgress(
   virtualizer: RowVirtualizer,
   first: RowIndex,

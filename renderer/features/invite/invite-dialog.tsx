@@ -7,7 +7,7 @@ import { useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase, PeerProfile, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { InviteTerms, PeerId } from '../../../shared/model.ts';
-import { personsOf, selfOf } from '../../../shared/persons.ts';
+import { personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
@@ -63,7 +63,7 @@ export function InviteDialog(props: {
 /** Lists the members who joined since the dialog opened. */
 export function Newcomers() {
   const status = useChat((state) => state.status);
-  const [known] = useState(() => new Set(status?.members.map(selfOf)));
+  const [known] = useState(() => new Set(status?.members.map(personKeyOf)));
   const names = personsOf(status?.members ?? [])
     .filter(({ key }) => !known.has(key))
     .map(({ name }) => name);

@@ -1,4 +1,4 @@
-/** Rename dialog. A refusal is shown at the field. */
+/** Rename dialog. A rejection is shown at the field. */
 import { useEffect, useRef, useState } from 'react';
 import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';

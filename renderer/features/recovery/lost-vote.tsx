@@ -1,7 +1,7 @@
 /** Offers to fork a group that can never have a quorum again, because it needs the vote of a retired device of the user. */
 import { TriangleAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -14,7 +14,9 @@ export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   if (phase.kind !== 'open' || phase.forkedBy !== undefined || !app.capabilities.startsGroups)
     return false;
   const { id, lists, members } = status;
-  const retired = members.filter((one) => one.retired === true && selfOf(one) === selfOf(status));
+  const retired = members.filter(
+    (one) => one.retired === true && personKeyOf(one) === personKeyOf(status),
+  );
   if (retired.length === 0 || retired.some(({ key }) => key === status.key)) return false;
   // Check for a quorum in the best case, with every voter online except the retired devices.
   const peers = lists

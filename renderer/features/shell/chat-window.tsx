@@ -2,7 +2,7 @@
 import { createContext, type ReactNode, use, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import {
   describeGroupHealth,
@@ -87,7 +87,7 @@ export function ChatWindow(props: {
           {/* Protocol rows and the language change row heights, so they remount the list. */}
           <MessageList
             key={`${language} ${protocol} ${hidesElections}`}
-            self={selfOf(phase)}
+            self={personKeyOf(phase)}
             isCovered={sides.isCovering}
             onInvite={() => run('invite')}
           />

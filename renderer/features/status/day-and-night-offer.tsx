@@ -5,7 +5,7 @@
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
-import { selfOf } from '../../../shared/persons.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -16,7 +16,7 @@ import { Banner } from '../shell/banner.tsx';
 function isOffered({ app, status }: ChatState): boolean {
   if (app.settings.alwaysOn !== null || !app.capabilities.runsInBackground) return false;
   if (status?.mailbox?.phonesNeedComputer !== true || !usesMailbox(status)) return false;
-  const self = status.members.find(({ key }) => key === selfOf(status));
+  const self = status.members.find(({ key }) => key === personKeyOf(status));
   return self?.admin === true && self.invitedBy === undefined;
 }
 

@@ -22,7 +22,7 @@ import {
   leaderThrough,
   newestVoterSet,
 } from '../state.ts';
-import { offerRun } from '../replication/submission.ts';
+import { offerRun } from '../replication/offers.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
 import { type PeerId, type Position, compareEpochs } from '../types.ts';
 
@@ -178,7 +178,7 @@ function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): vo
  */
 function maybeFollowThrough(s: ReplicaState, peer: PeerState): void {
   const indirect = leaderThrough(s, peer);
-  if (indirect === null || !peer.connected || isSelfVoter(s)) return;
+  if (indirect === null || !peer.isHealthy || isSelfVoter(s)) return;
   if (s.role.kind === 'following' || s.role.kind === 'leading') return;
   becomeFollowing(s, indirect);
 }

@@ -1,7 +1,7 @@
 /**
  * Choice of a provisional leader, one without a quorum. It has no epoch, collects no promises and ranks below any
  * established leader. A peer follows the highest provisional leader that it hears, preferring voters, because a
- * non-voter could withhold the messages submitted to it. The resulting order is shown as provisional (submission.ts
+ * non-voter could withhold the messages submitted to it. The resulting order is shown as provisional (order-messages.ts
  * maintains it).
  */
 import { PEER_ID_MAX } from '../../model.ts';

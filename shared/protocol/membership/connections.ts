@@ -17,7 +17,8 @@ import { observeEpochNumber } from '../election/promise.ts';
 import { VOTERS_MAX } from '../../model.ts';
 import type { Disconnect, KnownPeer, ConnectedPeer } from '../ready.ts';
 import type { ReplicaState } from '../state.ts';
-import { leaderRoute, resubmit, cancelWants } from '../replication/submission.ts';
+import { cancelWants } from '../replication/offers.ts';
+import { leaderRoute, resubmit } from '../replication/submission.ts';
 import { becomeLeaderless, startProgress } from '../transitions.ts';
 import { type Epoch, type Member, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
 

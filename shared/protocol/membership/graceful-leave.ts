@@ -108,7 +108,7 @@ function isVoteNeeded(s: ReplicaState): boolean {
  */
 function strandsJoiningPeers(s: ReplicaState): boolean {
   const voters = newestVoterSet(s)?.voters ?? [];
-  const stays = ({ connected, leaving }: PeerState): boolean => connected && !leaving;
+  const stays = ({ isHealthy, leaving }: PeerState): boolean => isHealthy && !leaving;
   const others = voters.filter((voter) => voter.id !== s.self.id && isVoterConnected(s, voter));
   const peers = others.map(({ id }) => s.peers.get(id) as PeerState);
   const { leavingSince } = s.membership;

@@ -209,7 +209,8 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
     joins.size > 0 ||
     leaves.size > 0 ||
     voterSet.voters.some(
-      (voter) => isAway(s, voter.id) || isGone(s, voter) || hasResigned(s, voter),
+      (voter) =>
+        hasLeftOrTimedOut(s, voter.id) || isFormerOrRenumbered(s, voter) || hasResigned(s, voter),
     );
   if (!mayChange && isSelfCurrent(s, voterSet.voters)) return;
   const members = compose(s, role, voterSet.voters);
@@ -253,7 +254,7 @@ function hasMoved({ peers }: ReplicaState, { voters }: VoterSet): boolean {
     const before = peers.get(id);
     const metBefore = before?.key === key ? before.metAt : -Infinity;
     return [...peers.values()].some(
-      (peer) => peer.key === key && peer.id !== id && peer.connected && peer.metAt > metBefore,
+      (peer) => peer.key === key && peer.id !== id && peer.isHealthy && peer.metAt > metBefore,
     );
   });
 }
@@ -292,7 +293,7 @@ function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readon
 /** True if no voter has this id, or only an absent voter that a joining peer can replace. */
 function isFree(s: ReplicaState, old: readonly Member[], id: PeerId): boolean {
   const voter = old.find((member) => member.id === id);
-  return voter === undefined || (!hasKeyOf(s, voter) && isAway(s, id));
+  return voter === undefined || (!hasKeyOf(s, voter) && hasLeftOrTimedOut(s, id));
 }
 
 /** The old voter set plus as many joining peers as its quorum allows, minus the removable voters. */
@@ -334,11 +335,13 @@ function votersToRemove(
   added: readonly Member[],
 ): ReadonlySet<PeerId> {
   const spare = old.length < VOTERS_KEPT ? old.length : old.length + added.length - VOTERS_KEPT;
-  const lost = old.filter((voter) => isGone(s, voter) || hasResigned(s, voter)).map(({ id }) => id);
+  const lost = old
+    .filter((voter) => isFormerOrRenumbered(s, voter) || hasResigned(s, voter))
+    .map(({ id }) => id);
   const replaced = old.filter(({ id }) => added.some((one) => one.id === id));
-  const away = old.filter(({ id }) => isAway(s, id));
+  const away = old.filter(({ id }) => hasLeftOrTimedOut(s, id));
   const silent =
-    added.length > 0 && isVoterLeaving(s, old) ? old.filter(({ id }) => isSilent(s, id)) : [];
+    added.length > 0 && isVoterLeaving(s, old) ? old.filter(({ id }) => isUnheard(s, id)) : [];
   const leaving = old.filter(({ id }) => s.membership.leaves.has(id) && !bridgesJoiningPeer(s, id));
   const inTurn = new Set([...replaced, ...away, ...silent, ...leaving].map(({ id }) => id));
   inTurn.delete(s.self.id);
@@ -364,7 +367,7 @@ function isVoterLeaving(s: ReplicaState, voters: readonly Member[]): boolean {
  */
 function bridgesJoiningPeer(s: ReplicaState, id: PeerId): boolean {
   const peer = s.peers.get(id);
-  return s.membership.leaving && peer?.connected === true && hearsJoiningPeer(s, peer);
+  return s.membership.leaving && peer?.isHealthy === true && hearsJoiningPeer(s, peer);
 }
 
 /** This voter hears a joining peer to which this peer is not connected yet. */
@@ -372,19 +375,19 @@ export function hearsJoiningPeer(s: ReplicaState, { heartbeat }: PeerState): boo
   const voters = newestVoterSet(s)?.voters ?? [];
   const isKnown = (id: PeerId): boolean =>
     id === s.self.id ||
-    s.peers.get(id)?.connected === true ||
+    s.peers.get(id)?.isHealthy === true ||
     voters.some((voter) => voter.id === id) ||
     [...s.learners.values()].some(({ member }) => member.id === id);
   return heartbeat?.hears.some((id) => !isKnown(id)) === true;
 }
 
-/** No connected voter hears this voter right now. Unlike `isAway`, this does not wait for the eviction timeout. */
-function isSilent(s: ReplicaState, id: PeerId): boolean {
+/** No connected voter hears this voter right now. Unlike `hasLeftOrTimedOut`, this does not wait for the eviction timeout. */
+function isUnheard(s: ReplicaState, id: PeerId): boolean {
   return s.membership.unheardSince.has(id);
 }
 
 /** The voter is a disconnected former member, or is connected under another id. */
-function isGone(s: ReplicaState, voter: Member): boolean {
+function isFormerOrRenumbered(s: ReplicaState, voter: Member): boolean {
   if (voter.id === s.self.id || isVoterConnected(s, voter)) return false;
   return s.membership.former.has(voter.key) || hasAnotherId(s, voter);
 }
@@ -397,7 +400,7 @@ function hasResigned(s: ReplicaState, voter: Member): boolean {
 
 /** The voter was restored from an old copy and rejoined; its vote under this id is permanently void (S11). */
 function hasAnotherId({ peers }: ReplicaState, { id, key }: Member): boolean {
-  return [...peers.values()].some((peer) => peer.connected && peer.key === key && peer.id !== id);
+  return [...peers.values()].some((peer) => peer.isHealthy && peer.key === key && peer.id !== id);
 }
 
 function sorted(members: readonly Member[]): readonly Member[] {
@@ -427,7 +430,7 @@ function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
 function isReadyToJoin(s: ReplicaState, role: Leading, member: Member): boolean {
   const peer = s.peers.get(member.id);
   const progress = role.progress.get(member.id);
-  if (peer?.reachable !== true || peer.leaving || peer.key !== member.key) return false;
+  if (peer?.hasHealthyConnection !== true || peer.leaving || peer.key !== member.key) return false;
   if ((peer.heartbeat?.echo?.stamp ?? 0) < s.membership.awakeSince) return false;
   if (progress === undefined || progress.matched === 0) return false;
   return progress.matched + s.config.caughtUpEntries >= s.log.last.seq;
@@ -457,9 +460,9 @@ function trackUnheard(s: ReplicaState, members: readonly Member[]): void {
  * The voter has announced its leave and disconnected, or has been unheard for the eviction timeout, which doubles with
  * each of its evictions.
  */
-function isAway(s: ReplicaState, id: PeerId): boolean {
+function hasLeftOrTimedOut(s: ReplicaState, id: PeerId): boolean {
   const peer = s.peers.get(id);
-  if (peer?.leaving === true && !peer.connected) return true;
+  if (peer?.leaving === true && !peer.isHealthy) return true;
   const since = s.membership.unheardSince.get(id);
   if (since === undefined) return false;
   const { evictAfterMs, evictMaxMs } = s.config;
@@ -486,7 +489,7 @@ function isHeardBySomeone(
   if (peer !== undefined && !peer.suspected) return true;
   return members.some((member) => {
     const other = s.peers.get(member.id);
-    return other?.connected === true && other.heartbeat?.hears.includes(id) === true;
+    return other?.isHealthy === true && other.heartbeat?.hears.includes(id) === true;
   });
 }
 

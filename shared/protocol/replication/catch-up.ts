@@ -14,7 +14,7 @@ import type { Entries, Fetch } from '../messages.ts';
 import { emit, nextRequest, read, send } from '../output.ts';
 import type { Following } from '../roles.ts';
 import { type ReplicaState, exponentialBackoffMs } from '../state.ts';
-import { orderHeldFor } from './submission.ts';
+import { orderDeferredFor } from './order-messages.ts';
 import { becomeLeaderless } from '../transitions.ts';
 import {
   EPOCH_ZERO,
@@ -80,7 +80,8 @@ export function startCatchUp(s: ReplicaState, target: Seq): void {
  */
 function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   const above = [...s.peers.values()].filter(
-    (peer) => peer.reachable && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
+    (peer) =>
+      peer.hasHealthyConnection && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
   );
   const others = above.filter(({ id }) => id !== s.catchUp.useless);
   const able = others.length > 0 ? others : above;
@@ -91,7 +92,7 @@ function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   if (followers.length > 0) return s.random.pick(followers).id;
   const any = able.find((peer) => peer.id === leader) ?? able[0];
   if (any !== undefined) return any.id;
-  return leader !== null && s.peers.get(leader)?.reachable === true ? leader : null;
+  return leader !== null && s.peers.get(leader)?.hasHealthyConnection === true ? leader : null;
 }
 
 function fetchFrom(s: ReplicaState, from: PeerId, target: Seq): void {
@@ -112,8 +113,8 @@ export function checkCatchUp(s: ReplicaState): void {
   const { fetching } = catchUp;
   if (fetching === null) return;
   const source = s.peers.get(fetching.from);
-  if (s.now < fetching.deadline && source?.reachable === true) return;
-  if (source?.reachable === true) catchUp.timeouts++;
+  if (s.now < fetching.deadline && source?.hasHealthyConnection === true) return;
+  if (source?.hasHealthyConnection === true) catchUp.timeouts++;
   catchUp.useless = fetching.from;
   stopCatchUp(s);
   startCatchUp(s, fetching.target);
@@ -280,7 +281,7 @@ function keepFinal(s: ReplicaState, from: PeerId, batch: Entries, wanted: Seq): 
   }
   commitTo(s, Math.min(batch.commitIndex, batch.prev.seq + final.length));
   unfollowOutdatedLeader(s);
-  orderHeldFor(s, final);
+  orderDeferredFor(s, final);
   const target = Math.max(wanted, batch.commitIndex);
   if (target > s.commitIndex && final.length > 0) {
     emit(s, { kind: 'progress', at: s.commitIndex, target });

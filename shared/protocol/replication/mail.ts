@@ -25,7 +25,8 @@ import { decodeVoters } from '../wire/codec.ts';
 import { adopt, isChain, rollBackOwnEntries } from './append.ts';
 import { giveUpOutdatedLead, unfollowOutdatedLeader } from './catch-up.ts';
 import { commitTo } from './commit.ts';
-import { onMailedMessages, orderHeldFor } from './submission.ts';
+import { onMailedMessages } from './mailed-messages.ts';
+import { orderDeferredFor } from './order-messages.ts';
 
 /** The volatile state derived from mail. Only this file changes it. */
 export interface ReplicaMailState {
@@ -136,7 +137,7 @@ function commitCheckpoint(s: ReplicaState, seq: Seq): void {
   trackGroupActivity(s);
   commitTo(s, seq);
   unfollowOutdatedLeader(s);
-  orderHeldFor(s, final);
+  orderDeferredFor(s, final);
 }
 
 function compareWithFinal(s: ReplicaState, checkpoint: Checkpoint): void {

@@ -1,7 +1,7 @@
 /**
  * Tracks which missing messages are requested from which peer: each once, in order, one frame at a time. After a
  * partition heals, all peers offer mostly the same messages, and fetching them all at once would saturate the
- * connections and this peer's memory. submission.ts decides what is offered and sent.
+ * connections and this peer's memory. offers.ts decides what is offered and sent.
  */
 import type { MessageId, PeerId } from '../types.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Bookkeeping for ordering messages: positions in the provisional run, messages held until their author's previous
+ * Bookkeeping for ordering messages: positions in the provisional run, messages deferred until their author's previous
  * message arrives, outstanding disk lookups, and rate limits for strangers. Only this file changes that state;
- * submission.ts decides what happens to a message.
+ * order-messages.ts decides what happens to a message.
  */
 import { TokenBucket } from '../../token-bucket.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
@@ -10,10 +10,10 @@ import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
 import type { Entry, Message, MessageId, PeerId, Seq } from '../types.ts';
 
-/** Limit on messages held for a predecessor. Excess messages are dropped, and their authors resubmit them. */
-const HELD_MAX = 20_000;
+/** Limit on messages deferred for a predecessor. Excess messages are dropped, and their authors resubmit them. */
+const DEFERRED_MAX = 20_000;
 /** The same limit in payload bytes. */
-const HELD_BYTES_MAX = 8 * 1024 * 1024;
+const DEFERRED_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
  * Token bucket shared by all strangers: bytes per second, and burst size. Excess messages are dropped, and honest
@@ -51,12 +51,12 @@ export interface Ordering {
    * iterates in that order.
    */
   readonly positions: Map<MessageId, number>;
-  /** Messages held until their predecessor arrives, by the predecessor's id. */
-  readonly held: Map<MessageId, Submission[]>;
-  /** Ids of the held messages. */
-  readonly heldIds: Set<MessageId>;
-  /** Payload bytes of the held messages. */
-  heldBytes: number;
+  /** Messages deferred until their predecessor arrives, by the predecessor's id. */
+  readonly deferred: Map<MessageId, Submission[]>;
+  /** Ids of the deferred messages. */
+  readonly deferredIds: Set<MessageId>;
+  /** Payload bytes of the deferred messages. */
+  deferredBytes: number;
   /** Outstanding disk lookups. The result does not cover entries after `since`. */
   readonly lookups: Map<number, { since: Seq; readonly question: IdLookup }>;
   /** Peers for which a final message is being read, by request number; at most one read per peer. */
@@ -110,42 +110,42 @@ export function dropProvisionalPositions(s: ReplicaState, entries: readonly Entr
   if (positions.size > 0) for (const { id } of entries) positions.delete(id);
 }
 
-/** Holds a message until its predecessor arrives; false if the buffer is full or already has it. */
-export function hold(s: ReplicaState, sub: Submission, after: MessageId): boolean {
+/** Defers a message until its predecessor arrives; false if the buffer is full or already has it. */
+export function defer(s: ReplicaState, sub: Submission, after: MessageId): boolean {
   const ordering = s.ordering as Ordering;
-  const { held, heldIds } = ordering;
+  const { deferred, deferredIds } = ordering;
   const { id, body } = sub.message;
-  if (heldIds.size >= HELD_MAX || heldIds.has(id)) return false;
-  if (ordering.heldBytes + body.length > HELD_BYTES_MAX) return false;
-  heldIds.add(id);
-  ordering.heldBytes += body.length;
-  const waiting = held.get(after);
+  if (deferredIds.size >= DEFERRED_MAX || deferredIds.has(id)) return false;
+  if (ordering.deferredBytes + body.length > DEFERRED_BYTES_MAX) return false;
+  deferredIds.add(id);
+  ordering.deferredBytes += body.length;
+  const waiting = deferred.get(after);
   if (waiting !== undefined) waiting.push(sub);
-  else held.set(after, [sub]);
+  else deferred.set(after, [sub]);
   return true;
 }
 
-/** Removes and returns the messages held for this predecessor. */
+/** Removes and returns the messages deferred for this predecessor. */
 export function release(s: ReplicaState, id: MessageId): readonly Submission[] {
   const ordering = s.ordering as Ordering;
-  const { held, heldIds } = ordering;
-  const waiting = held.get(id);
+  const { deferred, deferredIds } = ordering;
+  const waiting = deferred.get(id);
   if (waiting === undefined) return [];
-  held.delete(id);
+  deferred.delete(id);
   for (const { message } of waiting) {
-    heldIds.delete(message.id);
-    ordering.heldBytes -= message.body.length;
+    deferredIds.delete(message.id);
+    ordering.deferredBytes -= message.body.length;
   }
   return waiting;
 }
 
-/** Drops all held messages, and the provisional positions of messages in outstanding lookups. */
-export function forgetHeld(s: ReplicaState): void {
+/** Drops all deferred messages, and the provisional positions of messages in outstanding lookups. */
+export function forgetDeferred(s: ReplicaState): void {
   const ordering = s.ordering as Ordering;
-  const { held, heldIds, lookups } = ordering;
-  held.clear();
-  heldIds.clear();
-  ordering.heldBytes = 0;
+  const { deferred, deferredIds, lookups } = ordering;
+  deferred.clear();
+  deferredIds.clear();
+  ordering.deferredBytes = 0;
   // A message being looked up may carry a position, which is invalid in the next run (V5).
   for (const [request, { since, question }] of lookups) {
     if (question.kind !== 'submissions') continue;

@@ -1,4 +1,4 @@
-/** Bursts of messages: SUBMIT frames and the leader's buffer of held messages stay within their limits. */
+/** Bursts of messages: SUBMIT frames and the leader's buffer of deferred messages stay within their limits. */
 import { expect, test } from 'vitest';
 import { encodeMessage } from '../wire/codec.ts';
 import { defaultConfig } from '../config.ts';

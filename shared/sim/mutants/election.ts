@@ -9,9 +9,9 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && isTrustedPeer(s, peer)) askForSupport',
+        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.hasHealthyConnection && isTrustedPeer(s, peer)) askForSupport',
         replace:
-          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.reachable && isTrustedPeer(s, peer)) askForSupport',
+          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.hasHealthyConnection && isTrustedPeer(s, peer)) askForSupport',
       },
     ],
     within: null,
@@ -32,7 +32,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     name: 'told-lists-are-ignored',
     breaks: 'Those on a list that a voter tells are believed (V8).',
-    script: 'election/newcomers-on-an-open-list.txt',
+    script: 'election/peers-in-an-uncommitted-voter-set.txt',
     edits: [
       {
         file: 'trust.ts',
@@ -45,7 +45,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     name: 'answer-from-outside-the-list',
     breaks: 'A peer does not answer if it is missing in the newest list of a better log (E4).',
-    script: 'election/unlisted-higher-peer-does-not-answer.txt',
+    script: 'election/higher-non-voter-does-not-answer.txt',
     edits: [
       {
         file: 'election/election.ts',
@@ -58,7 +58,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     name: 'unlisted-not-refused',
     breaks: 'A peer that hears a leader refuses candidates that are not in its newest list (E4).',
-    script: 'election/unlisted-is-refused.txt',
+    script: 'election/non-voter-is-refused.txt',
     edits: [
       {
         file: 'election/election.ts',
@@ -214,7 +214,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     name: 'newcomer-takes-over',
     breaks: 'A newcomer does not take the lead from others, and they do not support it (E17).',
-    script: 'election/newcomer-does-not-take-over.txt',
+    script: 'election/new-voter-does-not-take-over.txt',
     edits: [
       {
         file: 'membership/membership.ts',
@@ -227,7 +227,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     name: 'newcomer-has-only-its-own-word',
     breaks: 'The others remember who is new, because its own program may not (E17).',
-    script: 'election/newcomer-does-not-take-over.txt',
+    script: 'election/new-voter-does-not-take-over.txt',
     edits: [
       {
         file: 'election/election.ts',
@@ -260,7 +260,7 @@ export const electionMutants: readonly Mutant[] = [
   {
     name: 'nobody-leads-because-one-is-new',
     breaks: 'A newcomer leads like anybody if nobody else does (E17).',
-    script: 'election/newcomer-leads-if-nobody-does.txt',
+    script: 'election/new-voter-leads-if-nobody-does.txt',
     edits: [
       {
         file: 'election/flap-damping.ts',

@@ -35,7 +35,7 @@ export const learnerMutants: readonly Mutant[] = [
     script: 'learners/no-shared-limit.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/offers.ts',
         find: ' && !isFinalLearner(s, peer.key);',
         replace: ';',
       },
@@ -103,7 +103,7 @@ export const learnerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'state.ts',
-        find: '    return peer?.connected === true && !peer.leaving && hasKeyOf(s, voter);',
+        find: '    return peer?.isHealthy === true && !peer.leaving && hasKeyOf(s, voter);',
         replace: '    return peer !== undefined || voter.id !== s.self.id;',
       },
     ],

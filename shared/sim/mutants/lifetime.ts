@@ -111,7 +111,7 @@ export const lifetimeMutants: readonly Mutant[] = [
     script: 'provisional/order-of-an-author.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/order-messages.ts',
         find: "return role.kind === 'leading-provisionally' ? ordering.positions.has(id) : pending.has(id);",
         replace: 'return pending.has(id);',
       },
@@ -134,7 +134,7 @@ export const lifetimeMutants: readonly Mutant[] = [
   {
     name: 'promise-of-a-listed-key-forgotten',
     breaks: 'What a key has promised is remembered as soon as a list has it, final or not (S7).',
-    script: 'safety/promise-of-a-listed-key.txt',
+    script: 'safety/promise-of-a-key-in-the-voter-set.txt',
     edits: [
       {
         file: 'membership/connections.ts',

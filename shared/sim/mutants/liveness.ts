@@ -25,8 +25,8 @@ export const livenessMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replica.ts',
-        find: 'if (s.now - role.refusedSince < epochRaiseDelayMs(s)) return;',
-        replace: 'if (role.refusedSince > 0) return;',
+        find: 'if (s.now - role.rejectedSince < epochRaiseDelayMs(s)) return;',
+        replace: 'if (role.rejectedSince > 0) return;',
       },
     ],
     within: 2_000,

@@ -22,7 +22,7 @@ export const mailMutants: readonly Mutant[] = [
     script: 'mail/predecessor-is-missing.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/mailed-messages.ts',
         find: '    if (isAttached(message)) {',
         replace: '    if (isAttached(message) || s.log.first === 1) {',
       },
@@ -36,7 +36,7 @@ export const mailMutants: readonly Mutant[] = [
     script: 'mail/older-than-memory.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/mailed-messages.ts',
         find: 's.pending.has(id) || stored?.has(id) === true;',
         replace: 's.pending.has(id);',
       },
@@ -186,7 +186,7 @@ export const mailMutants: readonly Mutant[] = [
     script: 'mail/order-of-a-backlog.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/order-messages.ts',
         find: 's.orderBacklog([...s.pending.sendable()])',
         replace: 's.pending.sendable()',
       },

@@ -5,7 +5,7 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: 'three-become-one',
     breaks: 'Nobody comes off a list of three by goodbyes and evictions (E13).',
-    script: 'membership/three-stay-listed.txt',
+    script: 'membership/three-stay-voters.txt',
     edits: [
       { file: 'membership/membership.ts', find: 'VOTERS_KEPT = 3;', replace: 'VOTERS_KEPT = 1;' },
     ],
@@ -35,7 +35,7 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: 'newcomer-stays-nameless',
     breaks: 'A peer tells the names of newcomers who were here and have gone (V10).',
-    script: 'membership/name-of-a-newcomer-who-has-gone.txt',
+    script: 'membership/name-of-a-joining-peer-that-has-left.txt',
     edits: [{ file: 'membership/addresses.ts', find: 'nonce !== 0', replace: 'false' }],
     within: null,
   },
@@ -77,7 +77,7 @@ export const membershipMutants: readonly Mutant[] = [
     name: 'needed-one-let-go',
     breaks:
       'A leaver that the remaining voters need for a quorum stays listed until others are back (E7).',
-    script: 'membership/needed-one-stays-listed.txt',
+    script: 'membership/needed-peer-stays-a-voter.txt',
     edits: [
       {
         file: 'membership/membership.ts',
@@ -129,7 +129,7 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: 'newcomers-left-alone',
     breaks: 'Voters that leave stay until newcomers have their votes (E18).',
-    script: 'membership/newcomers-get-the-vote-first.txt',
+    script: 'membership/joining-peers-get-the-vote-first.txt',
     edits: [
       {
         file: 'membership/graceful-leave.ts',
@@ -143,7 +143,7 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: 'unlinked-newcomer-left-alone',
     breaks: 'Voters stay also for a newcomer whom only another voter hears (E18).',
-    script: 'membership/newcomer-heard-by-another.txt',
+    script: 'membership/joining-peer-heard-by-another.txt',
     edits: [
       {
         file: 'membership/graceful-leave.ts',
@@ -170,7 +170,7 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: 'goodbye-without-answer',
     breaks: 'A voter that leaves waits for the answers to its goodbye (E18).',
-    script: 'membership/newcomer-since-the-last-heartbeat.txt',
+    script: 'membership/joining-peer-since-the-last-heartbeat.txt',
     edits: [
       {
         file: 'membership/graceful-leave.ts',
@@ -183,7 +183,7 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: 'joiner-listed-unheard',
     breaks: 'A joiner is listed once it stores what it is sent (E8).',
-    script: 'membership/joiner-must-have-acknowledged.txt',
+    script: 'membership/joining-peer-must-have-acknowledged.txt',
     edits: [
       {
         file: 'membership/membership.ts',
@@ -196,7 +196,7 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: 'listed-by-an-old-wish',
     breaks: 'After a pause of its own, a leader lists only joiners that have heard it since (E12).',
-    script: 'membership/sleeper-lists-nobody.txt',
+    script: 'membership/paused-leader-adds-no-voter.txt',
     edits: [
       {
         file: 'membership/membership.ts',
@@ -226,7 +226,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: 'return other?.connected === true && other.heartbeat?.hears.includes(id) === true;',
+        find: 'return other?.isHealthy === true && other.heartbeat?.hears.includes(id) === true;',
         replace: 'return false;',
       },
     ],

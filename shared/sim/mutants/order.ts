@@ -8,7 +8,7 @@ export const orderMutants: readonly Mutant[] = [
     script: 'order/duplicates-collapse.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/order-messages.ts',
         find: "if (log.has(id)) return s.role.kind === 'leading' || isFinal(s, id) ? 'ordered' : 'fits';",
         replace: '',
       },
@@ -31,7 +31,7 @@ export const orderMutants: readonly Mutant[] = [
     script: 'order/joins-between-two-tentatives.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/order-messages.ts',
         find: "return after === null ? 'fits' : 'lacks-predecessor';",
         replace: "return 'fits';",
       },
@@ -74,10 +74,10 @@ export const orderMutants: readonly Mutant[] = [
   {
     name: 'provisional-order-kept-to-itself',
     breaks: 'Everyone who follows a provisional leader keeps what it orders.',
-    script: 'provisional/newcomer-takes-part.txt',
+    script: 'provisional/joining-peer-takes-part.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
+        file: 'replication/order-messages.ts',
         find: "else if (role.kind === 'following-provisionally') keep(s, sub);",
         replace: '',
       },
@@ -101,7 +101,7 @@ export const orderMutants: readonly Mutant[] = [
   {
     name: 'newcomers-keep-silent',
     breaks: 'Without a quorum, peers that are not listed take part as well (V7).',
-    script: 'provisional/newcomer-without-a-quorum.txt',
+    script: 'provisional/joining-peer-without-a-quorum.txt',
     edits: [
       {
         file: 'election/election.ts',
@@ -118,9 +118,9 @@ export const orderMutants: readonly Mutant[] = [
     script: 'provisional/what-had-a-number.txt',
     edits: [
       {
-        file: 'replication/submission.ts',
-        find: "const open = s.role.kind === 'leading-provisionally' ? uncommittedMessages(s) : [];",
-        replace: 'const open: readonly Message[] = [];',
+        file: 'replication/order-messages.ts',
+        find: "const uncommitted = s.role.kind === 'leading-provisionally' ? uncommittedMessages(s) : [];",
+        replace: 'const uncommitted: readonly Message[] = [];',
       },
     ],
     within: null,
@@ -129,7 +129,9 @@ export const orderMutants: readonly Mutant[] = [
     name: 'held-for-ever',
     breaks: 'What waits for a predecessor is looked at again when the history brings that (V1).',
     script: 'provisional/predecessor-comes-by-catch-up.txt',
-    edits: [{ file: 'replication/catch-up.ts', find: '  orderHeldFor(s, final);\n', replace: '' }],
+    edits: [
+      { file: 'replication/catch-up.ts', find: '  orderDeferredFor(s, final);\n', replace: '' },
+    ],
     within: null,
   },
 ];

@@ -18,14 +18,14 @@ export const safetyMutants: readonly Mutant[] = [
   {
     name: 'backup-decides-alone',
     breaks: 'A peer with stale data is no quorum by itself (S12).',
-    script: 'safety/marked-backup-waits-for-a-voter.txt',
+    script: 'safety/stale-backup-waits-for-a-voter.txt',
     edits: [{ file: 'state.ts', find: 'durable.isStale === true', replace: 'false' }],
     within: null,
   },
   {
     name: 'new-list-alone-decides',
     breaks: 'While a voters entry is not final, quorums of the old and the new list are needed.',
-    script: 'membership/joint-lists.txt',
+    script: 'membership/joint-consensus.txt',
     edits: [
       {
         file: 'state.ts',
@@ -89,7 +89,7 @@ export const safetyMutants: readonly Mutant[] = [
   {
     name: 'mark-believed-blindly',
     breaks: 'A peer follows a mark only if it has the same chain hash there (S2).',
-    script: 'safety/mark-in-heartbeat.txt',
+    script: 'safety/commit-index-in-heartbeat.txt',
     edits: [
       {
         file: 'replication/follower.ts',
@@ -221,8 +221,8 @@ export const safetyMutants: readonly Mutant[] = [
         leaderSeq: s.log.last.seq,
         progress: new Map(),
         ownStored: s.log.last.seq,
-        refusedSince: null,
-        refusedAt: 0,
+        rejectedSince: null,
+        rejectedAt: 0,
       };
     }`,
       },
@@ -395,7 +395,7 @@ export const safetyMutants: readonly Mutant[] = [
   {
     name: 'newcomer-promises',
     breaks: 'A peer without a history promises nothing (V9).',
-    script: 'safety/newcomer-led-astray.txt',
+    script: 'safety/joining-peer-led-astray.txt',
     edits: [
       {
         file: 'state.ts',

@@ -1,6 +1,6 @@
 /** JSON commands for the user's other devices. A device is identified by its public key. */
 import * as v from 'valibot';
-import { devicesOf, selfOf } from '../../../../shared/persons.ts';
+import { devicesOf, personKeyOf } from '../../../../shared/persons.ts';
 import {
   fieldlessCommand,
   jsonCommand,
@@ -21,7 +21,7 @@ export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
     ),
     devices: fieldlessCommand(({ events, peer, correlationId }) => {
       const status = peer.status();
-      const person = selfOf(status);
+      const person = personKeyOf(status);
       const devices = devicesOf(person, status.members).map((one) => ({ ...one, person }));
       events.reply('devices', { person, devices, invites: peer.devices.invites() }, correlationId);
     }),

@@ -1,5 +1,5 @@
 /** Looks up the earlier message that a command refers to, before the command's other fields are validated. */
-import { personOf, selfOf } from '../../../../shared/persons.ts';
+import { personOf, personKeyOf } from '../../../../shared/persons.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
@@ -10,7 +10,7 @@ import { isMessageIdField } from './fields.ts';
 export type TargetCheck = (target: Message, peer: Peer) => string | null;
 
 export const authorOnly: TargetCheck = ({ author }, peer) =>
-  personOf(author, peer.status().members) === selfOf(peer.status())
+  personOf(author, peer.status().members) === personKeyOf(peer.status())
     ? null
     : 'somebody else has written that message';
 

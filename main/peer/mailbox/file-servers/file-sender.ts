@@ -23,7 +23,10 @@ import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';
 import { fileKeyOf, sealPart } from './sealed-blob.ts';
 
-/** Other holders leave the first upload to the author for this long. Its app may be older, or reach no server. */
+/**
+ * Other holders wait this long for the author's upload, then upload the file themselves: the author's app may be too
+ * old to upload, or may reach no file server.
+ */
 const AUTHOR_MS = 30_000;
 
 export interface FileSenderDeps extends BlobContext, Pick<HostParts, 'history' | 'outbox'> {

@@ -87,7 +87,7 @@ export class HistoryLoader {
     const [next] = blobs.offers;
     if (next === undefined && spool.mayHaveParts) this.jobs.offer(JOB, '', () => spool.clear());
     // A catch-up over a connection brings the same entries.
-    if (next === undefined || core.replica?.status().progress !== null) return;
+    if (next === undefined || !core.isCaughtUp) return;
     const inputs =
       servers +
       blobs.offers
@@ -97,22 +97,22 @@ export class HistoryLoader {
     this.jobs.offer(JOB, inputs, () => this.#load(next).finally(() => (this.#fraction = null)));
   }
 
-  get #commit(): Seq {
-    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
-  }
-
   async #load(received: ReceivedOffer): Promise<boolean> {
     const { announce, group, isClosed, reader, spool, state } = this.#deps;
     const { from, offer } = received;
-    const isOfUse = offer.checkpoint.seq > this.#commit && group.roster.isMember(from);
+    const isOfUse =
+      offer.checkpoint.seq > this.#deps.core.commitIndex && group.roster.isMember(from);
     const verified = isOfUse ? await this.#verify(offer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = state;
-    if (received.trustedTo === offer.checkpoint.seq && this.#commit >= received.trustedTo) {
+    if (
+      received.trustedTo === offer.checkpoint.seq &&
+      this.#deps.core.commitIndex >= received.trustedTo
+    ) {
       state.keepCheckpoint(offer.checkpoint);
       reader.adopt();
-      state.closeGap(this.#commit);
+      state.closeGap(this.#deps.core.commitIndex);
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
     // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
@@ -153,7 +153,9 @@ export class HistoryLoader {
       if (typeof run === 'string') return run;
       const records = run.entries.filter(({ kind }) => kind === 'message');
       const follows =
-        last === undefined ? run.prev.seq <= this.#commit : bytesEqual(last.hash, run.prevHash);
+        last === undefined
+          ? run.prev.seq <= this.#deps.core.commitIndex
+          : bytesEqual(last.hash, run.prevHash);
       last = run.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, run)) return 'useless';
       if (!records.every((one) => group.isIntact(one))) return 'useless';
@@ -183,24 +185,28 @@ export class HistoryLoader {
     const { core, group, state } = this.#deps;
     const anchors = [group.known?.roots.founder, ...state.data.blobs.welcomedBy];
     const mayBegin = anchors.includes(signer) || anchors.includes(sender);
-    return (this.#commit > 0 || mayBegin) && core.replica?.trustsCheckpointBy(signer) === true;
+    return (
+      (this.#deps.core.commitIndex > 0 || mayBegin) &&
+      core.replica?.trustsCheckpointBy(signer) === true
+    );
   }
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
   async #adopt(received: ReceivedOffer, { checkpoints, ends }: Verified): Promise<void> {
     const { core, isClosed, state } = this.#deps;
-    for (let before = -1; before < this.#commit;) {
-      before = this.#commit;
+    for (let before = -1; before < this.#deps.core.commitIndex;) {
+      before = this.#deps.core.commitIndex;
       const trusted = checkpoints.findLast(({ by }) => this.#trusts(by, received.from));
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
       state.scheduleSave();
       await state.save();
       let open: readonly Entry[] = [];
       for (const [index, end] of ends.entries()) {
-        if (end <= this.#commit || this.#commit >= received.trustedTo) continue;
+        if (end <= this.#deps.core.commitIndex || this.#deps.core.commitIndex >= received.trustedTo)
+          continue;
         const run = await this.#runAt(received.offer, index);
         if (typeof run === 'string' || isClosed()) return;
-        const commit = this.#commit;
+        const commit = this.#deps.core.commitIndex;
         open = [...open, ...run.entries].filter(
           ({ seq }) => seq > commit && seq <= received.trustedTo,
         );
@@ -233,7 +239,7 @@ export class HistoryLoader {
     const run = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
     core.input({ kind: 'mail', mail: { kind: 'checkpoint', by, seq, hash, promised: null, run } });
     core.drain();
-    return this.#commit >= seq ? 'committed' : 'refused';
+    return this.#deps.core.commitIndex >= seq ? 'committed' : 'refused';
   }
 
   #report(fraction: number): void {

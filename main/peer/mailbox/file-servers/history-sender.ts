@@ -67,7 +67,7 @@ export class HistorySender {
   /** Notes from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
     const device = deviceStateIn(this.#deps.state.data.blobs, sender.key);
-    const isFar = this.#commit - receipt.commit > LAG_ENTRIES_MAX;
+    const isFar = this.#deps.core.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
@@ -101,7 +101,8 @@ export class HistorySender {
   step(isFlushing: boolean): void {
     const { topology, spool, state, wakeWithin } = this.#deps;
     const { blobs, checkpoint } = state.data;
-    if (checkpoint !== null && checkpoint.seq <= this.#commit) blobs.checkpoint = checkpoint;
+    if (checkpoint !== null && checkpoint.seq <= this.#deps.core.commitIndex)
+      blobs.checkpoint = checkpoint;
     const servers = topology.fileServers.join();
     if (servers !== '') this.#shareCheckpoint(isFlushing);
     if (this.jobs.isRunning(JOB)) return;
@@ -137,20 +138,16 @@ export class HistorySender {
       .filter((one) => !absent.includes(one) && !core.isBound(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
       .map(({ member }) => member.key);
-    const isStale = this.#commit - seq > LAG_ENTRIES_MAX;
+    const isStale = this.#deps.core.commitIndex - seq > LAG_ENTRIES_MAX;
     if (!phones.some((key) => isStale || !to.has(key))) return;
     if (!isFlushing && monotonicNow() < at + CHECKPOINT_MS)
       return this.#deps.wakeWithin(CHECKPOINT_MS);
     this.#lastCheckpointLetter = {
-      seq: this.#commit,
+      seq: this.#deps.core.commitIndex,
       at: monotonicNow(),
       to: new Set([...to, ...phones]),
     };
     announce();
-  }
-
-  get #commit(): Seq {
-    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
   }
 
   #commitOf(device: PeerKey): Seq {
@@ -174,7 +171,7 @@ export class HistorySender {
     const { core, topology, self, state } = this.#deps;
     const { blobs } = state.data;
     const end = Math.min(
-      this.#commit,
+      this.#deps.core.commitIndex,
       core.isBound(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
     );
     return topology.absent

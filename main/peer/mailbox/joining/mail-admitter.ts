@@ -35,7 +35,7 @@ const REQUESTS_MAX = 256;
 const LIVE_MS = 60_000;
 
 export interface MailAdmitterDeps {
-  readonly core: Pick<CoreRunner, 'input' | 'replica'>;
+  readonly core: Pick<CoreRunner, 'commitIndex' | 'input' | 'isCaughtUp'>;
   readonly group: GroupState;
   readonly directories: Pick<Directories, 'mail'>;
   readonly online: Pick<OnlinePeers, 'isConnected'>;
@@ -85,7 +85,7 @@ export class MailAdmitter {
   tags(): readonly string[] {
     const { core, group, state } = this.#deps;
     const { known, roster } = group;
-    const hasHistory = (core.replica?.inspect().commitIndex ?? 0) >= Math.max(1, state.data.seen);
+    const hasHistory = core.commitIndex >= Math.max(1, state.data.seen);
     const wall = wallNow();
     // An invite's maker keeps watching it, because a joining peer repeats its request until it is answered.
     const invites = [...roster.invites.values()].filter(
@@ -143,8 +143,7 @@ export class MailAdmitter {
   async admit(skipsDelays: boolean): Promise<number | null> {
     const { core, group, onAdmitted, onBanned, onRefused, outbox } = this.#deps;
     this.#hasReadBacklog = true;
-    if (this.#isAdmitting || this.#requests.size === 0 || core.replica?.status().progress !== null)
-      return null;
+    if (this.#isAdmitting || this.#requests.size === 0 || !core.isCaughtUp) return null;
     let nextDueAt: number | null = null;
     this.#isAdmitting = true;
     for (const request of [...this.#requests.values()].sort((a, b) => a.createdAt - b.createdAt)) {

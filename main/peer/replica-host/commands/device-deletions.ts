@@ -7,6 +7,7 @@ import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../../shared/record/device-deletion.ts';
 import type { HostParts } from '../host-parts.ts';
+import type { Arrival, MessageListener } from '../message-listener.ts';
 
 /** The newest deletions are retained, since a message can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;
@@ -23,7 +24,7 @@ interface Authorised {
   readonly devices: readonly PeerKey[];
 }
 
-export class DeviceDeletions {
+export class DeviceDeletions implements MessageListener {
   readonly #deps: DeviceDeletionsDeps;
   readonly #byTarget = new Map<MessageId, readonly Authorised[]>();
 
@@ -31,22 +32,17 @@ export class DeviceDeletions {
     this.#deps = deps;
   }
 
-  /**
-   * Call for every message that has become pending or final. The replica has just stored it with its text, so a deletion that
-   * arrived before it is applied again.
-   */
-  apply(message: Message): void {
-    const authorised = this.retain(message);
+  /** The replica has just stored a new message with its text, so a deletion that arrived before it is applied again. */
+  apply(message: Message, { isReplay }: Arrival): void {
+    const authorised = this.#retain(message);
+    if (isReplay) return;
     if (authorised !== null) this.#erase(authorised);
     if (this.#byTarget.size === 0) return;
     for (const earlier of this.#byTarget.get(message.id) ?? []) this.#erase(earlier);
   }
 
-  /**
-   * Remembers a deletion without erasing anything, as the replay at startup needs. Returns null unless the message is a device
-   * deletion that the roster allows.
-   */
-  retain(message: Message): Authorised | null {
+  /** Remembers a deletion. Returns null unless the message is a device deletion that the roster allows. */
+  #retain(message: Message): Authorised | null {
     const { devicesErasedBy, personOf } = this.#deps.group;
     const devices = devicesErasedBy(message);
     const target = devices.length === 0 ? null : deletionTargetOf(message.body);

@@ -20,6 +20,7 @@ import type { RecordRequest } from '../../record/record-writer.ts';
 import type { HostParts } from '../host-parts.ts';
 import { errorForOlderApps } from './device-commands.ts';
 import { badCommand } from './command-errors.ts';
+import type { Arrival, MessageListener } from '../message-listener.ts';
 
 export type OwnAdditionsDeps = Pick<HostParts, 'group' | 'history' | 'outbox' | 'status'>;
 
@@ -36,7 +37,7 @@ function ownDeletionOf(message: MessageId): DeletionRecord {
   return { type: DELETION, content: encodeDeletion(message) };
 }
 
-export class OwnAdditions {
+export class OwnAdditions implements MessageListener {
   readonly #deps: OwnAdditionsDeps;
   /** By message, then by addition. The value is a link preview's URL, and null for other additions. */
   readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
@@ -151,13 +152,14 @@ export class OwnAdditions {
   }
 
   /**
-   * Call for every arriving message. After a restore from a backup, this peer may receive its own edits of a message that is
+   * After a restore from a backup, this peer may receive its own edits of a message that is
    * already deleted. They are deleted here.
    */
-  apply(message: Message): void {
+  apply(message: Message, { isReplay, stage }: Arrival): void {
     const { author, body } = message;
     const { group } = this.#deps;
-    if (!group.isSelf(author)) return;
+    if (stage === 'detached' || !group.isSelf(author)) return;
+    if (isReplay && stage === 'pending' && author === group.self) this.track(message);
     const isOwnAddition = author === group.self && isAddition(body);
     const target = isOwnAddition ? this.#trackIfSigned(message) : deletionTargetOf(body);
     if (target !== null && this.#additions.has(target)) void this.#deleteOrphanedAdditions(target);

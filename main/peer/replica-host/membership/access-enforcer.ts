@@ -41,12 +41,10 @@ export class AccessEnforcer {
     this.#deps = deps;
   }
 
-  /** Applies a pending record to the roster and the directories. Returns whether they may have changed. */
-  applyPending(message: Message): boolean {
-    if (!this.#deps.directories.applyPending(message)) return false;
+  /** A pending record may have changed the roster or a directory. */
+  onPendingChange(message: Message): void {
     this.#persistOwnRemoval({ message, isFinal: false }, 'back');
     this.#onChange();
-    return true;
   }
 
   /** A committed entry may have changed the roster or a directory. */
@@ -72,11 +70,13 @@ export class AccessEnforcer {
    * without effect are ignored here: any peer can send any number of them.
    */
   applyRemovals(messages: readonly Message[]): void {
-    const { roster } = this.#deps.group;
+    const { directories, group } = this.#deps;
     // `messages` may include `voters` and `leader` entries. Their first byte is never a removal's record type.
     let isChanged = false;
     for (const message of messages) {
-      if (roster.wouldRemove(message)) isChanged = this.applyPending(message) || isChanged;
+      if (!group.roster.wouldRemove(message) || !directories.applyPending(message)) continue;
+      this.onPendingChange(message);
+      isChanged = true;
     }
     if (isChanged) this.enforce();
   }

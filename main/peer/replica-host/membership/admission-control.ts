@@ -368,7 +368,7 @@ export class AdmissionControl {
     return written;
   }
 
-  /** Includes evidence that the joining peer can verify, since this member does not identify itself to it. */
+  /** Includes verifiable evidence: this member reveals its identity only for a valid invite, so the joining peer can't trust its word. */
   #refusalFor(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
     const refusal = this.#refusalWithoutEvidence(problem);

@@ -233,9 +233,9 @@ export class GroupState {
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
     const admissionControl = new AdmissionControl(group, {
       roster: this.#roster,
-      commitIndex: () => core.replica?.inspect().commitIndex ?? 0,
+      commitIndex: () => core.commitIndex,
       hasQuorum: () => core.replica?.status().established === true,
-      isCatchingUp: () => core.replica?.status().progress !== null,
+      isCatchingUp: () => !core.isCaughtUp,
       wouldBeRefused: (peer) => this.refusalFor(peer) !== null,
       writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),

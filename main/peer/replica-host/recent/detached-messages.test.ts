@@ -24,7 +24,10 @@ function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
     core: {
       input: ({ mail }) => fed.push(idsOf(mail.messages)),
       schedule: () => undefined,
-      replica: { pendingMessage: () => undefined, status: () => status },
+      pendingMessage: () => undefined,
+      get isCaughtUp() {
+        return status.progress === null;
+      },
     },
     group: { self: '', roster: { isMember: (key) => key !== stranger } },
     store: {
@@ -79,13 +82,13 @@ test('feeds a chain to the replica once its predecessor is there and no catch-up
   const { detached, fed, file, status } = open();
   detached.add([d, b, a]);
   status.progress = { at: 1, target: 9 };
-  detached.trackArrival(GAP);
+  detached.apply({ id: GAP }, { stage: 'pending' });
   detached.afterTurn();
   expect(fed).toEqual([]);
   status.progress = null;
   detached.afterTurn();
   expect(fed).toEqual([[a.id, b.id]]);
-  for (const { id } of [a, b, d]) detached.trackArrival(id);
+  for (const { id } of [a, b, d]) detached.apply({ id }, { stage: 'pending' });
   detached.afterTurn();
   await detached.flush();
   expect([fed.length, detached.all(), existsSync(file)]).toEqual([1, [], false]);
@@ -107,7 +110,7 @@ test('a message that becomes final during the lookup is not added', async () => 
   const text = say(newAuthor(), 'a');
   const { added, detached } = open();
   const adding = detached.addUnlessLogged([text]);
-  detached.trackArrival(text.id);
+  detached.apply({ id: text.id }, { stage: 'pending' });
   await adding;
   expect(added).toEqual([]);
 });

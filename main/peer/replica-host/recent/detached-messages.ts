@@ -12,6 +12,7 @@ import { sha256 } from '../../keys/identity.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { BaseParts } from '../base-parts.ts';
 import { DetachedFile } from './detached-file.ts';
+import type { Arrival, MessageListener } from '../message-listener.ts';
 
 /** Beyond this many messages, or bytes of them, the oldest are evicted. Control records don't count. */
 export const DETACHED_MAX = 10_000;
@@ -26,7 +27,7 @@ export interface DetachedMessagesDeps extends Pick<BaseParts, 'core' | 'logger' 
   readonly onAdded: (message: Message) => void;
 }
 
-export class DetachedMessages {
+export class DetachedMessages implements MessageListener {
   readonly #deps: DetachedMessagesDeps;
   readonly #file: DetachedFile;
   readonly #byId = new Map<MessageId, Message>();
@@ -72,7 +73,7 @@ export class DetachedMessages {
     const ids = new Set(stored.flatMap(({ after, id }) => (after === null ? id : [after, id])));
     const logged = await this.#deps.store.findIds([...ids]);
     for (const message of stored) if (!this.has(message.id)) this.#keep(message);
-    for (const id of [...logged, ...pending.map((message) => message.id)]) this.trackArrival(id);
+    for (const id of [...logged, ...pending.map((message) => message.id)]) this.#trackArrival(id);
     return this.all();
   }
 
@@ -86,10 +87,10 @@ export class DetachedMessages {
     const added: MessageId[] = [];
     const addIfNew = (message: Message): boolean => {
       const { after, body, id } = message;
-      if (this.has(id) || core.replica?.pendingMessage(id) !== undefined) return false;
+      if (this.has(id) || core.pendingMessage(id) !== undefined) return false;
       // A body is a slice of a frame or an envelope, which it would keep alive.
       this.#keep({ ...messageOf(message), body: Uint8Array.from(body) });
-      if (core.replica?.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
+      if (core.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
       added.push(id);
       return true;
     };
@@ -118,8 +119,12 @@ export class DetachedMessages {
     this.add(messages.filter(({ id }) => missing.has(id)));
   }
 
-  /** Call with the id of every message that becomes pending or final. */
-  trackArrival(id: MessageId): void {
+  /** A message that has become pending or final is detached no longer, and may let its successor attach. */
+  apply({ id }: Message, { isReplay, stage }: Arrival): void {
+    if (!isReplay && stage !== 'detached') this.#trackArrival(id);
+  }
+
+  #trackArrival(id: MessageId): void {
     for (const missing of this.#lookups) missing.delete(id);
     if (this.#byId.size === 0) return;
     this.#drop(id);
@@ -137,7 +142,7 @@ export class DetachedMessages {
   afterTurn(): void {
     const { core } = this.#deps;
     this.#rewriteIfNeeded();
-    if (this.#attachable.size === 0 || core.replica?.status().progress !== null) return;
+    if (this.#attachable.size === 0 || !core.isCaughtUp) return;
     const chains = new Set<MessageId>();
     for (const first of this.#attachable) {
       let id: MessageId | undefined = first;

@@ -67,7 +67,11 @@ export class RecentExchange {
   /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
   trackCommit(from: PeerId, theirs: Seq): void {
     if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
-    const [commit, partner, now] = [this.#commit, this.#partners.get(from), monotonicNow()];
+    const [commit, partner, now] = [
+      this.#deps.core.commitIndex,
+      this.#partners.get(from),
+      monotonicNow(),
+    ];
     this.#lagLimit = commit + LAG_THRESHOLD;
     if (theirs <= this.#lagLimit || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
       return;
@@ -109,14 +113,10 @@ export class RecentExchange {
     this.#answerBuckets.set(key, answers);
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
     if (isCongested || !answers.tryTake(1, monotonicNow())) return;
-    const commit = this.#commit;
+    const commit = this.#deps.core.commitIndex;
     const selected = await source.select(after, commit);
     if (this.#partners.get(to)?.key !== key) return;
     for (const messages of batchesOf(selected)) this.#send(to, { kind: 'reply', commit, messages });
-  }
-
-  get #commit(): Seq {
-    return this.#deps.core.replica?.inspect().commitIndex ?? 0;
   }
 
   #send(to: PeerId, frame: RecentFrame): void {

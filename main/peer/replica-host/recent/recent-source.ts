@@ -6,6 +6,7 @@ import { contextSlotOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { isControlRecord } from '../../../../shared/record/record.ts';
 import type { GroupParts } from '../group-parts.ts';
+import type { Arrival, MessageListener } from '../message-listener.ts';
 
 /**
  * The most entries in one answer, and the most bytes of them. The answer has the newest entries of the log, so it includes all
@@ -19,7 +20,7 @@ export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
 
 export type RecentSourceDeps = Pick<GroupParts, 'group' | 'store'>;
 
-export class RecentSource {
+export class RecentSource implements MessageListener {
   readonly #deps: RecentSourceDeps;
   /** Membership and topic records, and the latest record of each name, in log order. */
   readonly #context = new Map<string, Message & { readonly seq: Seq }>();
@@ -29,8 +30,8 @@ export class RecentSource {
     this.#deps = deps;
   }
 
-  /** Call with every newly committed message, and with the control records replayed at startup. */
-  applyFinal(entry: Entry): void {
+  apply(_: Message, { entry }: Arrival): void {
+    if (entry === null) return;
     const { body, seq } = entry;
     const key = contextSlotOf(entry, 'catch-up');
     if (key === null) return;

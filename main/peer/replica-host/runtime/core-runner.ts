@@ -4,7 +4,7 @@
  * send, read, apply. The replica is never entered re-entrantly.
  */
 import { runtime } from '#platform/runtime';
-import type { MessageId, PeerId, PeerKey } from '../../../../shared/model.ts';
+import type { MessageId, PeerId, PeerKey, Seq } from '../../../../shared/model.ts';
 import type { Input, KnownPeer, Read, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../../shared/protocol/replica.ts';
 import { type Epoch, EPOCH_ZERO, type Message } from '../../../../shared/protocol/types.ts';
@@ -52,6 +52,20 @@ export class CoreRunner {
   /** Null until the group is known. */
   get replica(): Replica | null {
     return this.#replica;
+  }
+
+  /** 0 until the group is known. */
+  get commitIndex(): Seq {
+    return this.#replica?.inspect().commitIndex ?? 0;
+  }
+
+  /** Whether the replica runs, and is not catching up. */
+  get isCaughtUp(): boolean {
+    return this.#replica?.status().progress === null;
+  }
+
+  pendingMessage(id: MessageId): Message | undefined {
+    return this.#replica?.pendingMessage(id);
   }
 
   /** Every peer that is persisted, or queued to be. */

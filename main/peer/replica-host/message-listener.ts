@@ -1,0 +1,16 @@
+/** The interface of all state that is derived from the log's messages. `ReadyDispatcher` has the list of listeners. */
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+
+/** How far a message has come. It may skip a stage, and may reach a listener in each. */
+export type Arrival = {
+  /** The startup replays the final control records, and every message that is not final. */
+  readonly isReplay: boolean;
+} & (
+  | { readonly stage: 'detached' | 'pending'; readonly entry: null }
+  | { readonly stage: 'final'; readonly entry: Entry }
+);
+
+export interface MessageListener {
+  /** Called after the roster and the directories have applied the message. */
+  readonly apply: (message: Message, arrival: Arrival) => void;
+}
