@@ -85,11 +85,11 @@ import { openSettingsStore, type SettingsStore } from './groups/settings-store.t
 import { SuspendablePeers } from './groups/suspendable-peer.ts';
 import { WindowSession } from './groups/window/window-session.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
-import type { Logger } from './peer/logger.ts';
+import type { Logger } from './util/logger.ts';
 import { SharedTimer } from './peer/network/shared-timer.ts';
 import { openPeer } from './peer/assembly/peer.ts';
 import { ViewClient } from './peer/view/views.ts';
-import { withTimeout } from './peer/with-timeout.ts';
+import { withTimeout } from './util/with-timeout.ts';
 import { accountName } from './platform/account-name.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';
 import { createLogger } from './platform/logger.ts';

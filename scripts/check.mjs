@@ -23,7 +23,7 @@ const checks = /** @type {const} */ ([
   [
     'lint, layers of the peer',
     'oxlint/bin/oxlint',
-    ['-c', '.oxlintrc.layers.json', 'main/peer', 'main/groups'],
+    ['-c', '.oxlintrc.layers.json', 'main/groups', 'main/peer', 'main/util'],
   ],
   ['format', 'oxfmt/bin/oxfmt', ['--check']],
   ['dead code', 'knip/bin/knip.js', []],

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
-import { withTimeout } from '../../main/peer/with-timeout.ts';
+import { withTimeout } from '../../main/util/with-timeout.ts';
 import { say } from '../../scripts/lib/terminal.mjs';
 import { percentilesOf, textOf, timeEach } from '../measure.ts';
 import type { Contender, Send, ReplicaTrio } from './contender.ts';

@@ -3,7 +3,7 @@
  * protocol frames.
  */
 import { connect, type Socket } from 'node:net';
-import { hexOf } from '../../main/peer/bytes.ts';
+import { hexOf } from '../../main/util/bytes.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { LogDatabase } from '../../main/peer/storage/database.ts';

@@ -7,7 +7,7 @@ import type { RendererEvent } from '../../shared/ipc/contract.ts';
 import { EVENTS, REQUEST_NAMES } from '../../shared/ipc/requests.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { answerRequest, type RequestHandlers } from '../groups/window/request-router.ts';
-import type { Logger } from '../peer/logger.ts';
+import type { Logger } from '../util/logger.ts';
 import { PAGE_ORIGIN } from './security/hardening.ts';
 
 /** Registers a handler for every request. Call once, before the renderer loads. */

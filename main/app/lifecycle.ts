@@ -19,7 +19,7 @@ import type { SettingsStore } from '../groups/settings-store.ts';
 import type { AppDiscovery } from '../groups/discovery.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowSession } from '../groups/window/window-session.ts';
-import { withTimeout } from '../peer/with-timeout.ts';
+import { withTimeout } from '../util/with-timeout.ts';
 import type { ViewClient } from '../peer/view/views.ts';
 import type { Notifications } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';

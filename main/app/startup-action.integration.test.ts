@@ -10,7 +10,7 @@ import { readCommandLine } from './command-line.ts';
 import { prefillFrom, runStartupAction } from './startup-action.ts';
 import { openSettingsStore, type SettingsStore } from '../groups/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
-import { FIRST_PROPOSED_PORT } from '../peer/addresses.ts';
+import { FIRST_PROPOSED_PORT } from '../util/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import { createGroupFixture } from '../groups/testing/group-fixture.ts';
 import { FakePeer, ready } from '../groups/testing/fake-peer.ts';

@@ -13,7 +13,7 @@ import { text } from 'node:stream/consumers';
 import type { RelayProbe } from '../../shared/mailbox/status.ts';
 import type { PeerStatus, PendingMessage, Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import type { Logger } from '../peer/logger.ts';
+import type { Logger } from '../util/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
 import type { SubcommandResult } from './commands/subcommand.ts';
 import { mailboxLines } from './terminal/mailbox-lines.ts';

@@ -6,7 +6,7 @@ import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/p
 import { err, ok, type Result } from '../../shared/result.ts';
 import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
-import { parseAddress } from '../peer/addresses.ts';
+import { parseAddress } from '../util/addresses.ts';
 import { parseServerUrls, SERVER_OPTIONS, type ServerOption } from './server-urls.ts';
 import { nameError } from '../peer/replica-host/peer-options.ts';
 import { type PagesOption, parsePages } from './pages.ts';

@@ -6,7 +6,7 @@
 import type { MessageId, PeerError, Seq } from '../../shared/model.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import type { Logger } from '../peer/logger.ts';
+import type { Logger } from '../util/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../peer/replica-host/membership/fork.ts';
 import { type StopMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';

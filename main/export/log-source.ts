@@ -22,7 +22,7 @@ import { type Verdicts, Roster } from '../../shared/record/roster.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { TopicDirectory } from '../../shared/record/topic-directory.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
-import { hexOf } from '../peer/bytes.ts';
+import { hexOf } from '../util/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
 import { forkPointsOf, type GroupIdentity, isChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';

@@ -6,14 +6,14 @@ import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
-import { wallNow } from '../peer/clock.ts';
-import type { Logger } from '../peer/logger.ts';
+import { wallNow } from '../util/clock.ts';
+import type { Logger } from '../util/logger.ts';
 import type {
   InviteRequester,
   LocalDiscovery,
   DiscoveringPeer,
 } from '../peer/network/local-discovery.ts';
-import { FixedWindowLimiter } from '../peer/fixed-window-limiter.ts';
+import { FixedWindowLimiter } from '../util/fixed-window-limiter.ts';
 
 /** How long a group stays visible. */
 const VISIBLE_MS = 15 * 60_000;

@@ -7,7 +7,7 @@ import { groupEndingText } from '../../shared/i18n/endings.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { JoinFailureCause, PeerError, RejectionReason } from '../../shared/model.ts';
 import { err, type Result } from '../../shared/result.ts';
-import { hasDhtAddress } from '../peer/addresses.ts';
+import { hasDhtAddress } from '../util/addresses.ts';
 
 /** The text for a warning from a running peer. */
 export function warningText(error: PeerError): string {

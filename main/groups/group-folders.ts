@@ -3,7 +3,7 @@
  * first, so that a crash leaves neither a listed group with partial data nor an orphaned folder.
  */
 import { files } from '#platform/files';
-import type { Logger } from '../peer/logger.ts';
+import type { Logger } from '../util/logger.ts';
 
 /** The suffix of folders marked for deletion, and of no others. */
 const DELETION_SUFFIX = '.left';

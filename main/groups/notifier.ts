@@ -17,7 +17,7 @@ import { plainOwnText } from '../../shared/markup/plain-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { Correction } from '../../shared/view/changes.ts';
 import { describeListNotification } from '../../shared/view/row-text.ts';
-import { Timeouts } from '../peer/clock.ts';
+import { Timeouts } from '../util/clock.ts';
 
 /** A new message from another member. */
 export interface NotifiableMessage {

@@ -8,8 +8,8 @@ import { files } from '#platform/files';
 import type { Settings } from '../../shared/ipc/contract.ts';
 import { draftTarget } from '../../shared/ipc/schemas.ts';
 import type { PeerError } from '../../shared/model.ts';
-import type { Logger } from '../peer/logger.ts';
-import { readStateFile, setAsidePaths, type StateFile } from '../peer/state-file.ts';
+import type { Logger } from '../util/logger.ts';
+import { readStateFile, setAsidePaths, type StateFile } from '../util/state-file.ts';
 import {
   bookmarkSchema,
   earlySchema,

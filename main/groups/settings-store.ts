@@ -8,9 +8,9 @@ import type { DraftTarget, GroupRef, Settings, InviteReach } from '../../shared/
 import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../shared/model.ts';
 import type { StoredMute } from '../../shared/mute.ts';
-import { isDeepEqual } from '../peer/deep-equal.ts';
-import type { Logger } from '../peer/logger.ts';
-import { Alarm } from '../peer/clock.ts';
+import { isDeepEqual } from '../util/deep-equal.ts';
+import type { Logger } from '../util/logger.ts';
+import { Alarm } from '../util/clock.ts';
 import { DamageReports } from './damage-reports.ts';
 import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';

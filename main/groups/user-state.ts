@@ -7,7 +7,7 @@ import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts
 import { lazy } from '../../shared/lazy.ts';
 import type { PeerStatus } from '../../shared/model.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
-import { withTimeout } from '../peer/with-timeout.ts';
+import { withTimeout } from '../util/with-timeout.ts';
 import type { DeviceHostDeps } from './devices/device-host-deps.ts';
 import { OwnDevices } from './devices/own-devices.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';

@@ -10,7 +10,7 @@ import { type LabAction, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
 import type { TraceEvent, CheckerVerdict, ReportedTraceEvent } from '../../shared/trace/events.ts';
 import { LineSplitter } from '../cli/line-splitter.ts';
-import { monotonicNow } from '../peer/clock.ts';
+import { monotonicNow } from '../util/clock.ts';
 import {
   type ObservedFinal,
   HistoryChecker,

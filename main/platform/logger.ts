@@ -6,7 +6,7 @@
  * rate-limited, strings are truncated, and control characters are escaped.
  */
 import { writeSync } from 'node:fs';
-import type { LogFields, Logger } from '../peer/logger.ts';
+import type { LogFields, Logger } from '../util/logger.ts';
 
 /** Lines a minute for one event. Further ones are counted, and summarised at the end of the minute. */
 const LINES_A_MINUTE = 100;

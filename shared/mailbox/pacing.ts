@@ -1,4 +1,5 @@
 /** Decides when a due post goes out: batching, pauses between letters, and backoff after a failure. All times are monotonic. */
+import { backoffMs } from '../backoff.ts';
 import { HOUR_MS } from '../durations.ts';
 
 /** Records that are written within this time share a letter. */
@@ -93,7 +94,7 @@ export class Pacing {
 
   failed(task: MailTask, now: number): void {
     const failures = this.#retries.get(task)?.failures ?? 0;
-    const at = now + Math.min(IDLE_MS, RETRY_MS * 2 ** failures);
+    const at = now + backoffMs(failures, RETRY_MS, IDLE_MS);
     this.#retries.set(task, { at, failures: failures + 1 });
   }
 }

@@ -4,7 +4,7 @@
  *
  * One JSON value per line: the header, then a snapshot for each of its groups. At startup only the one to be shown is parsed.
  */
-import { bytesOfHex, hexOf } from '../../main/peer/bytes.ts';
+import { bytesOfHex, hexOf } from '../../main/util/bytes.ts';
 import type { AppView, GroupRef, GroupSnapshot } from '../../shared/ipc/contract.ts';
 
 export const LAST_SCREEN_FILE = 'last-screen';

@@ -3,7 +3,7 @@
  * signed validly, as a member could.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { concatBytes } from '../../../main/peer/bytes.ts';
+import { concatBytes } from '../../../main/util/bytes.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
 import { founder, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
 import {

@@ -1,5 +1,5 @@
 /** Fuzzes the parsers of invite links and addresses. Accepted input must round-trip. */
-import { formatAddress, parseAddress, parseAddressList } from '../../../main/peer/addresses.ts';
+import { formatAddress, parseAddress, parseAddressList } from '../../../main/util/addresses.ts';
 import { formatInvite, INVITE_SEEDS_MAX, parseInvite } from '../../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../../main/peer/keys/testing/groups.ts';
 import {

@@ -1,6 +1,6 @@
 /** Fuzzes the reader of sealed blobs: a part as a server may alter it, and its plaintext as a member may seal it. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { concatBytes } from '../../../main/peer/bytes.ts';
+import { concatBytes } from '../../../main/util/bytes.ts';
 import { openPart } from '../../../main/peer/mailbox/file-servers/sealed-blob.ts';
 import { chainHash } from '../../../main/peer/record/verification.ts';
 import { isHashChain } from '../../../shared/mailbox/entry-buffer.ts';

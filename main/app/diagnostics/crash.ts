@@ -5,7 +5,7 @@
  */
 import { app, dialog } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 
 /** Exit code after a bug, distinct from the one for user errors. */
 const BUG_EXIT_CODE = 70;

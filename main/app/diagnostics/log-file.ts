@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import { retryWhileBusySync } from '../../platform/fs/retry-busy.ts';
 import { createLogger, isLogLevel, LOG_LEVELS } from '../../platform/logger.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 
 /** Size at which the log is rotated, bytes. Both files together stay below one megabyte. */
 const LOG_BYTES_MAX = 480 * 1024;

@@ -13,7 +13,7 @@ import { isRecording, serializeRecording } from '../../../shared/trace/recording
 import { language, t } from '../../../shared/i18n/texts.ts';
 import { decodeLabAction } from '../../../shared/ipc/lab-action.ts';
 import { Lab, LAB_IDS, type StartProcess } from '../../lab/lab.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { askPath, writeTo } from '../files/save-dialog.ts';
 import { recordTrace, type TraceSource } from './trace-recording.ts';
 import { confineRenderer, pagePreferences, INSPECTOR_URL } from '../security/hardening.ts';

@@ -6,7 +6,7 @@ import type { PeerId } from '../../../shared/model.ts';
 import type { TraceEvent, ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { TraceCollector } from '../../../shared/trace/collector.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { monotonicNow } from '../../peer/clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 
 /** A source of trace events. */
 export interface TraceSource {

@@ -21,7 +21,7 @@ import {
 } from 'electron';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { externalLink, redactUrl, pageFile } from './url-allowlist.ts';
 import { trackUserActivation, takeClick, takePress } from './user-activation.ts';
 import { serveAttachment, type FindFile } from '../files/file-protocol.ts';

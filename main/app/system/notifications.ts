@@ -3,7 +3,7 @@ import { Notification } from 'electron';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { DesktopNotification } from '../../groups/notifier.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 
 /** Click handler: opens the group, and the message if the notification is about a single one. */
 type Open = (group: GroupRef, message: MessageId | null) => void;

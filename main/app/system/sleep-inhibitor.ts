@@ -7,7 +7,7 @@
  * `cat`, which exits when its stdin closes: when the lock is released, or when this process ends for any reason.
  */
 import { spawn } from 'node:child_process';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 
 /** Releases the delay lock. */
 export type ReleaseSleepLock = () => void;

@@ -2,7 +2,7 @@
  * Suspends all peers before the computer sleeps and resumes them when it wakes. It follows the system's power events,
  * and recovers from an announced sleep that never happens.
  */
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { ReleaseSleepLock } from './sleep-inhibitor.ts';
 import type { SuspendablePeers } from '../../groups/suspendable-peer.ts';
 

@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { app } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { AppCommandLine } from '../command-line.ts';
 
 const withoutWindow = '--hidden';

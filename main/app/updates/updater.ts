@@ -1,6 +1,6 @@
 /** Configures electron-updater. */
 import updates from 'electron-updater';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { UpdaterRequests } from './updater-requests.ts';
 import type { Updater } from './updates.ts';
 

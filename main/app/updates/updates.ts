@@ -6,7 +6,7 @@ import type { AppUpdater } from 'electron-updater';
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 
 /** Delay of the first check, so that it does not slow the startup. */
 const FIRST_MS = 10_000;

@@ -1,6 +1,6 @@
 /** Reloads a crashed renderer. No state is lost, because the peers run in the main process. */
 import type { BrowserWindow } from 'electron';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 
 /** A renderer that crashes more often than this in a minute is not reloaded again. */
 const RELOADS_MAX = 3;

@@ -5,7 +5,7 @@
 import { app, BrowserWindow, clipboard, Menu, nativeImage, nativeTheme, screen } from 'electron';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { contextMenu } from './context-menu.ts';
 import type { SettingsStore } from '../../groups/settings-store.ts';
 import { sendEvent } from '../ipc-server.ts';

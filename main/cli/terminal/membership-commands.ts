@@ -2,7 +2,7 @@
 import { HOUR_MS } from '../../../shared/durations.ts';
 import type { InviteView, MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
-import { isLoopbackHost, parseAddressList } from '../../peer/addresses.ts';
+import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { errorLine, type Lines, report, type SlashCommandTable, usageError } from './command.ts';

@@ -5,7 +5,7 @@
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { base64UrlOf, bytesOfBase64Url, bytesOfHex, concatBytes, hexOf } from '../../peer/bytes.ts';
+import { base64UrlOf, bytesOfBase64Url, bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import {
   createIdentity,
   identityFromPrivateKey,

@@ -2,8 +2,8 @@
 import * as v from 'valibot';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
-import { JsonDocument } from '../../peer/json-document.ts';
-import type { Logger } from '../../peer/logger.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { choicesSchema, NO_CHOICES } from './choices.ts';
 import { DEVICES_FILE } from './device-host-deps.ts';

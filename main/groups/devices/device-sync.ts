@@ -1,6 +1,6 @@
 /** Multi-device sync: handles the other devices' notes in every shared group, and reconciles after each change. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { Alarm } from '../../peer/clock.ts';
+import { Alarm } from '../../util/clock.ts';
 import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import { addOffers, advanceOffers } from './offered-groups.ts';

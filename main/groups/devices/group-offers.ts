@@ -5,7 +5,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { rankedForDelivery, personCountOf } from '../user/open-group-snapshot.ts';
 import { invitedDevicesIn } from './device-list.ts';

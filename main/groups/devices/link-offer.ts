@@ -10,7 +10,7 @@ import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../shared/ip
 import type { PeerError, PeerKey } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { Alarm, wallNow } from '../../peer/clock.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import { formatInvite, readInvite } from '../../peer/keys/invite.ts';
 import { rejectionText, notReady } from '../error-text.ts';
 import {

@@ -8,14 +8,14 @@ import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
 import type { PeerError, PeerKey } from '../../../shared/model.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { Alarm, wallNow } from '../../peer/clock.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import {
   formatInvite,
   type ParsedInviteLink,
   parseDeviceLink,
   parseInvite,
 } from '../../peer/keys/invite.ts';
-import { hasDhtAddress } from '../../peer/addresses.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
 import { rejectionText } from '../error-text.ts';
 import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';

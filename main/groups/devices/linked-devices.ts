@@ -4,7 +4,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { ALL_INTERFACES } from '../opening/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';

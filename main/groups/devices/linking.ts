@@ -6,7 +6,7 @@ import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
 import { addOffers } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';

@@ -9,8 +9,8 @@ import type { Answer, Handlers, Args, DEVICE_REQUESTS } from '../../../shared/ip
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
-import { wallNow } from '../../peer/clock.ts';
-import { withTimeout } from '../../peer/with-timeout.ts';
+import { wallNow } from '../../util/clock.ts';
+import { withTimeout } from '../../util/with-timeout.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SuspendablePeers } from '../suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';

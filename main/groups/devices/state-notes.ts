@@ -3,8 +3,8 @@
  * every member's disk, so read marks are written only when this device sleeps or quits, or after hours.
  */
 import type { PeerKey } from '../../../shared/model.ts';
-import { wallNow } from '../../peer/clock.ts';
-import { isDeepEqual } from '../../peer/deep-equal.ts';
+import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../user/note-bus.ts';
 import { type Choices, mergeChoices, storedMuteOf, withLocalChoices } from './choices.ts';

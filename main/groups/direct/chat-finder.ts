@@ -2,7 +2,7 @@
 import { currentDevicesOf, partnerOf } from '../../../shared/direct.ts';
 import { isCurrentMember, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
-import { bytesOfBase64Url, hexOf } from '../../peer/bytes.ts';
+import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
 import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';
 import type { GroupManager } from '../group-manager.ts';

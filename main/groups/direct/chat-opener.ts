@@ -7,7 +7,7 @@ import type { PeerError, PeerStatus, PersonKey } from '../../../shared/model.ts'
 import { personKeyOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import { ok, type Result } from '../../../shared/result.ts';
-import { bytesOfHex } from '../../peer/bytes.ts';
+import { bytesOfHex } from '../../util/bytes.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';

@@ -5,8 +5,8 @@
 import { currentDevicesOf } from '../../../shared/direct.ts';
 import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
-import { wallNow } from '../../peer/clock.ts';
-import type { Logger } from '../../peer/logger.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { Logger } from '../../util/logger.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';

@@ -3,7 +3,7 @@
  * invitation nor admit the addressee, so it gets a push notification through its subscription in the group that both people are in.
  */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
-import { monotonicNow } from '../../peer/clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { SettingsStore } from '../settings-store.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';

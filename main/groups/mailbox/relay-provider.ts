@@ -1,7 +1,7 @@
 /** The process's one relay pool, created on first use, and the relays that an admin's app picks from. */
 import { lazy } from '../../../shared/lazy.ts';
 import type { RelayProbe } from '../../../shared/mailbox/status.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { chooseWorkingRelays } from '../../peer/mailbox/choose-relays.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
 import type { MailboxOptions } from '../../peer/replica-host/peer-options.ts';

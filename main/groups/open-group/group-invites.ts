@@ -6,7 +6,7 @@ import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
 export interface GroupInvitesDeps {

@@ -8,7 +8,7 @@ import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
 import type { PeerError, PeerId, PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { forkDecisionOf, type ForkRequest } from '../../peer/replica-host/membership/fork.ts';
 import type { SessionHooks } from '../../peer/replica-host/peer-options.ts';
 import { randomJoinerId } from '../../peer/replica-host/membership/ids.ts';

@@ -3,8 +3,8 @@ import { type JoiningPhase, leadsToWrongHost } from '../../../shared/ipc/contrac
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
 import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { hasDhtAddress } from '../../peer/addresses.ts';
-import { isDeepEqual } from '../../peer/deep-equal.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';
 import { inviteSummary, type OpenParams } from './opening.ts';
 

@@ -1,5 +1,5 @@
 /** How a peer reaches its group: by seed addresses, an invite link or a device link. */
-import { hexOf } from '../../peer/bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { parseDeviceLink, parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import type { PeerOptions } from '../../peer/replica-host/peer-options.ts';
 import type { StoredJoin } from '../settings-schema.ts';

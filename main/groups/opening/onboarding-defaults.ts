@@ -2,7 +2,7 @@
 import { network } from '#platform/network';
 import type { NewIdentity } from '../../../shared/ipc/contract.ts';
 import type { GroupSettings } from '../settings-schema.ts';
-import { FIRST_PROPOSED_PORT } from '../../peer/addresses.ts';
+import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 
 /** Form values that are known before the user types. */
 export interface Prefill extends Partial<NewIdentity> {

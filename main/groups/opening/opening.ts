@@ -10,7 +10,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasDeviceInvite } from '../../../shared/invites/link.ts';
-import { hasDhtAddress } from '../../peer/addresses.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
 import type { ForkRequest } from '../../peer/replica-host/membership/fork.ts';
 import type { GroupSettings, StoredJoin } from '../settings-schema.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../peer/replica-host/membership/ids.ts';

@@ -1,7 +1,7 @@
 /** Stores a group in the settings once it has opened. */
 import type { PeerProfile } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { SessionContext } from '../session/session-context.ts';
 import type { PeerReadyEvent } from './attempt.ts';

@@ -6,7 +6,7 @@ import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import type { GroupArgs, OverviewStateHandlers } from '../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import type { GroupChange } from '../settings-store.ts';
 import type { SessionContext } from '../session/session-context.ts';

@@ -8,7 +8,7 @@ import {
   type PendingMessageRow,
 } from '../../../shared/view/changes.ts';
 import { messageSummaryOf } from '../../../shared/view/row-text.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { UnreadTracker, UnreadTrackerDeps } from './unread-tracker.ts';
 
 /** While the peer catches up, a message older than this counts as missed. */

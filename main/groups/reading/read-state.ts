@@ -5,7 +5,7 @@
 import type { GroupArgs, ReadStateHandlers } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { GroupSettings } from '../settings-schema.ts';
-import { isDeepEqual } from '../../peer/deep-equal.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SentElsewhere } from '../../peer/view/view-messages.ts';
 import type { SessionContext } from '../session/session-context.ts';
 

@@ -3,7 +3,7 @@ import type { Unread } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PendingMessage, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { PendingMessageRow } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
-import { Alarm } from '../../peer/clock.ts';
+import { Alarm } from '../../util/clock.ts';
 import type { SentElsewhere } from '../../peer/view/view-messages.ts';
 import type { View } from '../../peer/view/views.ts';
 

@@ -7,7 +7,7 @@ import {
   isCurrentMember,
   isInviteUsable,
 } from '../../../shared/model.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 

@@ -4,8 +4,8 @@ import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../shared/ipc/r
 import type { PeerError } from '../../../shared/model.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { ok, type Result } from '../../../shared/result.ts';
-import { hexOf } from '../../peer/bytes.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
 import type { OwnDevices } from '../devices/own-devices.ts';

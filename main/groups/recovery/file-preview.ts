@@ -4,7 +4,7 @@ import type { RecoveryPreview } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
-import { hasDhtAddress } from '../../peer/addresses.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
 import { notReady } from '../error-text.ts';
 import {
   openRecoveryFile,

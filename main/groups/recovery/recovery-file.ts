@@ -17,7 +17,7 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { concatBytes, hexOf } from '../../peer/bytes.ts';
+import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { secureRandomBytes, sha256 } from '../../peer/keys/identity.ts';
 import { SCRYPT_EFFORT } from '../../peer/keys/join-code.ts';
 import { openWithKey, sealWithKey } from '../../peer/mailbox/envelope.ts';

@@ -1,7 +1,7 @@
 /** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds no secret. */
 import * as v from 'valibot';
-import { JsonDocument } from '../../peer/json-document.ts';
-import type { Logger } from '../../peer/logger.ts';
+import { JsonDocument } from '../../util/json-document.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings-store.ts';
 
 const covered = v.object({

@@ -1,7 +1,7 @@
 /** Passes the events of one group's conversation to the windows and the notifier. */
 import { t } from '../../../shared/i18n/texts.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { ConversationListener } from '../conversation.ts';
 import { newestMessageOf } from '../group-card.ts';
 import type { NotifiableMessage, Notifier } from '../notifier.ts';

@@ -1,6 +1,6 @@
 /** The two colours of a direct chat. This device stores them outside the log, so that they are known before the chat opens. */
 import type { ChatColours } from '../../../shared/ipc/contract.ts';
-import { isDeepEqual } from '../../peer/deep-equal.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SessionContext } from './session-context.ts';
 
 export class DirectChatColours {

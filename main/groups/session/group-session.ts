@@ -10,8 +10,8 @@ import type {
 import type { GroupArgs, GroupHandlers } from '../../../shared/ipc/requests.ts';
 import { isLive, type PeerError, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
-import { wallNow } from '../../peer/clock.ts';
-import type { Logger } from '../../peer/logger.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { ViewClient } from '../../peer/view/views.ts';
 import { ClockOffsets } from './clock-offsets.ts';
 import { EMPTY_CONVERSATION_VIEW } from '../conversation.ts';

@@ -2,8 +2,8 @@
 import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
-import { bytesOfHex } from '../../peer/bytes.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { bytesOfHex } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { ClockOffsets } from './clock-offsets.ts';
 import { Conversation, type ConversationDeps } from '../conversation.ts';
 import { ownMemberOf } from '../group-card.ts';

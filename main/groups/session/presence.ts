@@ -20,7 +20,7 @@ import {
 } from '../../../shared/protocol/pending-reads.ts';
 import type { EphemeralFrame, TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { wallNow } from '../../peer/clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { LastKnownMember } from '../settings-schema.ts';
 import type { SessionContext } from './session-context.ts';
 

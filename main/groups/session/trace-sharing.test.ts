@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
-import { monotonicNow } from '../../peer/clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 import type { PeerTraceListener } from '../../peer/replica-host/runtime/tracer.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { TraceSharing } from './trace-sharing.ts';

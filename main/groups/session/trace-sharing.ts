@@ -7,7 +7,7 @@ import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { parseNodeTraceEvents } from '../../../shared/trace/recording.ts';
-import { monotonicNow } from '../../peer/clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { PeerTraceListener } from '../../peer/replica-host/runtime/tracer.ts';
 

@@ -3,7 +3,7 @@ import type * as v from 'valibot';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/notes/notes.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from './open-group-snapshot.ts';

@@ -1,6 +1,6 @@
 /** A service whose code is loaded when it is first needed, so that it does not delay the start. */
 import type { Answer, Handlers, Args, RequestName } from '../../../shared/ipc/requests.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 
 /** The handlers of a request table, each of which loads the service first. */
 export type Forwarded<Table> = {

@@ -1,6 +1,6 @@
 /** A reconciliation loop: runs commands one at a time, and after each a reconciliation that moves the actual state towards the desired one. */
-import type { Logger } from '../../peer/logger.ts';
-import { withTimeout } from '../../peer/with-timeout.ts';
+import type { Logger } from '../../util/logger.ts';
+import { withTimeout } from '../../util/with-timeout.ts';
 
 export interface ReconcilerDeps {
   /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. */

@@ -6,7 +6,7 @@
  */
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { PendingMessage } from '../../../shared/model.ts';
-import { Alarm, monotonicNow } from '../../peer/clock.ts';
+import { Alarm, monotonicNow } from '../../util/clock.ts';
 
 /** One frame at 60 Hz. */
 export const FRAME_MS = 16;

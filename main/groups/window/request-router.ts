@@ -8,7 +8,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import * as ipc from '../../../shared/ipc/requests.ts';
 import type { Handlers, HandlersInGroup, RequestName } from '../../../shared/ipc/requests.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';

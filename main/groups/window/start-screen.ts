@@ -12,8 +12,8 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { FIRST_PROPOSED_PORT } from '../../peer/addresses.ts';
-import { hexOf } from '../../peer/bytes.ts';
+import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';

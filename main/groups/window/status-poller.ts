@@ -1,6 +1,6 @@
 /** Refreshes the status on screen: periodically, and shortly after new entries, which change counts without an event. */
 import type { SharedTimer } from '../../peer/network/shared-timer.ts';
-import { Alarm } from '../../peer/clock.ts';
+import { Alarm } from '../../util/clock.ts';
 
 /** Delay between new entries and the refresh. */
 const SOON_MS = 50;

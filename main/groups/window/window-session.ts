@@ -14,7 +14,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { Answer, Handlers, Args, WINDOW_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
-import { Alarm, wallNow } from '../../peer/clock.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import type { SharedTimer } from '../../peer/network/shared-timer.ts';
 import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forward-file.ts';

@@ -5,7 +5,7 @@ import { recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';
 import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
 import { rejoinWithNewId } from '../replica-host/membership/rejoin.ts';
-import { withTimeout } from '../with-timeout.ts';
+import { withTimeout } from '../../util/with-timeout.ts';
 import type { FeatureParts } from './parts.ts';
 
 /** How long a graceful leave waits for the group; closing gets the rest of three seconds. */

@@ -9,9 +9,9 @@ import { crypto } from '#platform/crypto';
 import { files, type TemporaryCopies } from '#platform/files';
 import { runtime, type Timer } from '#platform/runtime';
 import { fileDigest, FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
-import { concatBytes, hexOf } from '../bytes.ts';
+import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import { fileErrorCode } from '../file-error.ts';
+import { fileErrorCode } from '../../util/file-error.ts';
 import { FileImport } from './import.ts';
 import {
   allChunks,

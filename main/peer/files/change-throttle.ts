@@ -1,5 +1,5 @@
 /** Coalesces the changes to files, so that a transfer is reported a few times per second and not per chunk. */
-import { Alarm } from '../clock.ts';
+import { Alarm } from '../../util/clock.ts';
 
 const INTERVAL_MS = 250;
 

@@ -2,7 +2,7 @@
  * The disk quota for the files of all groups together. To make space it evicts the least recently used files, but only
  * those that other peers keep.
  */
-import { monotonicNow } from '../clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 
 export const GIGABYTE = 1_000_000_000;
 export const DEFAULT_QUOTA_BYTES = 10 * GIGABYTE;

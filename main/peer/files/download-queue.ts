@@ -3,7 +3,7 @@
  * a peer has sent its manifest, because any member can write a record for a file that does not exist.
  */
 import type { Timer } from '#platform/runtime';
-import { wallNow } from '../clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { FileExchange } from './exchange.ts';
 import { isManifestOf } from './integrity.ts';
 import { type KnownFile, largest } from './known-file.ts';

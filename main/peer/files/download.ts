@@ -18,7 +18,7 @@ import {
   fileChunkCount,
 } from '../../../shared/files/chunks.ts';
 import type { PeerId } from '../../../shared/model.ts';
-import { monotonicNow } from '../clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 import { type KnownFile, largest } from './known-file.ts';
 import type { BlobPresence, BlobStore, BlobWriteResult } from './blob-store.ts';
 

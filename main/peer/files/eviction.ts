@@ -1,7 +1,7 @@
 /** Which of a group's files the disk quota may evict, and which peers must confirm a replica first. */
 import { replicasBefore } from '../../../shared/files/replica-placement.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
-import { wallNow } from '../clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { BlobStore } from './blob-store.ts';
 import type { EvictionCandidate } from './disk-quota.ts';

@@ -10,7 +10,7 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { type SignatureCheck, payloadOf } from '../../../shared/record/payload.ts';
 import { FILE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
-import { wallNow } from '../clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import { KnownFile } from './known-file.ts';
 
 const AUTO_DOWNLOAD_BYTES_MAX = 100 * 1024 * 1024;

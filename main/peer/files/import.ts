@@ -1,7 +1,7 @@
 /** Imports a local file into the blob store, hashing its chunks as they are written. */
 import type { OpenFile } from '#platform/files';
 import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
-import { concatBytes } from '../bytes.ts';
+import { concatBytes } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
 
 /** How the blob store commits or discards an import. */

@@ -9,9 +9,9 @@ import {
   fileChunkCount,
 } from '../../../shared/files/chunks.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import { fileErrorCode } from '../file-error.ts';
+import { fileErrorCode } from '../../util/file-error.ts';
 
 /** A file's size and its concatenated chunk digests. */
 export interface Manifest {

@@ -6,7 +6,7 @@
 import { chunkBitmapOf, type FileFrame } from '../../../shared/files/frames.ts';
 import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 import type { PeerId } from '../../../shared/model.ts';
-import { monotonicNow } from '../clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 import type { BlobStore } from './blob-store.ts';
 
 /** Interval between interim HAVEs. */

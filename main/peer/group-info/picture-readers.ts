@@ -4,7 +4,7 @@ import { fileDigest } from '../../../shared/files/chunks.ts';
 import { PICTURE_BYTES_MAX } from '../../../shared/group-info/limits.ts';
 import type { PictureFile } from '../../../shared/group-info/records.ts';
 import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import type { CompleteFile } from '../files/complete-file.ts';
 import { BLOB_FOLDER } from '../files/file-sharing.ts';
 import { readChunkAt } from '../files/integrity.ts';

@@ -7,7 +7,7 @@ import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { ALIAS_TAG_BYTES } from '../../../shared/record/direct.ts';
-import { bytesOfHex, concatBytes } from '../bytes.ts';
+import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { hmac, type Identity, verifySignature } from './identity.ts';
 
 /** The statement that `device`, a key in the group `origin`, belongs to `person` in the direct chat `chat`. Both origins are hex. */

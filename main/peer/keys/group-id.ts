@@ -12,7 +12,7 @@ import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
-import { bytesOfHex, concatBytes } from '../bytes.ts';
+import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { DIGEST_BYTES, GROUP_ID_BYTES, secureRandomBytes, sha256 } from './identity.ts';
 
 /** Random salt in a group id, since one founder may create several groups. */

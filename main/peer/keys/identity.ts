@@ -4,7 +4,7 @@ import { PEER_KEY, type PeerKey } from '../../../shared/model.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
-import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 
 /** Length of a SHA-256 digest and of an HMAC over it, bytes. */
 export const DIGEST_BYTES = 32;

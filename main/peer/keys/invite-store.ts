@@ -4,8 +4,8 @@
  */
 import { files } from '#platform/files';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { hexOf } from '../bytes.ts';
-import { fileErrorCode } from '../file-error.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { fileErrorCode } from '../../util/file-error.ts';
 import { formatInvite, type ParsedInviteLink, readInvite } from './invite.ts';
 
 /** An invite without seed addresses. */

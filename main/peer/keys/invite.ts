@@ -25,7 +25,7 @@ import {
 } from '../../../shared/record/membership.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
-import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../bytes.ts';
+import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../../util/bytes.ts';
 import {
   formatAddress,
   hasDhtAddress,
@@ -33,7 +33,7 @@ import {
   parseAddress,
   parseAddressList,
   type SeedAddress,
-} from '../addresses.ts';
+} from '../../util/addresses.ts';
 import {
   createIdentity,
   hmac,

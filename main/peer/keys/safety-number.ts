@@ -5,7 +5,7 @@
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 import type { SafetyNumber, MemberView } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from './identity.ts';
 
 /** 99 bits in either form: finding another group with the same number is infeasible. */

@@ -8,7 +8,7 @@ import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { BROWSERS_FORBIDDEN } from '../replica-host/runtime/refusal-handler.ts';
-import { monotonicNow, wallNow } from '../clock.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';

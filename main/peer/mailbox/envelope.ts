@@ -15,7 +15,7 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { bytesOfHex, concatBytes } from '../bytes.ts';
+import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { MailIdentity } from './mail-identity.ts';
 import { ITEM_BYTES_MAX } from '../network/nostr-relays.ts';

@@ -8,7 +8,7 @@ import { assert } from '../../../shared/assert.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
-import { concatBytes, hexOf } from '../bytes.ts';
+import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { type Identity, secureRandomBytes, verifySignature } from '../keys/identity.ts';
 import type { OpenedEnvelope } from './envelope.ts';
 import type { RelayItem } from '../network/nostr-relays.ts';

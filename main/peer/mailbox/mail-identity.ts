@@ -4,7 +4,7 @@ import { schnorr } from '@noble/curves/secp256k1.js';
 import type { Member } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { type MailKeys, mailKeysSignedBytes } from '../../../shared/record/mailbox.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
 
 export interface MailIdentity {

@@ -9,7 +9,7 @@ import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import type { MailTask } from '../../../shared/mailbox/pacing.ts';
 import type { Job, RelayView } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { Alarm, monotonicNow } from '../clock.ts';
+import { Alarm, monotonicNow } from '../../util/clock.ts';
 import { envelopeCapacity, type Sealer } from './envelope.ts';
 import type { BlobService } from './file-servers/blob-service.ts';
 import { fragmentsOf } from './fragments.ts';

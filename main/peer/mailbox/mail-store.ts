@@ -20,10 +20,10 @@ import {
   type MailState,
 } from '../../../shared/mailbox/state.ts';
 import { type InviteKey, type PeerError, type PeerKey, type Seq } from '../../../shared/model.ts';
-import { hexOf } from '../bytes.ts';
-import { wallNow } from '../clock.ts';
-import type { Logger } from '../logger.ts';
-import { readLargeStateFile, type StateFile } from '../state-file.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { Logger } from '../../util/logger.ts';
+import { readLargeStateFile, type StateFile } from '../../util/state-file.ts';
 import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
 
 const FILE = 'mailbox.json';

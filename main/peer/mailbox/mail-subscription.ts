@@ -3,7 +3,7 @@ import type { WatchedKeys } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { isRelayOut } from '../../../shared/mailbox/status.ts';
-import { wallNow } from '../clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import { now } from './now.ts';
 import type { RelayItem, Relays, RelaySubscription } from '../network/nostr-relays.ts';
 

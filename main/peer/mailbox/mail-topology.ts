@@ -5,7 +5,7 @@ import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
 import type { GroupView } from '../../../shared/mailbox/state.ts';
 import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
-import { wallNow } from '../clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
 import type { Directories } from '../replica-host/directories.ts';

@@ -1,6 +1,6 @@
 /** Combines two transports: `near` (TCP) dials hosts, and `far` (the DHT) dials DHT keys. */
 import { ok } from '../../../shared/result.ts';
-import { dhtKeyOf, joinAddresses } from '../addresses.ts';
+import { dhtKeyOf, joinAddresses } from '../../util/addresses.ts';
 import type { Transport } from './transport.ts';
 
 /** Listens on both. The advertised list has the addresses of `near` first. */

@@ -6,7 +6,7 @@
  * connections are not affected.
  */
 import { TokenBucket } from '../../../shared/token-bucket.ts';
-import { isIPv6 } from '../ip.ts';
+import { isIPv6 } from '../../util/ip.ts';
 import {
   TOKENS_RESERVED_FOR_KNOWN,
   KNOWN_AFTER_MS,

@@ -14,7 +14,7 @@ import {
   CONFIRM_FRAME,
 } from './connection/handshake.ts';
 import { err, ok } from '../../../shared/result.ts';
-import { formatAddress } from '../addresses.ts';
+import { formatAddress } from '../../util/addresses.ts';
 import { createGroup } from '../keys/group-id.ts';
 import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';

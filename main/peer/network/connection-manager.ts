@@ -19,7 +19,13 @@ import {
 } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { type Address, bareHost, dhtKeyOf, formatAddress, parseAddressList } from '../addresses.ts';
+import {
+  type Address,
+  bareHost,
+  dhtKeyOf,
+  formatAddress,
+  parseAddressList,
+} from '../../util/addresses.ts';
 import {
   OutboundConnections,
   type EstablishedConnection,

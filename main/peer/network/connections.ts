@@ -11,7 +11,7 @@ import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
 import type { AttachEndpoint } from './pages/group-endpoint.ts';

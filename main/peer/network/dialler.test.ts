@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
-import { dhtAddress, formatAddress, type SeedAddress } from '../addresses.ts';
+import { dhtAddress, formatAddress, type SeedAddress } from '../../util/addresses.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import {
   REDIAL_AWAY_EACH_MS,

@@ -4,6 +4,7 @@
  * to minutes. It opens no sockets; its owner reports how each attempt ended.
  */
 import type { Timer } from '#platform/runtime';
+import { backoffMs } from '../../../shared/backoff.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
 import {
   type Address,
@@ -11,7 +12,7 @@ import {
   formatAddress,
   parseAddressList,
   type SeedAddress,
-} from '../addresses.ts';
+} from '../../util/addresses.ts';
 import {
   REDIAL_AWAY_EACH_MS,
   REDIAL_AWAY_MAX_MS,
@@ -234,7 +235,7 @@ export class Dialler {
       : [REDIAL_FIRST_MS, REDIAL_MAX_MS];
     const away = this.#offlineDelayMs(state);
     state.isResting = away > longest;
-    const most = state.isResting ? away : Math.min(longest, first * 2 ** rounds);
+    const most = state.isResting ? away : backoffMs(rounds, first, longest);
     const wait = most * (0.5 + this.#owner.random() / 2);
     state.awayMs += wait;
     return wait;

@@ -4,7 +4,7 @@
  */
 import type { Timer } from '#platform/runtime';
 import type { PeerId } from '../../../shared/protocol/types.ts';
-import type { Address } from '../addresses.ts';
+import type { Address } from '../../util/addresses.ts';
 import { STABLE_CONNECTION_MS, LIVENESS_CHECK_MS } from './limits.ts';
 
 /** Redials before giving up: a dying process may still accept connections for a moment. */

@@ -2,7 +2,7 @@
  * Discovery in the local network: members find each other's addresses, and a group can be made visible so that people nearby
  * can ask to join. On Node it uses mDNS.
  */
-import type { Address } from '../addresses.ts';
+import type { Address } from '../../util/addresses.ts';
 
 /** A peer of this process that looks for other members of its group. */
 export interface DiscoveringPeer {

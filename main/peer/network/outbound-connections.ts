@@ -15,7 +15,7 @@ import {
   parseAddress,
   parseAddressList,
   type SeedAddress,
-} from '../addresses.ts';
+} from '../../util/addresses.ts';
 import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
 import type { Connection, ConnectionEnd } from './connection/connection.ts';
 import { Dialler, type DialTarget } from './dialler.ts';

@@ -3,7 +3,7 @@
  * served in one, aligned with the heartbeats of idle groups.
  */
 import type { Timer } from '#platform/runtime';
-import { monotonicNow } from '../clock.ts';
+import { monotonicNow } from '../../util/clock.ts';
 
 /** Calls its listeners in turn whenever the monotonic clock reaches a multiple of the interval. */
 export class SharedTimer {

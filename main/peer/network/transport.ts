@@ -4,7 +4,7 @@
  */
 import type { PeerId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
-import type { Address } from '../addresses.ts';
+import type { Address } from '../../util/addresses.ts';
 import type { ByteStream, SystemError } from './byte-stream.ts';
 import type { LimiterSlot } from './connection-limiter.ts';
 

@@ -6,7 +6,7 @@
  */
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import type { PeerKey } from '../../../shared/model.ts';
-import { bytesOfHex, concatBytes, hexOf } from '../bytes.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import type { Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 

@@ -1,7 +1,7 @@
 /** The acceptance suite of `Crypto`: published test vectors, and the Ed25519 edge cases on which all peers must agree. */
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { bytesOfHex, hexOf } from '../bytes.ts';
+import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import type { Crypto } from './crypto.ts';
 import { ED25519_EDGE_CASES } from './testing/ed25519-edge-cases.ts';
 

@@ -4,8 +4,8 @@
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { concatBytes } from '../bytes.ts';
-import type { Address } from '../addresses.ts';
+import { concatBytes } from '../../util/bytes.ts';
+import type { Address } from '../../util/addresses.ts';
 import type { ByteStream } from '../network/byte-stream.ts';
 import {
   BINDING_BYTES,

@@ -9,8 +9,8 @@ import { JOIN_PUSHES_MAX, type JoinPush, tokenExpiries } from '../../../shared/p
 import { declarativePush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import { base64UrlOf } from '../bytes.ts';
-import { wallNow } from '../clock.ts';
+import { base64UrlOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { JoinPushes } from '../mailbox/ringing.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';
 import type { Subscribers, SubscribersDeps } from './subscribers.ts';

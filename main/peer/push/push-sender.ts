@@ -14,9 +14,9 @@ import {
 } from '../../../shared/push/ringer.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
-import { base64UrlOf } from '../bytes.ts';
+import { base64UrlOf } from '../../util/bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';

@@ -2,7 +2,7 @@
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import { wallNow } from '../clock.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { OpenRinging } from '../mailbox/ringing.ts';
 import type { PeerOptions } from '../replica-host/peer-options.ts';

@@ -9,7 +9,7 @@ import { encodeSubscription, type Subscription } from '../../../shared/push/subs
 import type { PushTransport } from '../../../shared/push/transport.ts';
 import { encodeSealedSubscription, type SealedSubscription } from '../../../shared/record/push.ts';
 import { PUSH } from '../../../shared/record/record-types.ts';
-import { concatBytes, hexOf } from '../bytes.ts';
+import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';

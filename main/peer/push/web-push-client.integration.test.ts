@@ -3,11 +3,11 @@ import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { PUSHES_MAX } from '../../../shared/push/transport.ts';
 import { pushTransport } from '../../platform/push.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
-import { monotonicNow, wallNow } from '../clock.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { WebPushClient } from './web-push-client.ts';
 
 // Only the sender's clock is wrong.
-vi.mock('../clock.ts', () => ({ wallNow: vi.fn(), monotonicNow: vi.fn() }));
+vi.mock('../../util/clock.ts', () => ({ wallNow: vi.fn(), monotonicNow: vi.fn() }));
 const HOUR_MS = 3_600_000;
 
 async function setUp() {

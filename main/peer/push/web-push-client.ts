@@ -12,9 +12,9 @@ import {
   type PushTransport,
   type SealedPush,
 } from '../../../shared/push/transport.ts';
-import { base64UrlOf } from '../bytes.ts';
-import { monotonicNow, wallNow } from '../clock.ts';
-import type { Logger } from '../logger.ts';
+import { base64UrlOf } from '../../util/bytes.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
+import type { Logger } from '../../util/logger.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';
 
 export interface PushRequest {

@@ -29,9 +29,9 @@ import {
   isExclusion,
   recordId,
 } from '../../../shared/record/record.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
-import { FixedWindowLimiter } from '../fixed-window-limiter.ts';
+import { FixedWindowLimiter } from '../../util/fixed-window-limiter.ts';
 
 /** Size of the cache of verified Merkle roots: messages that were signed together are usually read together. */
 const ROOTS_KEPT = 256;

@@ -3,7 +3,7 @@
  * above. Each layer has its own file, so that a component can pick its dependencies from the layer below without an import cycle.
  */
 import type { Identity } from '../keys/identity.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { Outbox } from './commands/outbox.ts';
 import type { MetadataStore } from './folder-metadata.ts';

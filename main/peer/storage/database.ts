@@ -12,7 +12,7 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { DELETION } from '../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { bytesOfHex } from '../bytes.ts';
+import { bytesOfHex } from '../../util/bytes.ts';
 import { Checkpointer } from './checkpointer.ts';
 import { checkChain, checkPages, checkRecent, checkRows, checkState } from './integrity-check.ts';
 import { Eraser } from './eraser.ts';

@@ -17,7 +17,7 @@ import { crcOfKnown, crcOfMessage } from './write-codec.ts';
 import { IS_ACT } from './migrations/0006-indexes.ts';
 import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 
 /** Entries at the end of the log whose hash chain is verified at opening. */
 export const CHECKED_AT_OPENING = 1_000;

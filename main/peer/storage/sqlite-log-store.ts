@@ -10,7 +10,7 @@ import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { Alarm } from '../clock.ts';
+import { Alarm } from '../../util/clock.ts';
 import type {
   EntryRange,
   FolderMetadata,

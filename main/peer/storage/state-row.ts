@@ -6,7 +6,7 @@
 import { sha256 } from '../keys/identity.ts';
 import type { Staleness } from './log-store.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 
 /** The state row as SQLite returns it. `mark` is the commit index. */
 export interface StateRow {

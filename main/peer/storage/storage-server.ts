@@ -6,7 +6,7 @@
 import { assertNever } from '../../../shared/assert.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { runtime, type Timer } from '#platform/runtime';
-import { Alarm } from '../clock.ts';
+import { Alarm } from '../../util/clock.ts';
 import type { WorkerPort } from '../platform/workers.ts';
 import { LogDatabase } from './database.ts';
 import { BackgroundCheck } from './integrity-check.ts';

@@ -15,7 +15,7 @@ import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log
 import { type LogRow, unreadable, validLogRow } from './log-row.ts';
 import type { StateRow } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
-import { hexOf } from '../bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 
 /** {@link StoredState} with the tail as packed entries. */
 export type PackedStoredState = Omit<StoredState, 'durable'> & {

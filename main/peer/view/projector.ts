@@ -11,7 +11,7 @@ import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';
 import { type RowIndex, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { unpackEntries } from '../storage/write-codec.ts';
-import { Alarm, wallNow } from '../clock.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';

@@ -12,8 +12,8 @@ import {
   attachmentKindOf,
   matchingTopicIds,
 } from '../../../shared/view/search-text.ts';
-import { bytesOfHex, hexOf } from '../bytes.ts';
-import { wallNow } from '../clock.ts';
+import { bytesOfHex, hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
 import { LAST_BODIES } from './changes-table.ts';
 import { ADDED_LABELS } from './lists-table.ts';
 import {

@@ -29,7 +29,7 @@ import {
   parseSearch,
 } from '../../../shared/view/search-text.ts';
 import { listNotificationFor } from '../../../shared/view/seats.ts';
-import { bytesOfHex, hexOf } from '../bytes.ts';
+import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';

@@ -6,7 +6,7 @@ import { type ViewPort, workers } from '#platform/workers';
 import { assertNever } from '../../../shared/assert.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import type {
   ViewAnswers,
   LogChunk,

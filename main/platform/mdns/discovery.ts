@@ -4,7 +4,7 @@
  * requests.
  */
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
-import { hexOf } from '../../peer/bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { ConnectionLimiter } from '../../peer/network/connection-limiter.ts';
 import type {
@@ -14,7 +14,7 @@ import type {
   VisibleGroup,
 } from '../../peer/network/local-discovery.ts';
 import { TlsTransport } from '../network/tls-transport.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { answerInviteRequest } from './invite-request.ts';
 import { MemberBeacons } from './member-beacons.ts';
 import { SourceRateLimiter } from './rate-limit.ts';

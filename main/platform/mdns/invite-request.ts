@@ -10,8 +10,8 @@
 import type { Duplex } from 'node:stream';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Address } from '../../peer/addresses.ts';
-import { hexOf } from '../../peer/bytes.ts';
+import type { Address } from '../../util/addresses.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
 import type { InviteRequester } from '../../peer/network/local-discovery.ts';
 import type { Channel } from '../../peer/network/transport.ts';

@@ -5,7 +5,7 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { networkInterfaces } from 'node:os';
 import { watchNetwork } from '../network/network-watch.ts';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import { SourceRateLimiter } from './rate-limit.ts';
 
 const PORT = 5353;

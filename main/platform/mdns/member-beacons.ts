@@ -9,8 +9,8 @@
  * An answer carries a nonce of its own, which the first host answers in turn. Then each knows the other's address.
  */
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { formatAddress } from '../../peer/addresses.ts';
-import { hexOf } from '../../peer/bytes.ts';
+import { formatAddress } from '../../util/addresses.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';
 import type { DiscoveringPeer } from '../../peer/network/local-discovery.ts';
 import { type BeaconAnswer, BEACON_ENTRY_BYTES, BEACON_NONCE_BYTES } from './service-records.ts';

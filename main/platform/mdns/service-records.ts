@@ -3,7 +3,7 @@
  * `_lockstep._tcp` (RFC 6763), so that all versions of the app see each other's.
  */
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { hexOf } from '../../peer/bytes.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { asBuffer } from '../buffer.ts';
 import {
   type DnsRecord,

@@ -2,7 +2,7 @@
 import { Client } from 'blind-relay';
 import HyperDHT from 'hyperdht';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { type Address, dhtAddress, dhtKeyOf } from '../../peer/addresses.ts';
+import { type Address, dhtAddress, dhtKeyOf } from '../../util/addresses.ts';
 import { createGroup } from '../../peer/keys/group-id.ts';
 import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';

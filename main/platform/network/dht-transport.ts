@@ -9,7 +9,7 @@ import type { KeyPair, Server, Stream } from 'hyperdht';
 import { must } from '../../../shared/assert.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
-import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../peer/addresses.ts';
+import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../util/addresses.ts';
 import { hmac, type Identity, identityFromPrivateKey } from '../../peer/keys/identity.ts';
 import type {
   Transport,
@@ -20,7 +20,7 @@ import type {
   Route,
 } from '../../peer/network/transport.ts';
 import type { DhtOptions } from '../../peer/platform/network.ts';
-import { withTimeout } from '../../peer/with-timeout.ts';
+import { withTimeout } from '../../util/with-timeout.ts';
 import { DhtStream } from './dht-stream.ts';
 import { CLOSE_MS, DHT_POLL_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
 

@@ -3,7 +3,7 @@
  * PORT_IN_USE.
  */
 import { createServer } from 'node:net';
-import { bareHost, isEveryInterface } from '../../peer/addresses.ts';
+import { bareHost, isEveryInterface } from '../../util/addresses.ts';
 import { hasFirewallPrompt } from './firewall.ts';
 
 /** Ports that are tried before the system is asked for an ephemeral one. */

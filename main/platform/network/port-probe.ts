@@ -5,7 +5,7 @@
 import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts';
-import type { Address } from '../../peer/addresses.ts';
+import type { Address } from '../../util/addresses.ts';
 import { CONNECT_MS, WINDOWS_CONNECT_MS } from '../../peer/network/limits.ts';
 import { TlsTransport } from './tls-transport.ts';
 

@@ -17,7 +17,7 @@ import {
   formatAddress,
   isLocalAddress,
   advertisedAddress,
-} from '../../peer/addresses.ts';
+} from '../../util/addresses.ts';
 import { advertisedHosts } from './interfaces.ts';
 import {
   BINDING_BYTES,

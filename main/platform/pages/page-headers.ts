@@ -1,5 +1,5 @@
 /** The security headers of the page server, and its checks of `Host` and `Origin`. */
-import { bareHost, isLoopbackHost } from '../../peer/addresses.ts';
+import { bareHost, isLoopbackHost } from '../../util/addresses.ts';
 
 export interface OwnNames {
   /** This machine's addresses, and the host that the server listens on. */

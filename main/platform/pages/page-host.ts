@@ -1,7 +1,7 @@
 /** Owns the process's single HTTP server for the web client, shared by all groups. Nothing is loaded and no port is open before `start`. */
 import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Logger } from '../../peer/logger.ts';
-import { type Address, formatAddress, isEveryInterface } from '../../peer/addresses.ts';
+import type { Logger } from '../../util/logger.ts';
+import { type Address, formatAddress, isEveryInterface } from '../../util/addresses.ts';
 import { SharedListener } from '../../peer/network/pages/shared-listener.ts';
 import { advertisedHosts } from '../network/interfaces.ts';
 import type { PageServer } from './page-server.ts';

@@ -9,7 +9,7 @@ import { assert } from '../../../shared/assert.ts';
 import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
 import type { Result } from '../../../shared/result.ts';
 import { TokenBucket } from '../../../shared/token-bucket.ts';
-import { type Address, formatAddress } from '../../peer/addresses.ts';
+import { type Address, formatAddress } from '../../util/addresses.ts';
 import { ConnectionLimiter, type LimiterSlot } from '../../peer/network/connection-limiter.ts';
 import {
   CLOSE_MS,

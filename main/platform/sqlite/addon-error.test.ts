@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { missingAddonError } from '../../peer/missing-addon.ts';
+import { missingAddonError } from '../../util/missing-addon.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
 
 vi.mock('better-sqlite3', () => ({

@@ -1,7 +1,7 @@
 /** Detects that SQLite's native addon is missing, or that the operating system refuses to load it. */
 import SqliteDatabase from 'better-sqlite3';
 import type { PeerError } from '../../../shared/model.ts';
-import { missingAddonError } from '../../peer/missing-addon.ts';
+import { missingAddonError } from '../../util/missing-addon.ts';
 
 /** Null if the addon loads. */
 export function addonError(): PeerError | null {

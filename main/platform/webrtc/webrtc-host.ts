@@ -1,7 +1,7 @@
 /** WebRTC outside the browser: starts webrtc-process.ts for the first peer connection, and stops it once all have closed. */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Logger } from '../../peer/logger.ts';
+import type { Logger } from '../../util/logger.ts';
 import {
   type HostCommand,
   type HostEvent,

@@ -2,7 +2,7 @@
  * The browser's implementation of the bridge that the preload script provides in the app. Requests that need the DOM are handled in
  * the page; all others go to the worker.
  */
-import { base64UrlOf, bytesOfHex } from '../../../main/peer/bytes.ts';
+import { base64UrlOf, bytesOfHex } from '../../../main/util/bytes.ts';
 import { trackJoined } from '../../../renderer/store/site-storage.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isInviteLink } from '../../../shared/invites/link.ts';

@@ -1,6 +1,6 @@
 /** The page's notifications: the permission, the push subscription with its VAPID key, and showing one while the page is open. */
 import { create } from 'zustand';
-import { base64UrlOf, bytesOfBase64Url } from '../../../main/peer/bytes.ts';
+import { base64UrlOf, bytesOfBase64Url } from '../../../main/util/bytes.ts';
 import { isIphoneTab } from '../../../renderer/browser-kind.ts';
 import { syncHistory } from '../../../renderer/ui/touch/back-stack.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';

@@ -1,5 +1,5 @@
 /** `httpRequest` on `fetch`. */
-import { concatBytes } from '../../../main/peer/bytes.ts';
+import { concatBytes } from '../../../main/util/bytes.ts';
 import type { HttpOutcome, HttpRequest } from '../../../main/peer/platform/http.ts';
 import { looksPublic } from './websocket.ts';
 

@@ -1,5 +1,5 @@
 /** `Network` in a browser's worker: one WebSocket to the server of the page, and nothing else. */
-import { bareHost } from '../../../main/peer/addresses.ts';
+import { bareHost } from '../../../main/util/addresses.ts';
 import { PEER_SOCKET_PATH } from '../../../main/peer/network/pages/websocket-pipe.ts';
 import { WebSocketTransport } from '../../../main/peer/network/pages/websocket-transport.ts';
 import type { OpenTunnel } from '../../../main/peer/network/tunnel.ts';

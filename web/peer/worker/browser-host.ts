@@ -16,7 +16,7 @@ import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connecti
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
 import { ViewClient } from '../../../main/peer/view/views.ts';
-import { withTimeout } from '../../../main/peer/with-timeout.ts';
+import { withTimeout } from '../../../main/util/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/assert.ts';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';

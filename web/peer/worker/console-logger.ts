@@ -1,5 +1,5 @@
 /** The peer's warnings and errors, in the browser's console. */
-import type { LogFields, Logger } from '../../../main/peer/logger.ts';
+import type { LogFields, Logger } from '../../../main/util/logger.ts';
 
 export function consoleLogger(base: LogFields = {}): Logger {
   const ignore = (): void => undefined;

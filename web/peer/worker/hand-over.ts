@@ -3,7 +3,7 @@
  * its memberships into the Home Screen icon's URL as a *parcel* of gzipped JSON.
  */
 import * as v from 'valibot';
-import { bytesOfBase64Url } from '../../../main/peer/bytes.ts';
+import { bytesOfBase64Url } from '../../../main/util/bytes.ts';
 import { writeDetached } from '../../../main/peer/replica-host/recent/detached-file.ts';
 import type { OfferedParcel } from '../messages.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';

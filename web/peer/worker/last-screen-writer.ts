@@ -3,7 +3,7 @@
  * rewritten a moment later. So, whenever the browser is killed, the file never holds a text that the user has seen deleted, edited or
  * hidden.
  */
-import { Alarm } from '../../../main/peer/clock.ts';
+import { Alarm } from '../../../main/util/clock.ts';
 import { FIRST_ROW_GENERATION } from '../../../main/groups/conversation.ts';
 import { disconnectedStatus } from '../../../main/peer/replica-host/runtime/status.ts';
 import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';

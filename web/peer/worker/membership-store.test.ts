@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { hexOf } from '../../../main/peer/bytes.ts';
+import { hexOf } from '../../../main/util/bytes.ts';
 import { stored, testGroup } from '../../../main/peer/keys/testing/groups.ts';
 import { temporaryFolder } from '../../../main/peer/replica-host/testing/peers.ts';
 import { openLocalStore } from '../../../main/peer/storage/testing/local-store.ts';

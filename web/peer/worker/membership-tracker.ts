@@ -17,7 +17,7 @@ import {
 } from '../../../shared/protocol/types.ts';
 import { DELETION, FILE } from '../../../shared/record/record-types.ts';
 import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
-import { hexOf } from '../../../main/peer/bytes.ts';
+import { hexOf } from '../../../main/util/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
 
 /** Stored as it is, so a field may be added but never changed. */

@@ -2,7 +2,7 @@
 import { DAY_MS } from '../../../../shared/durations.ts';
 import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { BlossomClient } from './blossom-client.ts';

@@ -11,7 +11,7 @@ import type { FileMail, MailboxStatus } from '../../../../shared/mailbox/status.
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
-import { Alarm, wallNow } from '../../clock.ts';
+import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
 import type { MailboxOptions } from '../../replica-host/peer-options.ts';
@@ -25,7 +25,7 @@ import { FileSender, type FileSenderDeps } from './file-sender.ts';
 import { HistoryLoader, type HistoryLoaderDeps } from './history-loader.ts';
 import { HistorySender, type HistorySenderDeps } from './history-sender.ts';
 import { PartSpool } from './part-spool.ts';
-import { withTimeout } from '../../with-timeout.ts';
+import { withTimeout } from '../../../util/with-timeout.ts';
 
 /** Changes within this time share one step. */
 const BATCH_MS = 50;

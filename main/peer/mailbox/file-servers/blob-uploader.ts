@@ -1,7 +1,7 @@
 /** Uploads a sealed blob to two of the group's file servers, and asks the servers to delete the blobs that are no longer needed. */
 import { COPIES, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
-import { wallNow } from '../../clock.ts';
-import { withTimeout } from '../../with-timeout.ts';
+import { wallNow } from '../../../util/clock.ts';
+import { withTimeout } from '../../../util/with-timeout.ts';
 import type { BlobState, UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { hashOfPart, HEDGE_MS } from './blossom-client.ts';

@@ -4,13 +4,13 @@ import { httpRequest } from '#platform/http';
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
 import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { hexOf } from '../../bytes.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
+import { hexOf } from '../../../util/bytes.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
 import type { HttpOutcome, HttpRequest } from '../../platform/http.ts';
 import { secondsOf, signEvent } from '../nostr/event.ts';
 import { BLOB_KEY_BYTES, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
-import { withTimeout } from '../../with-timeout.ts';
+import { withTimeout } from '../../../util/with-timeout.ts';
 
 const TOKEN_KIND = 24_242;
 /** A token is valid from this long before now until this long after it. */

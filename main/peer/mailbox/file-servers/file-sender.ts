@@ -13,7 +13,7 @@ import {
   MAILED_FILE_BYTES_MAX,
 } from '../../../../shared/record/file-servers.ts';
 import { BLOB_POINTER } from '../../../../shared/record/record-types.ts';
-import { concatBytes } from '../../bytes.ts';
+import { concatBytes } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';

@@ -14,8 +14,8 @@ import {
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protocol/types.ts';
-import { bytesOfHex, hexOf } from '../../bytes.ts';
-import { wallNow } from '../../clock.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { votersIn } from '../../replica-host/runtime/status.ts';
 import { chainHash } from '../../record/verification.ts';

@@ -14,8 +14,8 @@ import { encodeRun, type Letter, recipientOf } from '../../../../shared/mailbox/
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
-import { hexOf } from '../../bytes.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
+import { hexOf } from '../../../util/bytes.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { deviceStateIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';

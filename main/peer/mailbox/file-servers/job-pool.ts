@@ -1,6 +1,7 @@
 /** Runs a few jobs at once, each key only once at a time, and a failed one again after an exponential backoff. */
-import { monotonicNow } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import { backoffMs } from '../../../../shared/backoff.ts';
+import { monotonicNow } from '../../../util/clock.ts';
+import type { Logger } from '../../../util/logger.ts';
 
 const FOREGROUND_MAX = 3;
 /** The limit on all running jobs, foreground and background. It bounds their memory. */
@@ -60,9 +61,9 @@ export class JobPool {
       const isDone = await job().catch((error: unknown) =>
         logger.warn('transfer-failed', { why: String(error) }),
       );
-      const backoffMs = Math.min(RETRY_MS_MAX, RETRY_MS * 2 ** count);
+      const waitMs = backoffMs(count, RETRY_MS, RETRY_MS_MAX);
       if (isDone === true) this.#failed.delete(key);
-      else this.#failed.set(key, { count: count + 1, retryAt: monotonicNow() + backoffMs, inputs });
+      else this.#failed.set(key, { count: count + 1, retryAt: monotonicNow() + waitMs, inputs });
       this.#running.delete(key);
       this.#foreground.delete(key);
       wakeWithin(0);

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { crypto } from '#platform/crypto';
 import { DIGEST_BYTES, FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
-import { hexOf } from '../../bytes.ts';
+import { hexOf } from '../../../util/bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
 import { fileKeyOf, openPart, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
 

@@ -14,7 +14,7 @@ import { assert } from '../../../../shared/assert.ts';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { bytesOfHex } from '../../bytes.ts';
+import { bytesOfHex } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { Aead } from '../../platform/crypto.ts';
 

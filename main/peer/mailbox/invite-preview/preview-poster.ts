@@ -7,8 +7,8 @@ import {
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
-import { hexOf } from '../../bytes.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
+import { hexOf } from '../../../util/bytes.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { hmac } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../../shared/mailbox/invite-preview.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
-import { bytesOfHex, concatBytes, hexOf } from '../../bytes.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, type Identity, verifySignature } from '../../keys/identity.ts';
 import type { Ticket } from '../../keys/invite.ts';
 import type { OutgoingItem } from '../../network/nostr-relays.ts';

@@ -7,7 +7,7 @@ import type { GuestGreeting } from '../../../../shared/mailbox/early-message.ts'
 import { isRelayOut } from '../../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { Alarm, wallNow } from '../../clock.ts';
+import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type {
   RelayFilter,

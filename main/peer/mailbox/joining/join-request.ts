@@ -37,7 +37,7 @@ import {
 import { TEXT } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import { verifyAdmission } from '../../../../shared/record/roster.ts';
-import { bytesOfHex, concatBytes, hexOf } from '../../bytes.ts';
+import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, verifySignature } from '../../keys/identity.ts';
 import { openWithKey, sealWithKey } from '../envelope.ts';
 

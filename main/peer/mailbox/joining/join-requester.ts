@@ -5,7 +5,7 @@ import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { SignedSubscription } from '../../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../../shared/push/subscription.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
-import { Alarm, monotonicNow, wallNow } from '../../clock.ts';
+import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { OutgoingItem, Relays } from '../../network/nostr-relays.ts';
 import type { Greetings } from '../../replica-host/commands/greetings.ts';
 import type { PeerNetwork } from '../../replica-host/runtime/network.ts';

@@ -7,7 +7,7 @@ import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { Outbox } from '../../replica-host/commands/outbox.ts';
 import type { GroupState } from '../../replica-host/membership/group-state.ts';
 import type { Directories } from '../../replica-host/directories.ts';

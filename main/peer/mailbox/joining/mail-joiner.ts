@@ -7,7 +7,7 @@ import type { InvitePreview } from '../../../../shared/mailbox/invite-preview.ts
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
-import { Alarm, wallNow } from '../../clock.ts';
+import { Alarm, wallNow } from '../../../util/clock.ts';
 import { type GroupIdentity, groupOf } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { admissionFor, type ParsedInviteLink } from '../../keys/invite.ts';

@@ -5,8 +5,8 @@
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { bytesOfHex, hexOf } from '../../bytes.ts';
-import { monotonicNow } from '../../clock.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import type { GroupState } from '../../replica-host/membership/group-state.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';

@@ -1,6 +1,6 @@
 /** The replies that a relay session is waiting for, with a watchdog that fires if the relay stays silent while a reply is outstanding. */
 import type { Timer } from '#platform/runtime';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import type { Reply } from './reply.ts';
 
 const SILENCE_MS = 10_000;

@@ -3,8 +3,8 @@ import { schnorr } from '@noble/curves/secp256k1.js';
 import { crypto } from '#platform/crypto';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { bytesOfHex, hexOf } from '../../bytes.ts';
-import { wallNow } from '../../clock.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { ITEM_BYTES_MAX, type OutgoingItem, type RelayItem } from '../../network/nostr-relays.ts';
 
 export const STORED_KIND = 4_871;

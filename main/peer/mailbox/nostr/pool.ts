@@ -6,8 +6,8 @@ import { type WebSockets, webSockets as platformWebSockets } from '#platform/web
 import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
 import { isRelayUrl } from '../../../../shared/record/mailbox.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { monotonicNow } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import { monotonicNow } from '../../../util/clock.ts';
+import type { Logger } from '../../../util/logger.ts';
 import type {
   PostRequest,
   PostResult,

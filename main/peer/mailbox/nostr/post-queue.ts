@@ -1,7 +1,7 @@
 /** Queues posts by priority until the relays' rate limits allow them, and sends each event to two relays with different addresses. */
 import { crypto } from '#platform/crypto';
 import { COPIES } from '../../../../shared/mailbox/state.ts';
-import { Alarm } from '../../clock.ts';
+import { Alarm } from '../../../util/clock.ts';
 import type { PostPriority, PostRequest, PostResult } from '../../network/nostr-relays.ts';
 import { addressOf, distinctBy } from './address.ts';
 import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.ts';

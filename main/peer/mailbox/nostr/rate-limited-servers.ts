@@ -2,8 +2,8 @@
 import { files } from '#platform/files';
 import * as v from 'valibot';
 import { DAY_MS } from '../../../../shared/durations.ts';
-import { wallNow } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import { wallNow } from '../../../util/clock.ts';
+import type { Logger } from '../../../util/logger.ts';
 
 const FILE = 'relay-limits.json';
 const STRICT_MS = DAY_MS;

@@ -3,7 +3,7 @@
  * the rates are far above what groups can post.
  */
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 
 const MESSAGES = { capacity: 20_000, rate: 10 };
 const CHARS = { capacity: 512 * 1024 * 1024, rate: 128 * 1024 };

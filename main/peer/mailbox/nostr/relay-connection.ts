@@ -1,9 +1,10 @@
 /** The app's connection to one relay: open while it is retained, and reconnected with jittered exponential backoff. */
 import { crypto } from '#platform/crypto';
 import { runtime } from '#platform/runtime';
+import { backoffMs } from '../../../../shared/backoff.ts';
 import type { RelayState, RelayStatus } from '../../../../shared/mailbox/status.ts';
-import { Alarm, monotonicNow } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import { Alarm, monotonicNow } from '../../../util/clock.ts';
+import type { Logger } from '../../../util/logger.ts';
 import { RelaySession, type SessionEnd } from './relay-session.ts';
 import type { RelayEndpoint } from './relay-socket.ts';
 import type { WriteFault, WriteLimiter } from './write-limiter.ts';
@@ -148,7 +149,7 @@ export class RelayConnection {
     if (now - this.#dialledAt >= STABLE_MS) this.#failures = 0;
     this.#wasAbusive = cause === 'flood' || cause === 'forgeries';
     if (this.#wasAbusive) this.#failures = Math.max(this.#failures, ABUSE_FAILURES);
-    const ms = Math.min(RECONNECT_MS_MAX, RECONNECT_MS * 2 ** this.#failures++);
+    const ms = backoffMs(this.#failures++, RECONNECT_MS, RECONNECT_MS_MAX);
     this.#retryAt = now + crypto.randomInt(ms / 2, ms);
   }
 }

@@ -1,5 +1,5 @@
 /** Reads one relay for all subscribers: their keys share a few live subscriptions, and their backlogs a few queries. */
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { itemOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
 import { type Backlog, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
 import { fetchPages } from './pagination.ts';

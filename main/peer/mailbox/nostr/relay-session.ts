@@ -3,7 +3,7 @@
  * settles.
  */
 import type { WebSocketEnd } from '#platform/websocket';
-import { Alarm, monotonicNow } from '../../clock.ts';
+import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import { AwaitedReplies } from './awaited-replies.ts';
 import {
   authEventOf,

@@ -2,7 +2,7 @@
 import { runtime } from '#platform/runtime';
 import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websocket';
 import type { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import type { ReadBudget } from './read-budget.ts';
 import { parseReply, type Reply } from './reply.ts';
 

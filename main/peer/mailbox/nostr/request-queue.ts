@@ -1,6 +1,6 @@
 /** Admits a session's REQs: a few at a time, and within the relay's limit on frames. */
 import type { BucketLimits, TokenBucket } from '../../../../shared/token-bucket.ts';
-import { Alarm, monotonicNow } from '../../clock.ts';
+import { Alarm, monotonicNow } from '../../../util/clock.ts';
 
 /**
  * nostream allows an IP address 240 frames a minute, so every frame takes a token. Posts overdraw the bucket and don't wait,

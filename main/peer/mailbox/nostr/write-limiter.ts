@@ -1,7 +1,8 @@
 /** The rate limit on events to one relay, for the whole app: relays count per IP address, and some ban it after a burst. */
+import { backoffMs } from '../../../../shared/backoff.ts';
 import type { RelayRefusal } from '../../../../shared/mailbox/status.ts';
 import { type BucketLimits, TokenBucket } from '../../../../shared/token-bucket.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import type { RateLimitedServers } from './rate-limited-servers.ts';
 
 const LIMITS: BucketLimits = { capacity: 10, rate: 10 / 60 };
@@ -25,7 +26,7 @@ class Backoff {
   report(isFailure: boolean): void {
     if (this.isOn) return;
     if (isFailure)
-      this.resumeAt = monotonicNow() + Math.min(BACKOFF_MS_MAX, BACKOFF_MS * 2 ** this.#failures++);
+      this.resumeAt = monotonicNow() + backoffMs(this.#failures++, BACKOFF_MS, BACKOFF_MS_MAX);
     else this.#failures = 0;
   }
 }

@@ -18,7 +18,7 @@ import {
 } from './testing/blobs.ts';
 import { checkpointSignedBytes } from '../../../../shared/mailbox/letter.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
-import { bytesOfHex, hexOf } from '../../bytes.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { createIdentity } from '../../keys/identity.ts';
 
 const FORM = randomBytes(90_000);

@@ -1,6 +1,6 @@
 /** `Signalling` through the group's relays. A browser subscribes only while it waits for an answer. */
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import type { Answerer, OutgoingOffer, Signalling } from '../../network/webrtc/signalling.ts';

@@ -3,8 +3,8 @@
  * already has.
  */
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { hexOf } from '../../bytes.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
+import { hexOf } from '../../../util/bytes.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { Answerer } from '../../network/webrtc/signalling.ts';
 import { openWithKey, type Sealer } from '../envelope.ts';
 import type { MailIdentity } from '../mail-identity.ts';

@@ -1,7 +1,7 @@
 /** What signalling needs to know of its group. */
 import type { MailDevice } from '../../../../shared/mailbox/directory.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import { type Rendezvous, rendezvousOf } from '../joining/join-request.ts';
 import type { MailTopology } from '../mail-topology.ts';

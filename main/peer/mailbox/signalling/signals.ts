@@ -9,7 +9,7 @@ import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { hexOf } from '../../bytes.ts';
+import { hexOf } from '../../../util/bytes.ts';
 import { hmac } from '../../keys/identity.ts';
 import { openWithKey, sealWithKey } from '../envelope.ts';
 import type { Rendezvous } from '../joining/join-request.ts';

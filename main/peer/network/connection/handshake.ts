@@ -19,7 +19,7 @@ import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { ADDRESS_BYTES_MAX } from '../../../../shared/protocol/wire/codec.ts';
 import { readEpoch, readText, writeEpoch } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { concatBytes } from '../../bytes.ts';
+import { concatBytes } from '../../../util/bytes.ts';
 import type { Epoch } from '../../../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { truncateToBytes } from '../../../../shared/markup/truncate.ts';

@@ -4,7 +4,7 @@
  */
 import { network } from '#platform/network';
 import { err, ok } from '../../../../shared/result.ts';
-import { formatAddress } from '../../addresses.ts';
+import { formatAddress } from '../../../util/addresses.ts';
 import type { Transport } from '../transport.ts';
 
 const HOST = '127.0.0.1';

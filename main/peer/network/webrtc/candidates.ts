@@ -1,5 +1,5 @@
 /** Filters the ICE candidates of an untrusted SDP, because WebRTC sends packets to every address that the SDP lists. */
-import { isIPv4, isIPv6 } from '../../ip.ts';
+import { isIPv4, isIPv6 } from '../../../util/ip.ts';
 
 const CANDIDATES_MAX = 12;
 

@@ -16,7 +16,7 @@ import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { encodeInvite, encodeKey } from '../../../../shared/record/membership.ts';
 import { DEVICE_INVITE, RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import {
   createInvite,
   createRecoveryInvite,

@@ -7,7 +7,7 @@ import type { PeerError, PersonKey } from '../../../../shared/model.ts';
 import { type DirectTerms, encodeDirectTerms } from '../../../../shared/record/direct.ts';
 import { ALIAS, DIRECT } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { hexOf } from '../../bytes.ts';
+import { hexOf } from '../../../util/bytes.ts';
 import { createAlias } from '../../keys/alias.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
 import type { HostParts } from '../host-parts.ts';

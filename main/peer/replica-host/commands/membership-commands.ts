@@ -32,7 +32,7 @@ import {
   REVOCATION,
 } from '../../../../shared/record/record-types.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
 import { safetyNumberOf } from '../../keys/safety-number.ts';
 import type { HostParts } from '../host-parts.ts';

@@ -15,7 +15,7 @@ import { hasTrait } from '../../../../shared/record/record-types.ts';
 import { HybridClock } from '../../../../shared/record/hybrid-clock.ts';
 import { pendingMessageOf } from '../../../../shared/record/payload.ts';
 import { err, ok } from '../../../../shared/result.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import type { RecordRequest, SignedSubmission } from '../../record/record-writer.ts';
 import { CLOSED_BEFORE_STORED } from './command-errors.ts';
 

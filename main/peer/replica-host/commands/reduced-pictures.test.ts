@@ -7,7 +7,7 @@ import { idOf } from '../../../../shared/protocol/testing/entries.ts';
 import { REDUCED_BYTES_MAX } from '../../../../shared/record/attachment.ts';
 import { decodeReducedPicture, encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { ok } from '../../../../shared/result.ts';
-import { Timeouts } from '../../clock.ts';
+import { Timeouts } from '../../../util/clock.ts';
 import { ReducedPictures } from './reduced-pictures.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -10,7 +10,7 @@ import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../../shared/recor
 import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import type { HostParts } from '../host-parts.ts';
 import type { OwnAdditions } from './own-additions.ts';
 

@@ -4,7 +4,7 @@ import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { RETIREMENT } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import type { Refusal } from '../../network/connections.ts';
 import { fatalError } from '../runtime/refusal-handler.ts';
 import type { GroupParts } from '../group-parts.ts';

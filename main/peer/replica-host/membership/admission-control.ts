@@ -19,8 +19,8 @@ import { payloadOf } from '../../../../shared/record/payload.ts';
 import { LEARNER } from '../../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
-import { compareBytes, concatBytes } from '../../bytes.ts';
-import { wallNow } from '../../clock.ts';
+import { compareBytes, concatBytes } from '../../../util/bytes.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { encodeRoots, type GroupIdentity, readRoots } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
@@ -31,8 +31,8 @@ import {
   verifyInviteChain,
 } from '../../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
-import { withTimeout } from '../../with-timeout.ts';
-import { FixedWindowLimiter } from '../../fixed-window-limiter.ts';
+import { withTimeout } from '../../../util/with-timeout.ts';
+import { FixedWindowLimiter } from '../../../util/fixed-window-limiter.ts';
 import { NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
 import { JoinCodeIssuer } from './join-code-issuer.ts';
 import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';

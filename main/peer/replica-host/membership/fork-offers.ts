@@ -2,7 +2,7 @@
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import { type ForkOffer, reactionToFork } from '../../../../shared/fork-policy.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../group-parts.ts';
 import { forkIn } from './fork.ts';
 

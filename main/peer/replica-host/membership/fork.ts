@@ -28,7 +28,7 @@ import {
 import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../../keys/identity.ts';
 import { chainHash } from '../../record/verification.ts';
 import { type LogStore, readAllEntries } from '../../storage/log-store.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 
 export type ForkRequest =
   /** Start a fork. */

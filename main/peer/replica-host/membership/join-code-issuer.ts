@@ -2,7 +2,7 @@
 import type { JoinCode } from '../../../../shared/model.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import { type Invite, inviteSignedBytes } from '../../../../shared/record/membership.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { type Identity, identityFromPrivateKey } from '../../keys/identity.ts';
 import type { Ticket } from '../../keys/invite.ts';
 import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../../keys/join-code.ts';

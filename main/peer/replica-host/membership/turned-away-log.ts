@@ -9,7 +9,7 @@ import {
 } from '../../../../shared/invites/turned-away.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { type Admission, verifyAdmission } from '../../../../shared/record/membership.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import type { ReadonlyRoster } from './admission-control.ts';
 

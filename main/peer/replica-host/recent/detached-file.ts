@@ -8,7 +8,7 @@ import type { Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
-import type { Logger } from '../../logger.ts';
+import type { Logger } from '../../../util/logger.ts';
 
 export const DETACHED_FILE = 'detached.bin';
 

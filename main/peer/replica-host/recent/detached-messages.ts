@@ -7,7 +7,7 @@ import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { erase } from '../../../../shared/record/erasure.ts';
 import { deletedIdIn, isControlRecord } from '../../../../shared/record/record.ts';
-import { wallNow } from '../../clock.ts';
+import { wallNow } from '../../../util/clock.ts';
 import { sha256 } from '../../keys/identity.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { BaseParts } from '../base-parts.ts';

@@ -8,7 +8,7 @@ import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import { FRAME_BYTES_MAX } from '../../network/limits.ts';
 import type { GroupParts } from '../group-parts.ts';
 import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';

@@ -1,7 +1,7 @@
 /** Exchanges wall-clock times with connected peers, and warns the user of clock skew. */
 import { isInviteUsable, type PeerId, type PeerKey } from '../../../../shared/model.ts';
 import type { Clocks } from '../../../../shared/view/written-at.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../group-parts.ts';
 import { ClockSkew, inviteExpiredBySkew, clockSkewError } from './clock-skew.ts';
 

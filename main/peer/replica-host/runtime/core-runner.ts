@@ -8,7 +8,7 @@ import type { MessageId, PeerId, PeerKey, Seq } from '../../../../shared/model.t
 import type { Input, KnownPeer, Read, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../../shared/protocol/replica.ts';
 import { type Epoch, EPOCH_ZERO, type Message } from '../../../../shared/protocol/types.ts';
-import { Alarm, monotonicNow, wallNow } from '../../clock.ts';
+import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { LogStore } from '../../storage/log-store.ts';
 import type { MetadataStore } from '../folder-metadata.ts';
 import type { Tracer } from './tracer.ts';

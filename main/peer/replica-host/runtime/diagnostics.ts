@@ -19,7 +19,7 @@ import {
   isLoopbackHost,
   isOwnAddress,
   parseAddressList,
-} from '../../addresses.ts';
+} from '../../../util/addresses.ts';
 import type { GroupParts } from '../group-parts.ts';
 
 /** The most members that one run probes; each address takes a few seconds. */

@@ -5,8 +5,8 @@
 import type { PeerError } from '../../../../shared/model.ts';
 import type { PeerEvent } from '../../peer-event.ts';
 import { type Epoch, EPOCH_ZERO } from '../../../../shared/protocol/types.ts';
-import { Timeouts } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import { Timeouts } from '../../../util/clock.ts';
+import type { Logger } from '../../../util/logger.ts';
 
 export interface LifecycleDeps {
   readonly onEvent: (event: PeerEvent) => void;

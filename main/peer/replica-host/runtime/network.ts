@@ -7,7 +7,7 @@ import type { EphemeralFrame } from '../../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../../shared/protocol/ready.ts';
 import type { Member } from '../../../../shared/protocol/types.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
-import { missingAddonError } from '../../missing-addon.ts';
+import { missingAddonError } from '../../../util/missing-addon.ts';
 import { ConnectionManager } from '../../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionManagerDeps } from '../../network/connections.ts';
 import type { Listening, Transport } from '../../network/transport.ts';

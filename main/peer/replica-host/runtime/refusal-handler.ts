@@ -5,7 +5,7 @@
  */
 import type { FatalCode, PeerError, PeerKey } from '../../../../shared/model.ts';
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
-import { monotonicNow, wallNow } from '../../clock.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
 import { isBrowserBanRefusal } from '../membership/admission-refusals.ts';
 import type { InviteCredentials } from '../membership/invite-credentials.ts';

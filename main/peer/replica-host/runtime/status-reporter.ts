@@ -1,7 +1,7 @@
 /** Builds the peer's status from the replica's, and emits it at most once per turn. */
 import type { MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { PeerStatus, ReplicaStatus } from '../../../../shared/model.ts';
-import { hexOf } from '../../bytes.ts';
+import { hexOf } from '../../../util/bytes.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import type { MemberDescriber } from '../membership/member-describer.ts';
 import type { BaseParts } from '../base-parts.ts';

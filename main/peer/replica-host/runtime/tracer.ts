@@ -21,7 +21,7 @@ import {
   traceTurn,
 } from '../../../../shared/trace/instrument.ts';
 import { truncateToLength } from '../../../../shared/markup/truncate.ts';
-import { monotonicNow } from '../../clock.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 
 /** Receives the trace events of one turn. */
 export type PeerTraceListener = (events: readonly ReportedTraceEvent[]) => void;

@@ -1,5 +1,5 @@
 /** Browser members without a browser, for tests with many of them. */
-import type { Address } from '../../../peer/addresses.ts';
+import type { Address } from '../../../util/addresses.ts';
 import { startPeer, type TestPeer } from '../../../peer/replica-host/testing/peers.ts';
 import { pageTransport } from './page-transport.ts';
 

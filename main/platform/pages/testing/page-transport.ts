@@ -1,6 +1,6 @@
 /** Dials a page server from a test, with the headers that a browser sends. */
 import { WebSocket } from 'ws';
-import { type Address, formatAddress } from '../../../peer/addresses.ts';
+import { type Address, formatAddress } from '../../../util/addresses.ts';
 import { PEER_SOCKET_PATH } from '../../../peer/network/pages/websocket-pipe.ts';
 import { WebSocketTransport } from '../../../peer/network/pages/websocket-transport.ts';
 

@@ -1,7 +1,7 @@
 /** Helpers for tests of the relay pool. */
 import { schnorr } from '@noble/curves/secp256k1.js';
-import { hexOf } from '../../../bytes.ts';
-import type { Logger } from '../../../logger.ts';
+import { hexOf } from '../../../../util/bytes.ts';
+import type { Logger } from '../../../../util/logger.ts';
 import type {
   PostPriority,
   RelayFilter,
