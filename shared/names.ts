@@ -32,7 +32,7 @@ export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string
   return sanitizeLine(name) || `Peer ${id}`;
 }
 
-/** Whether users have typed the group's ids. Ids that the app has drawn at random mean nothing to the user. */
+/** Whether the peer ids were chosen by hand, as with `--id`. Random ids mean nothing to users. */
 export function hasTypedIds({ members }: { readonly members: readonly MemberDevice[] }): boolean {
   return !members.some(({ id }) => id === APP_FOUNDER_ID);
 }

@@ -175,8 +175,8 @@ describe('starting', () => {
 
   test('a proposed port that is in use is replaced silently', async () => {
     const { port } = windowSession.view().start.proposed;
-    fakePeer.early = [ready];
-    fakePeer.taken = port;
+    fakePeer.startupEvents = [ready];
+    fakePeer.portInUse = port;
     expect(await windowSession.startScreen.startGroup({ ...beginning, port })).toEqual(ok(null));
     expect(fakePeer.opened.map((options) => options.port)).toEqual([port, 0]);
     expect(shown()).toMatchObject({ kind: 'open' });
@@ -208,7 +208,7 @@ describe('stored groups', () => {
   test('reopen with their stored values, and the command line overrides those of the first', async () => {
     know({ openedAt: 2 }, { ref: 'other', id: 9, name: 'A.' });
     fakePeer.status = (commit) => statusAt(commit, 'Ada L.');
-    fakePeer.early = [{ ...ready, port: 6011 }];
+    fakePeer.startupEvents = [{ ...ready, port: 6011 }];
     await showFirst('--name', 'Ada L.', '--port', '6011');
     expect(shown()).toMatchObject({ kind: 'open', self: { name: 'Ada L.', port: 6011 } });
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
@@ -225,7 +225,7 @@ describe('stored groups', () => {
     know({}, { ref: 'second' }, { ref: 'third' });
     const starting = gate();
     fakePeer.started = starting.passed;
-    fakePeer.early = [ready];
+    fakePeer.startupEvents = [ready];
     const opening = manager.openAll();
     expect(manager.list().map(({ phase }) => phase.kind)).toEqual([
       'opening',
@@ -240,7 +240,7 @@ describe('stored groups', () => {
   test('are unaffected by a corrupt one, which shows its error and can be retried or left', async () => {
     know({ openedAt: 2 }, { ref: 'damaged', group: 'bb' });
     fakePeer.refusals.set('damaged', 'CORRUPT');
-    fakePeer.early = [ready];
+    fakePeer.startupEvents = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('damaged')?.phase.kind).toBe('ended'));
     expect(windowSession.view()).toMatchObject({
@@ -253,7 +253,7 @@ describe('stored groups', () => {
     windowSession.select('damaged');
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     fakePeer.refusals.clear();
-    fakePeer.early = [{ ...ready, group: 'bb' }];
+    fakePeer.startupEvents = [{ ...ready, group: 'bb' }];
     await manager.get('damaged')?.opener.reopen();
     expect(shown()).toMatchObject({ kind: 'open' });
     await windowSession.leaveGroup({ group: 'damaged' });
@@ -267,14 +267,14 @@ describe('stored groups', () => {
     know({});
     mkdirSync(store.folderOf('left'), { recursive: true });
     await markFolderForDeletion(store.folderOf('left'));
-    fakePeer.early = [ready];
+    fakePeer.startupEvents = [ready];
     await manager.openAll();
     expect(readdirSync(store.folder)).toEqual(['known']);
   });
 
   test('a group whose folder was emptied is not confused with the new group that a peer founds there', async () => {
     know({});
-    fakePeer.early = [{ ...ready, group: 'bb' }];
+    fakePeer.startupEvents = [{ ...ready, group: 'bb' }];
     await showFirst();
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     expect(store.group('known')).toMatchObject({ group: 'aa' });
@@ -283,7 +283,7 @@ describe('stored groups', () => {
 
   test('all stay open while another is selected, and only that one sends all its events', async () => {
     know({ openedAt: 2 }, { ref: 'other' });
-    fakePeer.early = [ready];
+    fakePeer.startupEvents = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     await windowSession.getSnapshot({ group: 'known' });
@@ -314,7 +314,7 @@ describe('stored groups', () => {
 
 test('two windows can select different groups', async () => {
   know({ openedAt: 2 }, { ref: 'other' });
-  fakePeer.early = [ready];
+  fakePeer.startupEvents = [ready];
   await showFirst();
   await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
   const heard: RendererEvent[] = [];
@@ -378,7 +378,7 @@ describe('a clock skew warning', () => {
 
   test('is shown in whichever group is selected', async () => {
     know({ openedAt: 2 }, { ref: 'other' });
-    fakePeer.early = [ready];
+    fakePeer.startupEvents = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
     fakePeer.emit({ kind: 'error', error }, 'other');
@@ -494,7 +494,7 @@ describe('joining', () => {
 
   test('also reports addresses that were unreachable while the peer was starting', async () => {
     const error = { ...noAnswer, about: 'home:6001' };
-    fakePeer.early = [{ kind: 'error', error }];
+    fakePeer.startupEvents = [{ kind: 'error', error }];
     expect(await windowSession.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toMatchObject({
       kind: 'joining',
@@ -527,7 +527,7 @@ describe('joining', () => {
   });
 
   test('the first error of a starting peer is shown in the form', async () => {
-    fakePeer.early = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
+    fakePeer.startupEvents = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
     });
     expect(await windowSession.startScreen.joinGroup(form)).toMatchObject({
@@ -584,7 +584,7 @@ describe('joining', () => {
 
   test('resumes even if its port is in use by then', async () => {
     await windowSession.startScreen.joinGroup(form);
-    fakePeer.taken = form.port;
+    fakePeer.portInUse = form.port;
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
   });
@@ -639,7 +639,7 @@ describe('joining', () => {
       windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
       fakePeer.fail('INVITE_EXPIRED');
       await untilShown({ kind: 'start' });
-      fakePeer.early = [ready];
+      fakePeer.startupEvents = [ready];
       await windowSession.startScreen.joinGroup(invited);
       await vi.waitFor(() => expect(fakePeer.sentTexts).toEqual(['Hello']));
     });
@@ -672,7 +672,7 @@ describe('joining', () => {
     await untilShown({ kind: 'open' });
     const { id, data } = fakePeer.options ?? { id: 0, data: '' };
     expect(id).toBeLessThan(founder);
-    fakePeer.early = [{ ...ready, id: 8 }];
+    fakePeer.startupEvents = [{ ...ready, id: 8 }];
     fakePeer.fail('ID_TAKEN');
     await untilShown({ kind: 'open', self: { id: 8 } });
     expect(fakePeer.options).toMatchObject({ data });
@@ -684,7 +684,7 @@ describe('joining', () => {
     await windowSession.startScreen.startGroup(beginning);
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
-    fakePeer.early = [{ ...ready, id: 8 }];
+    fakePeer.startupEvents = [{ ...ready, id: 8 }];
     fakePeer.emit({
       kind: 'error',
       error: { code: 'ROLLED_BACK', message: 'words', fatal: false },
@@ -698,7 +698,7 @@ describe('joining', () => {
     const link = formatInvite({ ...to, ticket: ticketBy(founder) });
     const group = 'aa'.repeat(16);
     know({ group });
-    fakePeer.early = [{ ...ready, group }];
+    fakePeer.startupEvents = [{ ...ready, group }];
     windowSession.select(null);
     await windowSession.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
@@ -764,7 +764,7 @@ describe('an open group', () => {
   });
 
   test('shows what was on disk, then what came since, without a gap or a repetition', async () => {
-    fakePeer.stored = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
+    fakePeer.finalEntries = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
     const started = windowSession.startScreen.startGroup(beginning);
     await vi.waitFor(() => expect(fakePeer.options).not.toBeNull());
     fakePeer.emit({ ...ready, commit: 300 });
@@ -810,8 +810,8 @@ describe('an open group', () => {
 
   test('a message read while pending stays read when it is final', async () => {
     know({ readTo: 1 });
-    fakePeer.stored = [entryAt(1)];
-    fakePeer.early = [{ ...ready, commit: 1 }];
+    fakePeer.finalEntries = [entryAt(1)];
+    fakePeer.startupEvents = [{ ...ready, commit: 1 }];
     await showFirst();
     const group = manager.get('known');
     const unread = () => windowSession.view().groups[0]?.unread;
@@ -973,8 +973,8 @@ describe('an open group', () => {
 
   test('ignores markRead from the stale view while it is reopened', async () => {
     know({ readTo: 1 });
-    fakePeer.stored = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));
-    fakePeer.early = [{ ...ready, commit: 3 }];
+    fakePeer.finalEntries = [1, 2, 3].map((seq) => entryAt(seq, { author: keyOf(2) }));
+    fakePeer.startupEvents = [{ ...ready, commit: 3 }];
     await showFirst();
     const group = manager.get('known');
     await vi.waitFor(() => expect(group?.snapshot().unread?.count).toBe(2));
@@ -1017,7 +1017,7 @@ describe('an open group', () => {
     for (const poll of polls) poll();
     await windowSession.getSnapshot({ group: ref });
     expect(told()).toEqual([]);
-    fakePeer.stored = [entryAt(1)];
+    fakePeer.finalEntries = [entryAt(1)];
     for (const poll of polls) poll();
     expect((await windowSession.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
     expect(told()).toEqual([{ kind: 'status-changed', group: ref, payload: statusAt(1) }]);

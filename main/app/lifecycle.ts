@@ -59,7 +59,7 @@ export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOption
   });
   window.on('close', (event) => {
     event.preventDefault();
-    // A repeated close is ignored: the leave has a timeout.
+    // A second close is ignored: the shutdown that the first has begun has a timeout.
     if (isClosing) return;
     isClosing = true;
     void (async () => {

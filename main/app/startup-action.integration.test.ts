@@ -73,12 +73,12 @@ async function start(...words: string[]): Promise<void> {
 }
 
 test('a default port is replaced if another app takes it first', async () => {
-  fakePeer.taken = await nextFreePort('0.0.0.0', FIRST_PROPOSED_PORT + 1);
+  fakePeer.portInUse = await nextFreePort('0.0.0.0', FIRST_PROPOSED_PORT + 1);
   // This group has the first port.
   know({ id: 5, ref: 'other', at: 1 });
   await start('--id', '2', '--seed', '1:127.0.0.1:7001');
   expect(windowSession.view().start.error).toBeNull();
-  expect(fakePeer.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(fakePeer.taken);
+  expect(fakePeer.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(fakePeer.portInUse);
 });
 
 const asItWas = { ...ada, name: null, port: expect.any(Number), seeds: [], invite: null };
@@ -95,7 +95,7 @@ test.each<[string, object]>([
   ['--id 7 --start-group --name Zoe', { ...asItWas, name: 'Zoe' }],
 ])('the group that was on screen last is shown, and opens with “%s”', async (words, options) => {
   know({ id: 5, ref: 'bb', at: 1 }, { id: 7, ref: 'aa', at: 2 });
-  fakePeer.early = [ready];
+  fakePeer.startupEvents = [ready];
   await start(...words.split(' '));
   expect(windowSession.view().selected).toBe('aa');
   expect(fakePeer.opened[0]).toMatchObject({ ...options, data: store.folderOf('aa') });

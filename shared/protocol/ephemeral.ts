@@ -22,6 +22,12 @@ export type EphemeralFrame =
   /** The sender's wall clock, milliseconds since 1970; sent on each new connection. */
   | { readonly kind: 'clock'; readonly at: number };
 
+export type ReadReceipt = Extract<EphemeralFrame, { readonly kind: 'has-read' }>;
+
+export function readReceiptOf(seq: Seq, pending?: PendingReads): ReadReceipt {
+  return { kind: 'has-read', seq, ...(pending && { pending }) };
+}
+
 /** Trace sharing: a member can inspect another peer's protocol activity if that peer allows it. */
 export type TraceFrame =
   /** Subscribes to the recipient's trace; repeated every few seconds while the subscription lasts. */

@@ -425,7 +425,7 @@ function reevaluateRole(s: ReplicaState): void {
       const at = s.peers.get(role.via ?? role.leader);
       if (at?.isHealthy === true) break;
       becomeLeaderless(s);
-      // The other peers still report that leader, and are about to detect its failure.
+      // Waits, because the others have not noticed the failure yet, and their heartbeats still name the dead leader.
       if (role.via === null && yields(s)) waitForPropagation(s);
       break;
     }

@@ -42,7 +42,7 @@ export function isListStep(change: MessageChange | MemberGoneStep): change is Li
   return kind === 'pick' || kind === 'option' || kind === 'closing' || kind === 'gone';
 }
 
-/** Whether a move is allowed for a message by this author. */
+/** Only a message's author or an admin may move it to another topic. */
 export function mayMove(
   move: Extract<MessageChange, { readonly kind: 'move' }>,
   author: PersonKey,

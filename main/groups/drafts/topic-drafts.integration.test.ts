@@ -69,7 +69,7 @@ function writeReleased(topic: string | undefined, draft: object = {}): void {
 async function start(ids = [TRIP, FOOD]): Promise<void> {
   const topics = ids.map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
   fakePeer = new FakePeer();
-  fakePeer.early = [ready];
+  fakePeer.startupEvents = [ready];
   fakePeer.status = (commit) => ({ ...statusAt(commit), topics });
   store = openSettingsStore(root, logger);
   ({ manager, windowSession } = createGroupFixture(fakePeer.open, store));

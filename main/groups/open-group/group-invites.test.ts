@@ -11,7 +11,7 @@ test('invites for the renderer point to the current site; those passed between a
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));
   const store = openSettingsStore(folder, createLogger({ level: 'silent' }));
   const fakePeer = new FakePeer();
-  fakePeer.early = [ready];
+  fakePeer.startupEvents = [ready];
   let site = 'https://a.example';
   const { manager, windowSession } = createGroupFixture(fakePeer.open, store, {
     site: () => site,

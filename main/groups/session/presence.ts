@@ -18,7 +18,11 @@ import {
   type PendingReads,
   pendingReadsOf,
 } from '../../../shared/protocol/pending-reads.ts';
-import type { EphemeralFrame, TraceFrame } from '../../../shared/protocol/ephemeral.ts';
+import {
+  readReceiptOf,
+  type EphemeralFrame,
+  type TraceFrame,
+} from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { LastKnownMember } from '../settings-schema.ts';
@@ -59,7 +63,7 @@ export class PresenceTracker {
   /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
   #online: readonly PeerKey[] = [];
   /** The last read receipt that was sent, as JSON. */
-  #sentReceipt = JSON.stringify({ kind: 'has-read', seq: 0 });
+  #sentReceipt = JSON.stringify(readReceiptOf(0));
   #receiptSentAt = -Infinity;
   #timer: Timer | null = null;
   /** When the typing indicator was last sent; null while the user is not typing. */
@@ -286,8 +290,7 @@ export class PresenceTracker {
   #sendReadReceipt(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    const pending = this.pendingReads;
-    const receipt = { kind: 'has-read', seq: this.readTo, ...(pending && { pending }) } as const;
+    const receipt = readReceiptOf(this.readTo, this.pendingReads);
     if (JSON.stringify(receipt) === this.#sentReceipt) return;
     this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();

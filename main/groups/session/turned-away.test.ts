@@ -11,7 +11,7 @@ test('people who were turned away are stored at once, and shown until they are d
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-turned-away-'));
   const open = () => openSettingsStore(folder, createLogger({ level: 'silent' }));
   const [store, fakePeer] = [open(), new FakePeer()];
-  fakePeer.early = [ready];
+  fakePeer.startupEvents = [ready];
   const { manager, windowSession } = createGroupFixture(fakePeer.open, store);
   try {
     const profile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };

@@ -34,12 +34,11 @@ export class FakePeer {
   /** The error with which opening fails, for all peers or by folder name. */
   refusal: FatalCode | null = null;
   readonly refusals = new Map<string, FatalCode>();
-  /** A port that is in use. */
-  taken: number | null = null;
+  portInUse: number | null = null;
   /** The final entries, the same in every peer's folder. */
-  stored: Entry[] = [];
+  finalEntries: Entry[] = [];
   /** Events emitted while a peer starts. */
-  early: PeerEvent[] = [];
+  startupEvents: PeerEvent[] = [];
   closed = 0;
   /** The texts that the peers were asked to send, in order. */
   readonly sentTexts: string[] = [];
@@ -64,7 +63,7 @@ export class FakePeer {
 
   /** Finalises these entries at the newest peer, or at the one in this folder. */
   finalise(entries: readonly Entry[], folder = basename(this.options?.data ?? '')): void {
-    this.stored.push(...entries);
+    this.finalEntries.push(...entries);
     this.emit({ kind: 'final', entries }, folder);
   }
 
@@ -81,22 +80,23 @@ export class FakePeer {
     this.#listeners.set(folder, onEvent);
     mkdirSync(options.data, { recursive: true });
     await this.started;
-    const isTaken = options.port === this.taken;
+    const isTaken = options.port === this.portInUse;
     const code = isTaken ? 'PORT_IN_USE' : (this.refusals.get(folder) ?? this.refusal);
     if (code !== null) return err({ code, message: 'words', fatal: true });
     const end = async (): Promise<void> => {
       await this.stopped;
       this.closed += 1;
     };
-    for (const event of this.early) onEvent(event);
+    for (const event of this.startupEvents) onEvent(event);
     return ok({
       messages: fakeMessages(() => this.outcome, this.sentTexts),
       ...fakeListsAndTopics(() => this.outcome),
       membership: fakeMembership(() => this.invite),
       history: {
         find: () => Promise.resolve(null),
-        packedEntries: (from) => Promise.resolve(packEntries(this.stored.slice(from - 1))),
-        entries: (from, limit) => Promise.resolve(this.stored.slice(from - 1, from - 1 + limit)),
+        packedEntries: (from) => Promise.resolve(packEntries(this.finalEntries.slice(from - 1))),
+        entries: (from, limit) =>
+          Promise.resolve(this.finalEntries.slice(from - 1, from - 1 + limit)),
         pending: () => [],
       },
       notes: NO_NOTES,
@@ -109,7 +109,7 @@ export class FakePeer {
       verdictsFrom: () => NO_VERDICTS,
       clocks: NO_CLOCKS,
       sendEphemeral: (frame) => this.sentFrames.push(frame),
-      status: () => this.status(this.stored.length),
+      status: () => this.status(this.finalEntries.length),
       diagnose: () => Promise.resolve([]),
       setTraceListener: () => {},
       stop: end,

@@ -15,7 +15,7 @@ import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
 import type { BaseParts } from '../replica-host/base-parts.ts';
 import type { GroupParts } from '../replica-host/group-parts.ts';
-import type { HostParts } from '../replica-host/host-parts.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { DeviceCommands } from '../replica-host/commands/device-commands.ts';
 import { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
@@ -52,6 +52,7 @@ import { routeIncoming } from './incoming.ts';
 import { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import { PeerNetwork } from '../replica-host/runtime/network.ts';
 import { OnlinePeers } from '../replica-host/runtime/online-peers.ts';
+import { ReadReceipts } from '../replica-host/runtime/read-receipts.ts';
 import { RefusalHandler } from '../replica-host/runtime/refusal-handler.ts';
 import { Shutdown } from './shutdown.ts';
 import { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
@@ -186,7 +187,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isTrusted: (key) => core.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
   });
-  const host: HostParts = {
+  const services: ServiceParts = {
     ...groupParts,
     access,
     files,
@@ -195,36 +196,35 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     clockMonitor: new ClockMonitor(groupParts),
     diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
     forkOffers: new ForkOffers(groupParts),
+    readReceipts: new ReadReceipts(group.self, sessionHooks),
     refusalHandler: new RefusalHandler({ ...groupParts, invite }),
   };
 
   // The user's commands and the features
-  const infoDirectory = new InfoDirectory(host);
-  const listDirectory = new ListDirectory(host);
-  const additions = new OwnAdditions(host);
-  const greetings = new Greetings({ ...host, early: options.early });
-  const topics = new TopicCommands(host);
-  const membership = new MembershipCommands(host);
+  const infoDirectory = new InfoDirectory(services);
+  const listDirectory = new ListDirectory(services);
+  const additions = new OwnAdditions(services);
+  const greetings = new Greetings({ ...services, early: options.early });
+  const topics = new TopicCommands(services);
+  const membership = new MembershipCommands(services);
   const reduced = new ReducedPictures({
-    ...host,
+    ...services,
     additions,
     isMailedWhole: (message) => mailbox.carriesFile(message),
   });
   const mailbox: Mailbox = new Mailbox({
-    ...host,
+    ...services,
     folder,
     greetings,
-    sessionHooks,
     invite: checkedOptions.invite,
     options: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
-    onReadReceipt: (who, readTo) => push.onReadReceipt(who, readTo),
     openRinging: (ringingHost) => push.openRinging(ringingHost),
   });
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
-  const push: Push = new Push({ ...host, mailbox, sessionHooks, transport });
+  const push: Push = new Push({ ...services, mailbox, transport });
   const parts: FeatureParts = {
-    ...host,
+    ...services,
     additions,
     greetings,
     infoDirectory,
@@ -233,13 +233,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     membership,
     push,
     topics,
-    deviceDeletions: new DeviceDeletions(host),
-    devices: new DeviceCommands({ ...host, membership }),
-    direct: new DirectCommands({ ...host, membership }),
-    info: new InfoCommands({ ...host, info: infoDirectory.info }),
-    lists: new ListCommands({ ...host, additions, listDirectory }),
-    messages: new MessageCommands({ ...host, additions, listDirectory, reduced, topics }),
-    notes: new Notes(host),
+    deviceDeletions: new DeviceDeletions(services),
+    devices: new DeviceCommands({ ...services, membership }),
+    direct: new DirectCommands({ ...services, membership }),
+    info: new InfoCommands({ ...services, info: infoDirectory.info }),
+    lists: new ListCommands({ ...services, additions, listDirectory }),
+    messages: new MessageCommands({ ...services, additions, listDirectory, reduced, topics }),
+    notes: new Notes(services),
   };
 
   // Coordinators

@@ -10,6 +10,7 @@ import { decodeCompactEntries } from '../network/compact-entries.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Startup } from './startup.ts';
 import type { NetworkEvents, PeerNetwork } from '../replica-host/runtime/network.ts';
+import { isEmptyReceipt } from '../replica-host/runtime/read-receipts.ts';
 
 /** Backpressure: while more than this is queued for a peer, its FETCH and WANT requests are dropped. It retries them. */
 const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
@@ -28,10 +29,8 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       recent.onConnected(peer, features);
       core.input({ kind: 'link-up', peer });
       clockMonitor.sendTime(peer.id);
-      const seq = deps.options.sessionHooks?.readTo() ?? 0;
-      const pending = deps.options.sessionHooks?.pendingReads?.();
-      if (seq > 0 || pending !== undefined)
-        network.sendEphemeral({ kind: 'has-read', seq, ...(pending && { pending }) }, peer.id);
+      const receipt = deps.readReceipts.own;
+      if (!isEmptyReceipt(receipt)) network.sendEphemeral(receipt, peer.id);
     },
     disconnected: (peer, refused) => {
       const key = online.onDisconnected(peer);
@@ -115,8 +114,8 @@ function exceedsReplyQueue(network: PeerNetwork, from: PeerId, { kind }: Protoco
 }
 
 function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): void {
-  if (frame.kind === 'has-read') deps.push.onReadReceipt(from, frame.seq);
-  if (frame.kind === 'clock') deps.clockMonitor.receiveTime(from, frame.at);
+  if (frame.kind === 'has-read') deps.readReceipts.receive(from, frame);
+  else if (frame.kind === 'clock') deps.clockMonitor.receiveTime(from, frame.at);
   else if (!deps.diagnostics.handleEphemeral(from, frame))
     deps.options.sessionHooks?.onEphemeral(from, frame);
 }

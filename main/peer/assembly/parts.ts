@@ -1,4 +1,4 @@
-/** The top layer of a peer's components; replica-host/host-parts.ts has the one below. */
+/** The top layer of a peer's components; replica-host/service-parts.ts has the one below. */
 import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { InfoDirectory } from '../group-info/info-directory.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
@@ -14,10 +14,10 @@ import type { MembershipCommands } from '../replica-host/commands/membership-com
 import type { MessageCommands } from '../replica-host/commands/message-commands.ts';
 import type { OwnAdditions } from '../replica-host/commands/own-additions.ts';
 import type { TopicCommands } from '../replica-host/commands/topic-commands.ts';
-import type { HostParts } from '../replica-host/host-parts.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 
 /** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
-export interface FeatureParts extends HostParts {
+export interface FeatureParts extends ServiceParts {
   readonly additions: OwnAdditions;
   readonly deviceDeletions: DeviceDeletions;
   readonly devices: DeviceCommands;

@@ -39,11 +39,11 @@ import {
   badCommand,
   onlyAdminsCan,
 } from '../replica-host/commands/command-errors.ts';
-import type { HostParts } from '../replica-host/host-parts.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 import { nameError } from '../replica-host/peer-options.ts';
 
 export interface InfoCommandsDeps extends Pick<
-  HostParts,
+  ServiceParts,
   'directories' | 'files' | 'group' | 'history' | 'metadata' | 'online' | 'outbox' | 'status'
 > {
   readonly info: GroupInfo;

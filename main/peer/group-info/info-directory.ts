@@ -4,10 +4,10 @@ import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { PictureView } from '../../../shared/group-info/views.ts';
 import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { HostParts } from '../replica-host/host-parts.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
 
-export type InfoDirectoryDeps = Pick<HostParts, 'directories' | 'files' | 'group' | 'status'>;
+export type InfoDirectoryDeps = Pick<ServiceParts, 'directories' | 'files' | 'group' | 'status'>;
 
 export class InfoDirectory implements MessageListener {
   readonly info: GroupInfo;
@@ -45,9 +45,7 @@ export class InfoDirectory implements MessageListener {
   #currentPeople(): ReadonlySet<PersonKey> {
     const { directories, group } = this.#deps;
     const devices = [...group.roster.admittedDevices.keys()];
-    const current = devices.filter(
-      (key) => group.roster.isMember(key) && !directories.profile.departed.has(key),
-    );
+    const current = devices.filter((key) => directories.isActiveMember(key));
     return new Set(current.map((key) => group.personOf(key)));
   }
 

@@ -29,7 +29,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
       hasValidSignature: (one) => verifier.isSignedByAuthor(one),
     },
     network: {},
-    readTo: () => 0,
+    readReceipts: { own: { seq: 0 } },
     topology: { devices: [] },
     state: { data: { seen: 500, checkpoint: null } },
   });

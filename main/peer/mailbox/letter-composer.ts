@@ -12,7 +12,7 @@ import {
 import { headsOf } from '../../../shared/mailbox/plan.ts';
 import type { Decision, Situation } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
-import { type PendingReads, pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
+import { pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
@@ -24,12 +24,13 @@ import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { HostParts } from '../replica-host/host-parts.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 import { envelopeCapacity } from './envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
+import type { ReadReceipts } from '../replica-host/runtime/read-receipts.ts';
 
 /** Repeats of unacknowledged records fill an envelope up to this size. */
 const FILLED_ENVELOPE_BYTES = 8 * 1024;
@@ -37,12 +38,10 @@ const FILLED_ENVELOPE_BYTES = 8 * 1024;
 const READ_BYTES = 256 * 1024;
 
 export interface LetterComposerDeps extends Pick<
-  HostParts,
+  ServiceParts,
   'core' | 'detached' | 'group' | 'identity' | 'network' | 'store'
 > {
-  /** The user's read mark; 0 if it is private. */
-  readonly readTo: () => Seq;
-  readonly pendingReads?: () => PendingReads | undefined;
+  readonly readReceipts: Pick<ReadReceipts, 'own'>;
   readonly topology: MailTopology;
   readonly state: MailStore;
 }
@@ -65,7 +64,7 @@ export class LetterComposer {
 
   /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
   async snapshot(): Promise<ReplicaSnapshot | null> {
-    const { core, detached, group, network, readTo, topology, state } = this.#deps;
+    const { core, detached, group, network, readReceipts, topology, state } = this.#deps;
     const [log, current] = [core.replica?.inspect(), group.known];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
@@ -78,10 +77,10 @@ export class LetterComposer {
       seen,
       heads,
       wantsRefill: false,
-      readTo: readTo(),
+      readTo: readReceipts.own.seq,
     };
     const hash = log.entryAt(commit)?.hash;
-    const pendingReads = this.#deps.pendingReads?.();
+    const pendingReads = readReceipts.own.pending;
     const blank: Letter = {
       group: current.id,
       sender: network.member,

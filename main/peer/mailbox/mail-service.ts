@@ -6,7 +6,6 @@ import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
-import type { PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
@@ -15,8 +14,7 @@ import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
-import type { HostParts } from '../replica-host/host-parts.ts';
-import type { PeerOptions } from '../replica-host/peer-options.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 import { BanNotices } from './ban-notice.ts';
 import { Sealer } from './envelope.ts';
 import { BlobService, type BlobServiceDeps } from './file-servers/blob-service.ts';
@@ -49,15 +47,12 @@ const REFRESH_MS = 50;
 const BATCH_LETTERS_MAX = 1_000;
 
 export interface MailServiceDeps
-  extends Omit<HostParts, 'options'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
+  extends Omit<ServiceParts, 'options'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
-  readonly sessionHooks: PeerOptions['sessionHooks'];
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
-  /** Called with the read mark in a member's receipt. */
-  readonly onReadReceipt: (who: PeerKey, readTo: Seq) => void;
 }
 
 export interface MailServiceOwner {
@@ -109,17 +104,15 @@ export class MailService {
   readonly #heartbeats = new Map<PeerKey, Seq>();
 
   constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
-    const { forkOffers, group, identity, network, sessionHooks } = deps;
+    const { forkOffers, group, identity, network, readReceipts } = deps;
     const { onChange, relays, ringing, topology, state } = owner;
     [this.#deps, this.#owner] = [deps, owner];
     this.#welcomes = new WelcomeSightings({ group, machine: state.machine, topology });
     this.#pushSubscriptions = new SubscriptionStore({ ...deps, state });
     const keys = (this.#keys = mailIdentityOf(identity));
     const sealer = (this.#sealer = new Sealer(keys));
-    const readTo = (): Seq => sessionHooks?.readTo() ?? 0;
-    const pendingReads = (): PendingReads | undefined => sessionHooks?.pendingReads?.();
-    this.#pendingReads = JSON.stringify(pendingReads());
-    const composer = new LetterComposer({ ...deps, pendingReads, readTo, topology, state });
+    this.#pendingReads = JSON.stringify(readReceipts.own.pending);
+    const composer = new LetterComposer({ ...deps, topology, state });
     this.#relaySubscription = new MailSubscription({
       machine: state.machine,
       relays,
@@ -194,17 +187,7 @@ export class MailService {
   }
 
   #onLetter(letter: Letter, isNewest: boolean, postedAt: number): void {
-    const [from, seq] = [letter.sender.key, letter.receipt.readTo];
-    if (isNewest) this.#deps.onReadReceipt(from, seq);
-    const { pendingReads: pending } = letter;
-    const hasReadMark = seq > 0 || pending !== undefined;
-    if (isNewest) this.#deps.sessionHooks?.onLetter?.(from, postedAt, hasReadMark);
-    if (isNewest && hasReadMark)
-      this.#deps.sessionHooks?.onEphemeral(from, {
-        kind: 'has-read',
-        seq,
-        ...(pending && { pending }),
-      });
+    if (isNewest) this.#deps.readReceipts.onLetter(letter, postedAt);
     this.#pushSubscriptions.merge(letter.push?.subscriptions ?? []);
     this.#owner.ringing.onLetter(letter);
     this.blobs.onLetter(letter, isNewest);
@@ -247,7 +230,7 @@ export class MailService {
    */
   trackReadMark(): void {
     const { topology, state } = this.#owner;
-    const reads = JSON.stringify(this.#deps.sessionHooks?.pendingReads?.());
+    const reads = JSON.stringify(this.#deps.readReceipts.own.pending);
     if (reads !== this.#pendingReads && !topology.hasQuorum) state.requireReceipt('due');
     this.#pendingReads = reads;
     this.wake();

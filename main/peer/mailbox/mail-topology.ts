@@ -117,8 +117,7 @@ export class MailTopology {
     const { directories, group } = this.#deps;
     const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);
     return [...group.roster.admittedDevices.keys()].filter(
-      (key) =>
-        !reachable.has(key) && group.roster.isMember(key) && !directories.profile.departed.has(key),
+      (key) => !reachable.has(key) && directories.isActiveMember(key),
     );
   }
 

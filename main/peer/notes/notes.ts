@@ -9,7 +9,7 @@ import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import { badCommand } from '../replica-host/commands/command-errors.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
-import type { HostParts } from '../replica-host/host-parts.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
 import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
 
@@ -45,7 +45,7 @@ export interface NoteQuery {
 }
 
 export type NotesDeps = Pick<
-  HostParts,
+  ServiceParts,
   'core' | 'detached' | 'history' | 'identity' | 'lifecycle' | 'logger' | 'outbox'
 >;
 

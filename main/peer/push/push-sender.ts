@@ -37,7 +37,7 @@ const DIRECT_MS = 3_000;
 
 export interface PushSenderDeps extends Pick<
   SubscribersDeps,
-  'directories' | 'group' | 'readBy' | 'status'
+  'directories' | 'group' | 'readReceipts' | 'status'
 > {
   readonly history: PushRecordTrackerDeps['history'];
   readonly identity: Identity;

@@ -1,23 +1,20 @@
 /** The API of a peer's Web Push (docs/mailbox.md#ringing). Its parts are loaded once the group uses the mailbox. */
-import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { isInviteUsable, type PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { OpenRinging } from '../mailbox/ringing.ts';
-import type { PeerOptions } from '../replica-host/peer-options.ts';
 import type { PushRecordPublisher, PushRecordPublisherDeps } from './record-publisher.ts';
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 
 export type PushDeps = PushRecordPublisherDeps &
-  Omit<PushSenderDeps, 'readBy' | 'startedAt'> & {
+  Omit<PushSenderDeps, 'startedAt'> & {
     readonly mailbox: Pick<Mailbox, 'setSubscription'>;
-    readonly sessionHooks: PeerOptions['sessionHooks'];
   };
 
 export class Push {
   readonly #deps: PushDeps;
-  readonly #readMarks = new Map<PeerKey, Seq>();
   readonly #startedAt = wallNow();
   #publisher: Promise<PushRecordPublisher> | null = null;
   #sender: Promise<PushSender> | null = null;
@@ -58,25 +55,15 @@ export class Push {
     );
   }
 
-  /** Takes a member's read receipt. */
-  onReadReceipt(who: PeerKey, readTo: Seq): void {
-    this.#readMarks.set(who, Math.max(readTo, this.#readMarks.get(who) ?? 0));
-  }
-
   /** Sends a push notification about a direct chat with this user to a member's browser whose tab is closed. */
   notifyDirect(device: PeerKey, push: DirectPush): void {
     void this.#sender?.then((sender) => sender.notifyDirect(device, push));
   }
 
-  readonly openRinging: OpenRinging = (host) => {
-    const { group, sessionHooks } = this.#deps;
-    const readBy = (device: PeerKey): Seq =>
-      (device === group.self ? sessionHooks?.localReadMark?.() : this.#readMarks.get(device)) ?? 0;
-    return (this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) =>
-        new PushSender({ ...this.#deps, readBy, startedAt: this.#startedAt }, host),
+  readonly openRinging: OpenRinging = (host) =>
+    (this.#sender ??= import('./push-sender.ts').then(
+      ({ PushSender }) => new PushSender({ ...this.#deps, startedAt: this.#startedAt }, host),
     ));
-  };
 
   /** Called after each turn of the replica. */
   afterTurn({ committed, events, status }: Ready): void {

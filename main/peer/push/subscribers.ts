@@ -1,6 +1,6 @@
 /** The devices that this peer can send push notifications to: their subscriptions, whether they are online, and which records they hold. */
 import type { MailState } from '../../../shared/mailbox/state.ts';
-import { isLive, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { isLive, type PeerKey } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { PushSubscriber } from '../../../shared/push/ringer.ts';
 import type { SignedSubscription } from '../../../shared/push/section.ts';
@@ -9,14 +9,14 @@ import type { SealedSubscription } from '../../../shared/record/push.ts';
 import type { Sealer } from '../mailbox/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { PushRecordTracker } from './record-tracker.ts';
+import type { ReadReceipts } from '../replica-host/runtime/read-receipts.ts';
 
 export interface SubscribersDeps extends Pick<
   MailTopologyDeps,
   'directories' | 'group' | 'status'
 > {
   readonly mail: MailState;
-  /** How far a device's user has read, as far as this peer knows. */
-  readonly readBy: (device: PeerKey) => Seq;
+  readonly readReceipts: Pick<ReadReceipts, 'readBy'>;
   readonly records: PushRecordTracker;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
   readonly sealer: Pick<Sealer, 'open'>;
@@ -58,9 +58,8 @@ export class Subscribers {
 
   /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
-    const { directories, group, mail, topology } = this.#deps;
-    const isMember = group.roster.isMember(key) && !directories.profile.departed.has(key);
-    if (!isMember || topology.isForbiddenBrowser(key)) return null;
+    const { directories, mail, topology } = this.#deps;
+    if (!directories.isActiveMember(key) || topology.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? directories.push.all.get(key);
     if (source === undefined) return this.requested.get(key) ?? null;
     if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));
@@ -74,14 +73,14 @@ export class Subscribers {
   }
 
   #toPushSubscriber(key: PeerKey, subscription: Subscription): PushSubscriber {
-    const { group, mail, readBy, records, status } = this.#deps;
+    const { group, mail, readReceipts, records, status } = this.#deps;
     const person = group.personOf(key);
     const siblings = group
       .everyDeviceOf(key)
       .filter((one) => one !== key && group.roster.isMember(one));
     const commit = status.current().peers.find((peer) => peer.key === key)?.commit ?? 0;
     const { heads = [], seen = 0 } = mail.members[key] ?? {};
-    const knownTo = Math.max(commit, seen, ...siblings.map(readBy));
+    const knownTo = Math.max(commit, seen, ...siblings.map((one) => readReceipts.readBy(one)));
     return {
       key,
       person,

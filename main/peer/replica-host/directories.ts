@@ -1,6 +1,7 @@
 /** The state that follows from a group's control records. Each record, pending or final, passes the directories and the roster here. */
 import { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../shared/mailbox/directory.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { PushDirectory } from '../../../shared/push/directory.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
@@ -41,6 +42,11 @@ export class Directories {
     this.push = new PushDirectory(hasValidSignature);
     const { aliases, blobs, mail, profile, push, topics } = this;
     this.#all = [aliases, blobs, group.learners, mail, profile, push, topics];
+  }
+
+  /** Whether a device is admitted, and has neither been removed nor left. Pending records count. */
+  isActiveMember(key: PeerKey): boolean {
+    return this.#group.roster.isMember(key) && !this.profile.departed.has(key);
   }
 
   /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */

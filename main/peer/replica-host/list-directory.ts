@@ -23,10 +23,10 @@ import {
 import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../shared/view/seats.ts';
-import type { HostParts } from './host-parts.ts';
+import type { ServiceParts } from './service-parts.ts';
 import type { Arrival, MessageListener } from './message-listener.ts';
 
-export type ListDirectoryDeps = Pick<HostParts, 'group' | 'history' | 'status'>;
+export type ListDirectoryDeps = Pick<ServiceParts, 'group' | 'history' | 'status'>;
 
 export interface ListResult {
   readonly author: PersonKey;

@@ -19,7 +19,7 @@ interface Answer {
   readonly date?: string | undefined;
 }
 
-/** `setting` is `LOCKSTEP_PUSH`. A push under way keeps the process alive. */
+/** Posts the pushes to their services. `setting` is `LOCKSTEP_PUSH`, which says which services are allowed. A push under way keeps the process alive. */
 export async function postPushes(
   pushes: readonly SealedPush[],
   setting: string,

@@ -47,7 +47,7 @@ export function EmptyConversation(props: {
   );
 }
 
-/** Keeps the empty state's button in sight until a second person joins: the touch header has it only in its menu. */
+/** On touch screens, shows an Invite button until a second person joins; otherwise Invite is only in the header's menu. */
 export function InviteBar({ conversation }: { readonly conversation: ConversationState }) {
   const { run } = useActions();
   const isTouch = useIsTouch();

@@ -8,7 +8,7 @@ import type { FaultWeights } from '../options.ts';
 /** Replaces `find`, which must occur exactly once in the file. */
 export interface SourceEdit {
   /**
-   * Path relative to shared/protocol. Rules that the node enforces outside the core are mutated in the simulator's
+   * Path relative to shared/protocol. Rules that the host enforces outside the core are mutated in the simulator's
    * hosts (`../sim`).
    */
   readonly file: string;

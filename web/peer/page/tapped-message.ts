@@ -34,7 +34,7 @@ function followMessage(
   group: GroupRef,
   message: MessageId,
 ): () => void {
-  // The push of a direct chat names it by its group id.
+  // A direct chat's push carries the group id, not the local `GroupRef`, so both are matched.
   const isInGroup = ({ app }: ChatState): boolean =>
     app.selected === group || selectedGroup(app)?.group === group;
   let lastStep = '';

@@ -23,7 +23,7 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   return (message) => {
     // WebRTC traffic skips the queue, so that a slow disk can't delay heartbeats. The core already persists before it acknowledges.
     if (message.kind === 'webrtc') return post(message);
-    // A full quota must not silence the worker: the tree's `onUnsaved` reports it.
+    // Posts even if saving has failed, as on a full quota; the tree's `onUnsaved` reports that.
     queue = Promise.allSettled([queue, tree.saved()]).then(() => post(message));
   };
 }

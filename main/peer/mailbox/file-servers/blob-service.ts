@@ -16,7 +16,7 @@ import type { SentFile } from '../../files/file-index.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
 import type { MailboxOptions } from '../../replica-host/peer-options.ts';
 import { deviceStateIn } from '../blob-state.ts';
-import type { HostParts } from '../../replica-host/host-parts.ts';
+import type { ServiceParts } from '../../replica-host/service-parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { BlobUploader } from './blob-uploader.ts';
 import { BlossomClient } from './blossom-client.ts';
@@ -39,7 +39,7 @@ export interface BlobServiceDeps
     Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'state'>,
     Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
     Pick<HistorySenderDeps, 'composer' | 'store'>,
-    Pick<HostParts, 'directories' | 'files' | 'identity'> {
+    Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly folder: string;
   readonly options: MailboxOptions | null;
   /** The status has changed, or a letter has become due. */

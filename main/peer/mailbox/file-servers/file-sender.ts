@@ -17,7 +17,7 @@ import { concatBytes } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
-import type { HostParts } from '../../replica-host/host-parts.ts';
+import type { ServiceParts } from '../../replica-host/service-parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';
@@ -29,7 +29,7 @@ import { fileKeyOf, sealPart } from './sealed-blob.ts';
  */
 const AUTHOR_MS = 30_000;
 
-export interface FileSenderDeps extends BlobContext, Pick<HostParts, 'history' | 'outbox'> {
+export interface FileSenderDeps extends BlobContext, Pick<ServiceParts, 'history' | 'outbox'> {
   readonly files: LocalFiles;
   readonly uploader: BlobUploader;
 }

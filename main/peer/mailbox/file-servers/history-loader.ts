@@ -21,7 +21,7 @@ import { votersIn } from '../../replica-host/runtime/status.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
 import type { MailReader } from '../mail-reader.ts';
-import type { HostParts } from '../../replica-host/host-parts.ts';
+import type { ServiceParts } from '../../replica-host/service-parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
@@ -30,7 +30,7 @@ import { openPart } from './sealed-blob.ts';
 
 const JOB = 'history';
 
-export interface HistoryLoaderDeps extends BlobContext, Pick<HostParts, 'core' | 'group'> {
+export interface HistoryLoaderDeps extends BlobContext, Pick<ServiceParts, 'core' | 'group'> {
   readonly reader: Pick<MailReader, 'adopt' | 'checkpointsAmong'>;
   readonly spool: PartSpool;
 }

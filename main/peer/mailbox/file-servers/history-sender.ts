@@ -19,7 +19,7 @@ import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import { deviceStateIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';
-import type { HostParts } from '../../replica-host/host-parts.ts';
+import type { ServiceParts } from '../../replica-host/service-parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { hashOfPart } from './blossom-client.ts';
@@ -35,7 +35,7 @@ const PAUSE_MS = 6 * HOUR_MS;
 const CHECKPOINT_MS = 60_000;
 const JOB = 'history';
 
-export interface HistorySenderDeps extends BlobContext, Pick<HostParts, 'core' | 'store'> {
+export interface HistorySenderDeps extends BlobContext, Pick<ServiceParts, 'core' | 'store'> {
   readonly composer: Pick<LetterComposer, 'entryRunOf' | 'snapshot'>;
   readonly spool: PartSpool;
   readonly uploader: BlobUploader;

@@ -17,7 +17,7 @@ import type { MailTopology } from '../mail-topology.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { JoinPushes } from '../ringing.ts';
 import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
-import type { HostParts } from '../../replica-host/host-parts.ts';
+import type { ServiceParts } from '../../replica-host/service-parts.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
 /** The newest invites get a preview. Each costs a token of the relays' rate limit for every change. */
@@ -28,7 +28,7 @@ const REPOST_MS = 2 * DAY_MS;
 const CHECK_MS = 60_000;
 
 export interface InvitePreviewPosterDeps
-  extends HighlightDeps, Pick<HostParts, 'core' | 'detached' | 'identity'> {
+  extends HighlightDeps, Pick<ServiceParts, 'core' | 'detached' | 'identity'> {
   readonly joinPushes: Omit<JoinPushes, 'ring'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;

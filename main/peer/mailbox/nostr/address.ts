@@ -21,7 +21,7 @@ export function serverOf(url: string): string {
   return normalised(url).split('/')[2] ?? url;
 }
 
-/** Relays with the same address fail together, so they hold only one copy of an event. */
+/** A relay's failure domain: relays with the same address count as one copy of an event. */
 export function addressOf(url: string): string {
   const server = serverOf(url);
   return ALIASES.get(server) ?? server;

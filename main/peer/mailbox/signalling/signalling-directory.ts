@@ -5,7 +5,7 @@ import { wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import { type Rendezvous, rendezvousOf } from '../joining/join-request.ts';
 import type { MailTopology } from '../mail-topology.ts';
-import type { HostParts } from '../../replica-host/host-parts.ts';
+import type { ServiceParts } from '../../replica-host/service-parts.ts';
 import { memberTagOf } from './signals.ts';
 
 /** Only this many invites are watched: the newest ones. */
@@ -29,7 +29,7 @@ export interface SignallingDirectory {
   readonly turn: () => { readonly place: number; readonly of: number };
 }
 
-export interface DirectoryDeps extends Pick<HostParts, 'group' | 'memberDescriber' | 'status'> {
+export interface DirectoryDeps extends Pick<ServiceParts, 'group' | 'memberDescriber' | 'status'> {
   readonly invite: ParsedInviteLink | null;
   readonly topology: MailTopology;
 }

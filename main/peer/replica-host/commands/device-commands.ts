@@ -23,7 +23,7 @@ import {
   type InviteLimits,
   ticketOf,
 } from '../../keys/invite.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
 import { badCommand, CLOSED_BEFORE_STORED } from './command-errors.ts';
 
@@ -31,7 +31,7 @@ import { badCommand, CLOSED_BEFORE_STORED } from './command-errors.ts';
 export const DEVICE_LINK_MS = 10 * 60_000;
 
 export interface DeviceCommandsDeps extends Pick<
-  HostParts,
+  ServiceParts,
   'core' | 'group' | 'identity' | 'network' | 'outbox' | 'status'
 > {
   readonly membership: Pick<MembershipCommands, 'toInviteView' | 'inviteLinkOf'>;

@@ -6,14 +6,14 @@
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../../shared/record/device-deletion.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import type { Arrival, MessageListener } from '../message-listener.ts';
 
 /** The newest deletions are retained, since a message can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;
 
 export type DeviceDeletionsDeps = Pick<
-  HostParts,
+  ServiceParts,
   'detached' | 'files' | 'group' | 'history' | 'store'
 >;
 

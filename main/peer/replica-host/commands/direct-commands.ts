@@ -10,12 +10,12 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { createAlias } from '../../keys/alias.ts';
 import { formatInvite, readInvite } from '../../keys/invite.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import type { MembershipCommands } from './membership-commands.ts';
 import { CLOSED_BEFORE_STORED, badCommand } from './command-errors.ts';
 
 export interface DirectCommandsDeps extends Pick<
-  HostParts,
+  ServiceParts,
   'directories' | 'group' | 'identity' | 'outbox'
 > {
   readonly membership: Pick<MembershipCommands, 'invites' | 'makeInvite'>;

@@ -19,14 +19,14 @@ import {
   PICK,
 } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import { badCommand } from './command-errors.ts';
 import type { ListDirectory, ListResult } from '../list-directory.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 export type { ListResult };
 
-export interface ListCommandsDeps extends Pick<HostParts, 'group' | 'history' | 'outbox'> {
+export interface ListCommandsDeps extends Pick<ServiceParts, 'group' | 'history' | 'outbox'> {
   readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
   readonly listDirectory: ListDirectory;
 }

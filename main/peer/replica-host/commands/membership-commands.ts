@@ -35,7 +35,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import { wallNow } from '../../../util/clock.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../../keys/invite.ts';
 import { safetyNumberOf } from '../../keys/safety-number.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from './command-errors.ts';
 
 export const STILL_JOINING: PeerError = {
@@ -53,7 +53,7 @@ const EARLIER_ADMIN_REJECTION = {
 const DIRECT_CHAT_REJECTION = 'this is a chat of two: nobody else can be invited';
 
 export type MembershipCommandsDeps = Pick<
-  HostParts,
+  ServiceParts,
   'clockMonitor' | 'core' | 'directories' | 'group' | 'identity' | 'network' | 'outbox' | 'status'
 >;
 

@@ -49,7 +49,7 @@ import {
 import { RECORD_OVERHEAD_MAX } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
 import type { ListDirectory } from '../list-directory.ts';
 import { badCommand, onlyAdminsCan } from './command-errors.ts';
@@ -58,7 +58,7 @@ import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
 export interface MessageCommandsDeps extends Pick<
-  HostParts,
+  ServiceParts,
   'files' | 'group' | 'history' | 'lifecycle' | 'outbox' | 'status'
 > {
   readonly additions: OwnAdditions;

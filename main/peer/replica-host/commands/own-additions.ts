@@ -17,12 +17,12 @@ import { DELETION, DEVICE_DELETION } from '../../../../shared/record/record-type
 import { encodeDeletion, isAddition } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import { errorForOlderApps } from './device-commands.ts';
 import { badCommand } from './command-errors.ts';
 import type { Arrival, MessageListener } from '../message-listener.ts';
 
-export type OwnAdditionsDeps = Pick<HostParts, 'group' | 'history' | 'outbox' | 'status'>;
+export type OwnAdditionsDeps = Pick<ServiceParts, 'group' | 'history' | 'outbox' | 'status'>;
 
 type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
 

@@ -11,7 +11,7 @@ import { encodeReducedPicture } from '../../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 /** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */
@@ -20,7 +20,7 @@ const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 
 const WAITING_MAX = 50;
 
 export interface ReducedPicturesDeps extends Pick<
-  HostParts,
+  ServiceParts,
   'history' | 'lifecycle' | 'outbox' | 'status'
 > {
   readonly additions: Pick<OwnAdditions, 'hasDeleted'>;

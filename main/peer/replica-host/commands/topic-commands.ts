@@ -29,11 +29,11 @@ import {
 } from '../../../../shared/record/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/result.ts';
 import { sha256 } from '../../keys/identity.ts';
-import type { HostParts } from '../host-parts.ts';
+import type { ServiceParts } from '../service-parts.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import { badCommand } from './command-errors.ts';
 
-export type TopicCommandsDeps = Pick<HostParts, 'directories' | 'group' | 'history' | 'outbox'>;
+export type TopicCommandsDeps = Pick<ServiceParts, 'directories' | 'group' | 'history' | 'outbox'>;
 
 /** A topic by id or by name. An unknown name opens a new topic. */
 export type TopicRef = TopicId | { readonly name: string };

@@ -14,7 +14,7 @@ import type { Arrival, MessageListener } from '../message-listener.ts';
  */
 export const RECENT_ENTRIES = 300;
 const ENTRY_BYTES_MAX = 512 * 1024;
-/** The most bytes of earlier records, which is enough for 1,000 members with their names and 1,000 topics. */
+/** The size limit of the context records in one answer. It fits 1,000 members with their names and 1,000 topics. */
 const CONTEXT_BYTES_MAX = 1_536 * 1024;
 export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
 
