@@ -37,7 +37,7 @@ async function send(peer: Peer, total: number, inFlight: number): Promise<number
   const topUp = (): void => {
     while (sent < total && sent - final < inFlight) {
       sent += 1;
-      peer.messages.enqueueText({ text: textOf(sent) }, null);
+      peer.messages.enqueueText({ text: textOf(sent) }, () => {});
     }
   };
   await new Promise<void>((resolve) => {

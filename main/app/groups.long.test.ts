@@ -790,7 +790,7 @@ describe('an open group', () => {
     const payload = { kind: 'text', text: 'text 2' } as const;
     const waiting = { id, author, payload, sentAt, provisionalSeq: null };
     fakePeer.finalise([entryAt(1)]);
-    fakePeer.emit({ kind: 'accepted', message: waiting, correlationId: null });
+    fakePeer.emit({ kind: 'accepted', message: waiting });
     expect((await windowSession.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
     fakePeer.finalise([entryAt(2)]);
     expect(manager.get(ref)?.snapshot().pending).toEqual([waiting]);

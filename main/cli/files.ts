@@ -33,10 +33,9 @@ export async function sendFileAt(
   peer: Peer,
   path: string,
   options: FileMessageOptions,
-  correlationId: unknown,
 ): Promise<SendOutcome> {
   try {
-    return await sendCopy(peer, path, options, correlationId);
+    return await sendCopy(peer, path, options);
   } catch (error) {
     return badCommand(`this computer’s disk takes no copy of ${path}: ${String(error)}`);
   }
@@ -47,7 +46,6 @@ async function sendCopy(
   peer: Peer,
   path: string,
   { isStrict = false, isUnchanged = false, onWarning, ...options }: FileMessageOptions,
-  correlationId: unknown,
 ): Promise<SendOutcome> {
   const stats = await stat(path).catch(() => null);
   if (stats === null) return badCommand(`there is no file ${path}`);
@@ -81,7 +79,7 @@ async function sendCopy(
   const digest = await intake.end();
   const name = sanitizeFileName(basename(path));
   const file = { digest, size, ...copied, name, thumbnail: new Uint8Array(0) };
-  return peer.messages.sendFile(file, options, correlationId);
+  return peer.messages.sendFile(file, options);
 }
 
 /** A picture may exceed its limit by this much metadata. */
@@ -92,9 +90,8 @@ export async function setPictureFrom(
   peer: Peer,
   of: 'self' | 'group',
   path: string | null,
-  correlationId?: unknown,
 ): Promise<SendOutcome> {
-  if (path === null) return peer.info.setPicture({ of, bytes: null }, correlationId);
+  if (path === null) return peer.info.setPicture({ of, bytes: null });
   const stats = await stat(path).catch(() => null);
   if (stats?.isFile() !== true) return badCommand(`there is no file ${path}`);
   if (stats.size > PICTURE_READ_MAX) return badCommand(BAD_PICTURE);
@@ -102,7 +99,7 @@ export async function setPictureFrom(
     String,
   );
   if (typeof bytes === 'string') return badCommand(`${path} can’t be read: ${bytes}`);
-  return peer.info.setPicture({ of, bytes }, correlationId);
+  return peer.info.setPicture({ of, bytes });
 }
 
 async function withSourceAt<T>(path: string, use: (source: ByteSource) => Promise<T>): Promise<T> {

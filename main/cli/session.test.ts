@@ -152,7 +152,7 @@ async function open(): Promise<{ readonly exit: Promise<number> }> {
 function accept(seq: number): void {
   const payload = { kind: 'text', text: 'hi' } as const;
   const message = { id: idOf(seq), author: keyOf(1), payload, sentAt: 0, provisionalSeq: null };
-  peer.emit({ kind: 'accepted', message, correlationId: null });
+  peer.emit({ kind: 'accepted', message });
 }
 
 describe('the exit code', () => {

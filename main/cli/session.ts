@@ -172,6 +172,8 @@ export class HeadlessSession {
 
   /** Flushes the remaining output while the reader makes progress, within the shutdown timeout. */
   async #flushOutput(code: number): Promise<number> {
+    // An interface may hold lines back until the end of a turn.
+    await new Promise((resolve) => process.nextTick(resolve));
     const used = this.#endingSince === null ? 0 : performance.now() - this.#endingSince;
     await this.#output.flushed(Math.max(FLUSH_MS_MIN, LEAVE_MS - used));
     return code;

@@ -17,7 +17,7 @@ export interface HeadlessInterface {
   /** Shows final entries, in order. */
   readonly showFinal: (entries: readonly Entry[]) => void;
   /** Shows an error that is not an event of the peer. */
-  readonly showError: (error: PeerError, correlationId?: unknown) => void;
+  readonly showError: (error: PeerError) => void;
   /** Shows trace events; JSON interface only. */
   readonly showFacts?: (events: readonly ReportedTraceEvent[]) => void;
   /** Called when the peer has closed, to write throttled output. */

@@ -26,7 +26,7 @@ export type PeerEvent =
       readonly commit: Seq;
     }
   /** An own message is durably stored and will become final. */
-  | { readonly kind: 'accepted'; readonly message: PendingMessage; readonly correlationId: unknown }
+  | { readonly kind: 'accepted'; readonly message: PendingMessage }
   /** A pending message of any author has got a provisional position, has come by mail without one, or is detached. */
   | { readonly kind: 'pending'; readonly message: PendingMessage }
   /** Committed entries, in order and without gaps. */
@@ -49,6 +49,6 @@ export type PeerEvent =
   | ({ readonly kind: 'file' } & FileState)
   /** Only the members that hold a file have changed. */
   | ({ readonly kind: 'file-holders' } & FileState)
-  | { readonly kind: 'error'; readonly error: PeerError; readonly correlationId?: unknown }
+  | { readonly kind: 'error'; readonly error: PeerError }
   /** The peer has stopped, after a graceful leave or a fatal error. */
   | { readonly kind: 'closed' };

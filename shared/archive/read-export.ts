@@ -8,7 +8,7 @@ import {
   chunksOf,
   linesOf,
   type ReaderHost,
-  refusalOf,
+  archiveErrorOf,
   textOf,
 } from './streams.ts';
 import { beginsLikeTelegram, type ListedChat, readTelegram } from './telegram.ts';
@@ -40,7 +40,7 @@ export function readExport(
   host: ReaderHost,
   options: ReadOptions,
 ): Promise<Result<ReadExport, ArchiveError>> {
-  return read(file, host, options).catch(refusalOf);
+  return read(file, host, options).catch(archiveErrorOf);
 }
 
 async function read(
@@ -77,7 +77,7 @@ async function read(
  * imported in place of a damaged chat.
  */
 async function isChat(chunks: AsyncIterable<string>): Promise<boolean> {
-  const start = await startOf(chunks).catch(refusalOf);
+  const start = await startOf(chunks).catch(archiveErrorOf);
   return typeof start !== 'string' || beginsLikeTelegram(start) || beginsLikeWhatsApp(start);
 }
 
@@ -91,5 +91,5 @@ export async function readArchiveFile(
   host: ReaderHost,
 ): Promise<Result<Archive, ArchiveError>> {
   if (file.size > ARCHIVE_BYTES_MAX) return err({ kind: 'too-large' });
-  return readArchive(linesOf(textOf(chunksOf(file), host))).catch(refusalOf);
+  return readArchive(linesOf(textOf(chunksOf(file), host))).catch(archiveErrorOf);
 }

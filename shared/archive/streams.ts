@@ -18,7 +18,7 @@ export interface ReaderHost {
   readonly pause: () => Promise<void>;
 }
 
-/** Thrown to abort a stream; {@link refusalOf} converts it back into an error value. */
+/** Thrown to abort a stream; {@link archiveErrorOf} converts it back into an error value. */
 export class StreamRefusal extends Error {
   readonly reason: ArchiveError;
 
@@ -29,7 +29,10 @@ export class StreamRefusal extends Error {
 }
 
 /** Rethrows any other error. */
-export function refusalOf(error: unknown): { readonly ok: false; readonly error: ArchiveError } {
+export function archiveErrorOf(error: unknown): {
+  readonly ok: false;
+  readonly error: ArchiveError;
+} {
   if (error instanceof StreamRefusal) return { ok: false, error: error.reason };
   throw error;
 }

@@ -450,7 +450,7 @@ export interface PresenceView {
   readonly traceSubscribers: readonly PersonKey[];
 }
 
-/** When a member was last connected, and how much of the log they had. */
+/** When a member was last connected, directly or to another peer, and how much of the log they had. */
 export interface LastSeen {
   /** Milliseconds since 1970. */
   readonly at: number;

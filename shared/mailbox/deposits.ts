@@ -6,7 +6,7 @@ import type { MessageId, Seq } from '../model.ts';
 import { type Deposit, type MailState, type Now, RETENTION_MS } from './state.ts';
 
 /** A deposit counts as gone a day early, so that it is renewed before a reader finds nothing. */
-const LIFETIME_MS = RETENTION_MS - DAY_MS;
+export const LIFETIME_MS = RETENTION_MS - DAY_MS;
 /** After this long, a relay is asked again whether it still has an event. */
 const CHECK_MS = HOUR_MS;
 /** How many of the newest events are remembered, so that a copy of one on another relay is recognised. */

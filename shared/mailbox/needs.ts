@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
-import { isOnRelay } from './deposits.ts';
+import { isOnRelay, LIFETIME_MS } from './deposits.ts';
 import { recipientOf } from './letter.ts';
 import { relayListsOf } from './overlap.ts';
 import {
@@ -317,7 +317,7 @@ export class Needs {
 
   /** See `MailDelivery.hasExpired`. */
   hasExpired(id: MessageId): boolean {
-    return this.#byId.get(id)?.some(({ sentAt }) => this.#wall - sentAt > RETENTION_MS) === true;
+    return this.#byId.get(id)?.some(({ sentAt }) => this.#wall - sentAt >= LIFETIME_MS) === true;
   }
 
   /** The absent devices that can fetch a record from two relays, whichever list they read. */

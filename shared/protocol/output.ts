@@ -215,11 +215,11 @@ export function emit(s: ReplicaState, event: CoreEvent): void {
 }
 
 /** Includes the status in the next `Ready`. */
-export function trackStatusChange(s: ReplicaState): void {
+export function markStatusDirty(s: ReplicaState): void {
   (s.out as OutputBuffer).statusChanged = true;
 }
 
 /** Includes the addresses to dial in the next `Ready`. */
-export function trackAddressChange(s: ReplicaState): void {
+export function markAddressesDirty(s: ReplicaState): void {
   (s.out as OutputBuffer).addressesChanged = true;
 }

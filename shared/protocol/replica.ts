@@ -36,7 +36,7 @@ import { addressesToDial, onAddresses } from './membership/addresses.ts';
 import {
   resetAfterPause,
   updateSuspicions,
-  trackReported,
+  persistReportedPromise,
   onPeerDisconnected,
   onPeerConnected,
   refusalOf,
@@ -59,8 +59,8 @@ import {
   type AfterWrite,
   afterWrites,
   runDeferredActions,
-  trackAddressChange,
-  trackStatusChange,
+  markAddressesDirty,
+  markStatusDirty,
   trackStored,
   numberWrite,
   send,
@@ -132,8 +132,8 @@ export class Replica {
   /** Starts from the persisted state. */
   constructor(start: ReplicaStart) {
     this.#state = new ReplicaState(start);
-    trackAddressChange(this.#state);
-    trackStatusChange(this.#state);
+    markAddressesDirty(this.#state);
+    markStatusDirty(this.#state);
   }
 
   /** Takes one input at monotonic time `now` (milliseconds, never decreasing). */
@@ -320,15 +320,15 @@ function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): 
     case 'refuse':
       return onPreVoteReply(s, peer, message);
     case 'prepare':
-      trackOwn(s, peer, message.epoch);
+      persistCandidatePromise(s, peer, message.epoch);
       return onPrepare(s, peer, message);
     case 'promise':
-      trackReported(s, peer, message.epoch);
+      persistReportedPromise(s, peer, message.epoch);
       return onPromise(s, from, message);
     case 'reject':
       return onReject(s, from, message);
     case 'coordinator':
-      if (message.lead.kind === 'established') trackOwn(s, peer, message.lead.epoch);
+      if (message.lead.kind === 'established') persistCandidatePromise(s, peer, message.lead.epoch);
       return onCoordinator(s, from, message);
     case 'submit':
       return onSubmit(s, peer, message);
@@ -344,7 +344,7 @@ function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): 
         compareEpochs(message.epoch, s.known.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
         isTrustedPeer(s, peer)
       ) {
-        trackReported(s, peer, message.epoch);
+        persistReportedPromise(s, peer, message.epoch);
       }
       return leading === null ? undefined : onAck(s, leading, from, message);
     case 'behind':
@@ -369,9 +369,9 @@ function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): 
   }
 }
 
-/** A candidate or leader persists the promise for its own epoch before announcing it, so record that promise (S7). */
-function trackOwn(s: ReplicaState, peer: PeerState, epoch: Epoch): void {
-  if (epoch.leader === peer.id) trackReported(s, peer, epoch);
+/** A frame that announces the sender's own epoch proves that the sender has promised it (S7). */
+function persistCandidatePromise(s: ReplicaState, peer: PeerState, epoch: Epoch): void {
+  if (epoch.leader === peer.id) persistReportedPromise(s, peer, epoch);
 }
 
 /** REJECT of a PREPARE, or of this leader's epoch by a peer with a higher promise (E2). */

@@ -13,7 +13,7 @@ import {
 } from './membership/membership.ts';
 import { type ProvisionalRun, sameRun } from './messages.ts';
 import { clearProvisionalPositions } from './replication/ordering.ts';
-import { afterWrites, broadcast, trackStatusChange } from './output.ts';
+import { afterWrites, broadcast, markStatusDirty } from './output.ts';
 import { sendHeartbeatsSoon } from './peers.ts';
 import { raisePromise } from './election/promise.ts';
 import type { ElectionAttempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
@@ -44,7 +44,7 @@ function changeRole(s: ReplicaState, role: RoleState): void {
   forgetOrder(s);
   cancelCampaign(s);
   resetRequestTimers(s);
-  trackStatusChange(s);
+  markStatusDirty(s);
   // Other peers base decisions on which leader this one follows.
   sendHeartbeatsSoon(s);
 }

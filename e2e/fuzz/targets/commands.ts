@@ -64,6 +64,7 @@ async function checkLines(chunks: FuzzInput): Promise<void> {
   for (const chunk of chunks) cutter.feed(Buffer.from(chunk));
   cutter.end();
   await shown.idle();
+  await new Promise(setImmediate);
   await output.flushed(10_000);
 
   const answers = Buffer.concat(written).toString().split('\n').slice(0, -1);
@@ -90,16 +91,17 @@ function linesOf(bytes: Buffer): readonly string[] {
 function fakePeer(shown: JsonInterface): Peer {
   const author = keyOf(1);
   const id = entries[0]?.id ?? '';
-  const accept = ({ text }: { readonly text: string }, correlationId: unknown): void =>
+  const accept = (
+    { text }: { readonly text: string },
+    settle: (outcome: SendOutcome) => void,
+  ): void => {
+    settle(ok(id));
     shown.show({
       kind: 'accepted',
       message: { id, author, payload: { kind: 'text', text }, sentAt: 0, provisionalSeq: null },
-      correlationId,
     });
-  const act = (_: string, correlationId: unknown): Promise<SendOutcome> => {
-    accept({ text: '' }, correlationId);
-    return Promise.resolve(ok(id));
   };
+  const act = (): Promise<SendOutcome> => new Promise((settle) => accept({ text: '' }, settle));
   const peer = {
     messages: {
       enqueueText: accept,

@@ -6,7 +6,7 @@ import {
   itemOf,
   STORED_KIND,
 } from '../../../main/peer/mailbox/nostr/event.ts';
-import { parseReply, refusalOf } from '../../../main/peer/mailbox/nostr/reply.ts';
+import { parseReply, relayRefusalOf } from '../../../main/peer/mailbox/nostr/reply.ts';
 import { ITEM_BYTES_MAX } from '../../../main/peer/network/nostr-relays.ts';
 import {
   assertInvariant,
@@ -48,7 +48,7 @@ export function relayReplies(): FuzzTarget {
 function checkReply(input: FuzzInput): void {
   const reply = parseReply(textOf(input));
   if (reply === null) return;
-  if ('reason' in reply) refusalOf(reply.reason);
+  if ('reason' in reply) relayRefusalOf(reply.reason);
   if (reply.kind !== 'event') return;
   // An author can sign any content, so decoding must be safe without the signature's protection.
   const item = itemOf(reply.event);

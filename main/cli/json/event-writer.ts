@@ -1,15 +1,23 @@
 /** Serialises the events of the JSON interface, one object per line. */
 import { assertNever } from '../../../shared/assert.ts';
-import type { PeerError, PeerStatus, PendingMessage, Seq } from '../../../shared/model.ts';
+import type {
+  MessageId,
+  PeerError,
+  PeerStatus,
+  PendingMessage,
+  Seq,
+} from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Verdicts, isRetiredAt, personAt } from '../../../shared/record/verdicts.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
+import type { Result } from '../../../shared/result.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
 import type { SessionActions, ShownEvent } from '../user-interface.ts';
+import { AcceptedRefs } from './accepted-refs.ts';
 import { entryFields, payloadFields, topicField } from './entry-fields.ts';
 import { safeJson } from './json-writer.ts';
 import { refField } from './correlation-id.ts';
@@ -18,10 +26,12 @@ import { StatusThrottle } from './status-throttle.ts';
 /** Entries per read for a `history` event: 16 MiB at most. */
 const HISTORY_CHUNK = 256;
 
+export type CommandOutcome = Result<MessageId | null, PeerError>;
+
 export class JsonEventWriter {
   protected readonly session: SessionActions;
   readonly #verifies: boolean;
-  readonly #output: BufferedStdout;
+  readonly #output: AcceptedRefs;
   /** Topics announced for messages that are not final yet. */
   readonly #topicAssignments: TopicAssignments = {};
   readonly #statuses: StatusThrottle;
@@ -30,9 +40,9 @@ export class JsonEventWriter {
   constructor(output: BufferedStdout, session: SessionActions, verifies = false) {
     this.session = session;
     this.#verifies = verifies;
-    this.#output = output;
+    this.#output = new AcceptedRefs(output);
     this.#statuses = new StatusThrottle(
-      (status) => output.line(lineOf({ kind: 'status', status })),
+      (status) => this.#output.line(lineOf({ kind: 'status', status })),
       () => session.peer()?.status(),
     );
   }
@@ -40,7 +50,19 @@ export class JsonEventWriter {
   /** Writes an event that the peer emitted. `status` events are throttled. */
   show(event: ShownEvent): void {
     if (event.kind === 'status') this.#statuses.offer(event.status);
+    else if (event.kind === 'accepted') this.#output.accepted(event.message.id);
     else this.#output.line(lineOf(event));
+  }
+
+  /** Answers a command with its rejection, or has the `accepted` event of its record echo the `ref`. Null stands for no record. */
+  answer(outcome: CommandOutcome, correlationId: unknown): void {
+    if (!outcome.ok) this.showError(outcome.error, correlationId);
+    else if (outcome.value !== null) this.#output.set(outcome.value, correlationId);
+  }
+
+  /** Like {@link answer}, once the outcome is known. */
+  answerLater(outcome: Promise<CommandOutcome>, correlationId: unknown): Promise<void> {
+    return this.#output.during(outcome.then((settled) => this.answer(settled, correlationId)));
   }
 
   /** Writes a `status` event at once, bypassing the throttle. */
@@ -67,7 +89,7 @@ export class JsonEventWriter {
   }
 
   showError(error: PeerError, correlationId?: unknown): void {
-    this.#output.line(lineOf({ kind: 'error', error, correlationId }));
+    this.#output.line(errorLine(error, correlationId));
   }
 
   /** Rejects a command with BAD_COMMAND. */
@@ -121,14 +143,16 @@ async function* historyLine(
   yield `]${cut}${refField(correlationId)}}\n`;
 }
 
-function lineOf(event: ShownEvent): string {
+function errorLine({ code, message }: PeerError, correlationId?: unknown): string {
+  return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(correlationId)}}`;
+}
+
+function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
   switch (event.kind) {
     case 'ready': {
       const { kind, ...fields } = event;
       return JSON.stringify({ event: kind, ...fields, person: personKeyOf(event) });
     }
-    case 'accepted':
-      return `{"event":"accepted","message":"${event.message.id}"${refField(event.correlationId)}}`;
     case 'pending':
       return provisionalLine(event.message);
     case 'status': {
@@ -156,10 +180,8 @@ function lineOf(event: ShownEvent): string {
       return JSON.stringify({ event: 'progress', at: event.at, target: event.target });
     case 'fork-offered':
       return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.followsAutomatically });
-    case 'error': {
-      const { code, message } = event.error;
-      return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(event.correlationId)}}`;
-    }
+    case 'error':
+      return errorLine(event.error);
     default:
       return assertNever(event, 'event');
   }

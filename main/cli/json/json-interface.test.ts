@@ -22,6 +22,7 @@ import {
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { entryFields } from './entry-fields.ts';
+import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
 import { asSpoiler } from '../../../shared/markup/spoilers.ts';
@@ -76,8 +77,8 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const told: unknown[] = [];
   const say =
     (what: string) =>
-    (...asked: readonly unknown[]): Promise<SendOutcome> => {
-      told.push([what, ...asked.map((one) => (typeof one === 'object' ? { ...one } : one))]);
+    (asked: object): Promise<SendOutcome> => {
+      told.push([what, { ...asked }]);
       return Promise.resolve(ok(''));
     };
   const messages = {
@@ -117,8 +118,8 @@ test('a text is formatted only on request', async () => {
   };
   expect(told).toEqual([
     ...[text, asSpoiler('he')].flatMap((stored) => [
-      ['send', { text: stored }, undefined],
-      ['edit', { message, text: stored }, undefined],
+      ['send', { text: stored }],
+      ['edit', { message, text: stored }],
     ]),
     ...[refused, refused],
   ]);
@@ -148,15 +149,43 @@ test("rejects commands about unknown messages, and changes to other members' mes
     'this peer has no message with that id',
   ];
   expect(told).toEqual([
-    ['delete', { message: idOf(1) }, undefined],
+    ['delete', { message: idOf(1) }],
     refused(2, others),
     refused(3, others),
-    ['react', { message: idOf(2), emoji: '👍', isOn: true }, undefined],
+    ['react', { message: idOf(2), emoji: '👍', isOn: true }],
     refused(5, none),
     refused(6, none),
-    ['send', { text: 'Yes', replyTo: idOf(9) }, 7],
-    ['send', { text: 'and then' }, 8],
+    ['send', { text: 'Yes', replyTo: idOf(9) }],
+    ['send', { text: 'and then' }],
     'quit',
   ]);
   expect(machine.idle()).toBeNull();
+});
+
+test('`accepted` echoes the ref of its command, and stays before the `final` of the same turn', async () => {
+  const lines = [];
+  const settlers = [];
+  // The outcome reaches the interface some microtasks after the events.
+  const renameGroup = async () => await new Promise((settle) => settlers.push(settle));
+  const peer = { info: { renameGroup }, verdictsFrom: () => NO_VERDICTS };
+  const output = { line: (line) => lines.push(JSON.parse(line)) };
+  const machine = new JsonInterface(output, { peer: () => peer });
+  for (const ref of ['a', 'b'])
+    machine.handleLine(JSON.stringify({ cmd: 'name-group', name: ref, ref }));
+  const accept = (n) => machine.show({ kind: 'accepted', message: { id: idOf(n) } });
+  settlers[0](ok(idOf(1)));
+  accept(1);
+  // A record that no command awaits, such as the deletion of an edit.
+  accept(2);
+  settlers[1](ok(idOf(3)));
+  accept(3);
+  machine.showFinal(story([1], messageOf(1, 1)).slice(1));
+  await expect
+    .poll(() => lines.map(({ event, message, ref }) => [event, message, ref]))
+    .toEqual([
+      ['accepted', idOf(1), 'a'],
+      ['accepted', idOf(2), undefined],
+      ['accepted', idOf(3), 'b'],
+      ['final', idOf(1), undefined],
+    ]);
 });

@@ -7,6 +7,7 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { SessionActions } from '../user-interface.ts';
 import {
+  errorLine,
   type Lines,
   parseTarget,
   report,
@@ -103,7 +104,9 @@ export class SlashCommands {
     const peer = this.#session.peer();
     if (peer === null || line.trim() === '') return;
     if (!line.startsWith('/')) {
-      peer.messages.enqueueText({ text: line, topic: this.#lists.topic });
+      peer.messages.enqueueText({ text: line, topic: this.#lists.topic }, (outcome) => {
+        if (!outcome.ok) this.#print(errorLine(outcome.error));
+      });
       return;
     }
     const [name = ''] = line.split(/\s+/, 1);
@@ -130,7 +133,7 @@ export class SlashCommands {
   #sendFile(peer: Peer, path: string): Promise<Lines> {
     const onWarning = (message: string): void => this.#print(`!! ${message} [LOCATION_KEPT]`);
     const options = { text: '', topic: this.#lists.topic, onWarning };
-    return report(sendFileAt(peer, path, options, undefined));
+    return report(sendFileAt(peer, path, options));
   }
 
   /** A fork leaves members behind, so while there is a quorum the user must confirm it with "anyway". */

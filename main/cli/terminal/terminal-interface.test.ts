@@ -168,7 +168,7 @@ describe('a message', () => {
   });
 
   test('that is final soon appears once', () => {
-    terminal.show({ kind: 'accepted', message: waiting(1), correlationId: null });
+    terminal.show({ kind: 'accepted', message: waiting(1) });
     terminal.show({ kind: 'pending', message: waiting(1) });
     vi.advanceTimersByTime(249);
     terminal.showFinal(final(1));
@@ -177,7 +177,7 @@ describe('a message', () => {
   });
 
   test('that stays pending is marked once, and printed again with its number', () => {
-    terminal.show({ kind: 'accepted', message: waiting(1), correlationId: null });
+    terminal.show({ kind: 'accepted', message: waiting(1) });
     vi.advanceTimersByTime(250);
     terminal.show({ kind: 'pending', message: waiting(1) });
     vi.advanceTimersByTime(10_000);
@@ -196,7 +196,7 @@ describe('a message', () => {
     ['日本 👍 ä', '日本 👍 ä'],
   ])('of %j is sanitised, pending or final', (text, shown) => {
     const message = { ...waiting(1), payload: { kind: 'text', text } as const };
-    terminal.show({ kind: 'accepted', message, correlationId: null });
+    terminal.show({ kind: 'accepted', message });
     vi.advanceTimersByTime(250);
     terminal.showFinal(final(1, text));
     expect(printed).toEqual([`#… somebody: ${shown} (not final yet)`, `#1 somebody: ${shown}`]);

@@ -77,7 +77,7 @@ export class DirectService {
   readonly #inbox: DirectInbox;
   readonly #pushes: DirectPushes;
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
-  /** The chats whose invitations the user has been notified of, or has had since before this start. */
+  /** The chats whose invitations need no notification: already shown, or present at startup. */
   readonly #notifiedChats: Set<string>;
   /** When each person of each group last caused a notification. A mute does not hold back invitations. */
   readonly #notifiedAt = new Map<string, number>();

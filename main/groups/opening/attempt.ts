@@ -56,7 +56,7 @@ export class OpeningAttempt {
       : this.stage.kind !== 'joining';
   }
 
-  /** Stops the peer, gracefully if the others answer in time. For a peer that is still starting, it waits for the end of that. */
+  /** Stops the peer, gracefully if the others answer in time. If the peer is still starting, waits until its startup has finished. */
   stop(mode?: StopMode): Promise<void> {
     const { openGroup, peer } = this;
     if (peer === null) return withTimeout(this.started, STOP_MAX_MS);

@@ -82,6 +82,14 @@ test('any evidence of activity updates aliveAt, which is persisted', () => {
   expect(aliveAt(start(), 'ben')).toBe(Date.now());
 });
 
+test('a member that others no longer hear has gone, and is not active by mail', () => {
+  const presence = trackerOf({});
+  presence.updateOnline([], ['cleo']);
+  vi.advanceTimersByTime(60_000);
+  presence.updateOnline([]);
+  expect(presence.view.lastSeen['cleo']).toMatchObject({ at: Date.now(), activeAt: undefined });
+});
+
 test('what a leader has committed stays known if it goes before its next heartbeat', () => {
   const stored = {};
   const presence = trackerOf({ stored });

@@ -143,7 +143,10 @@ export class PresenceTracker {
     const here = peers.filter(isLive);
     const before = this.#connected;
     this.#connected = new Set(here.map(({ key }) => key));
-    const gone = [...before].filter((key) => !this.#connected.has(key));
+    const heard = [...this.#connected, ...others];
+    const gone = this.#online.filter((key) =>
+      before.has(key) ? !this.#connected.has(key) : !heard.includes(key),
+    );
     const now = wallNow();
     for (const key of gone) this.#update(key, { at: now });
     for (const { commit, key } of here) {
@@ -151,11 +154,8 @@ export class PresenceTracker {
       const isDue = !before.has(key) || now - at > LAST_SEEN_STEP_MS;
       this.#update(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
     }
-    const heard = [...this.#connected, ...others];
     // No event says exactly when a member went offline, so the previous set counts as alive until now.
     this.trackHeardNow([...this.#online, ...heard]);
-    for (const key of this.#online)
-      if (!heard.includes(key) && !before.has(key)) this.trackActivityAt(key, now);
     this.#online = heard;
     this.#persist();
     if (gone.length > 0) this.#deps.onViewChanged();

@@ -7,7 +7,7 @@ import { OWN_FEATURES } from '../../../shared/features.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import { FileSharing } from '../files/file-sharing.ts';
 import { InfoCommands } from '../group-info/info-commands.ts';
-import { InfoDirectory } from '../group-info/info-directory.ts';
+import { InfoIndex } from '../group-info/info-index.ts';
 import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
 import { openInviteStore } from '../keys/invite-store.ts';
 import { Mailbox } from '../mailbox/mailbox.ts';
@@ -22,7 +22,7 @@ import { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
 import { DirectCommands } from '../replica-host/commands/direct-commands.ts';
 import { Greetings } from '../replica-host/commands/greetings.ts';
 import { ListCommands } from '../replica-host/commands/list-commands.ts';
-import { ListDirectory } from '../replica-host/list-directory.ts';
+import { ListIndex } from '../replica-host/list-index.ts';
 import { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
 import { MessageCommands } from '../replica-host/commands/message-commands.ts';
 import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
@@ -104,9 +104,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
       dispatcher.applySubmitted(submission);
       core.queue(submission);
     },
-    onAccepted: (message, correlationId) =>
-      lifecycle.emit({ kind: 'accepted', message, correlationId }),
-    onRejected: (error, correlationId) => lifecycle.emit({ kind: 'error', error, correlationId }),
+    onAccepted: (message) => lifecycle.emit({ kind: 'accepted', message }),
   });
   const base: BaseParts = {
     checkedOptions,
@@ -153,7 +151,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     memberDescriber,
     network,
     mailbox: () => mailbox.status,
-    withInfo: (plain) => infoDirectory.extend(plain),
+    withInfo: (plain) => infoIndex.extend(plain),
   });
   const groupParts: GroupParts = {
     ...base,
@@ -201,8 +199,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   };
 
   // The user's commands and the features
-  const infoDirectory = new InfoDirectory(services);
-  const listDirectory = new ListDirectory(services);
+  const infoIndex = new InfoIndex(services);
+  const listIndex = new ListIndex(services);
   const additions = new OwnAdditions(services);
   const greetings = new Greetings({ ...services, early: options.early });
   const topics = new TopicCommands(services);
@@ -227,8 +225,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...services,
     additions,
     greetings,
-    infoDirectory,
-    listDirectory,
+    infoIndex,
+    listIndex,
     mailbox,
     membership,
     push,
@@ -236,9 +234,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     deviceDeletions: new DeviceDeletions(services),
     devices: new DeviceCommands({ ...services, membership }),
     direct: new DirectCommands({ ...services, membership }),
-    info: new InfoCommands({ ...services, info: infoDirectory.info }),
-    lists: new ListCommands({ ...services, additions, listDirectory }),
-    messages: new MessageCommands({ ...services, additions, listDirectory, reduced, topics }),
+    info: new InfoCommands({ ...services, info: infoIndex.info }),
+    lists: new ListCommands({ ...services, additions, listIndex }),
+    messages: new MessageCommands({ ...services, additions, listIndex, reduced, topics }),
     notes: new Notes(services),
   };
 

@@ -1,6 +1,6 @@
 /** The top layer of a peer's components; replica-host/service-parts.ts has the one below. */
 import type { InfoCommands } from '../group-info/info-commands.ts';
-import type { InfoDirectory } from '../group-info/info-directory.ts';
+import type { InfoIndex } from '../group-info/info-index.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Notes } from '../notes/notes.ts';
 import type { Push } from '../push/push.ts';
@@ -9,7 +9,7 @@ import type { DeviceDeletions } from '../replica-host/commands/device-deletions.
 import type { DirectCommands } from '../replica-host/commands/direct-commands.ts';
 import type { Greetings } from '../replica-host/commands/greetings.ts';
 import type { ListCommands } from '../replica-host/commands/list-commands.ts';
-import type { ListDirectory } from '../replica-host/list-directory.ts';
+import type { ListIndex } from '../replica-host/list-index.ts';
 import type { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
 import type { MessageCommands } from '../replica-host/commands/message-commands.ts';
 import type { OwnAdditions } from '../replica-host/commands/own-additions.ts';
@@ -24,8 +24,8 @@ export interface FeatureParts extends ServiceParts {
   readonly direct: DirectCommands;
   readonly greetings: Greetings;
   readonly info: InfoCommands;
-  readonly infoDirectory: InfoDirectory;
-  readonly listDirectory: ListDirectory;
+  readonly infoIndex: InfoIndex;
+  readonly listIndex: ListIndex;
   readonly lists: ListCommands;
   readonly mailbox: Mailbox;
   readonly membership: MembershipCommands;

@@ -148,7 +148,7 @@ test('what the store has made durable is accepted, also when it fails right afte
       if (event.kind === 'closed') resolve();
       if (event.kind === 'status' && event.status.established && !sent) {
         sent = true;
-        peer?.messages.enqueueText({ text: 'the last words' }, 7);
+        peer?.messages.enqueueText({ text: 'the last words' }, () => {});
       }
     };
     void openPeer(options, onEvent).then((opened) => {
@@ -156,12 +156,10 @@ test('what the store has made durable is accepted, also when it fails right afte
     });
   });
   const told = events.flatMap((event) => {
-    if (event.kind === 'accepted') return [`accepted ${String(event.correlationId)}`];
-    return event.kind === 'error'
-      ? [`error ${event.error.code} ${String(event.correlationId)}`]
-      : [];
+    if (event.kind === 'accepted') return ['accepted'];
+    return event.kind === 'error' ? [`error ${event.error.code}`] : [];
   });
-  expect(told).toEqual(['accepted 7', 'error DISK undefined']);
+  expect(told).toEqual(['accepted', 'error DISK']);
 });
 
 test.each(['its identity', 'its place', 'its group'])(

@@ -15,7 +15,7 @@ export interface ReadyDispatcherDeps extends FeatureParts {
 
 export class ReadyDispatcher {
   readonly #deps: ReadyDispatcherDeps;
-  /** The state that is derived from messages, in the order in which it gets each. */
+  /** Called for every message, in this order. */
   readonly #messageListeners: readonly MessageListener[];
   /** The parts that react to a turn's records and status, in order, before the host hears of them. */
   readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
@@ -29,8 +29,8 @@ export class ReadyDispatcher {
       },
     };
     this.#messageListeners = [
-      deps.infoDirectory,
-      deps.listDirectory,
+      deps.infoIndex,
+      deps.listIndex,
       files,
       deps.deviceDeletions,
       deps.notes,
@@ -49,14 +49,14 @@ export class ReadyDispatcher {
 
   /** Applies one `Ready`, the replica's output for one batch of inputs, and reports the result to the peer's host. */
   apply(ready: Ready): void {
-    const { clockMonitor, infoDirectory, lifecycle, mailbox, push, status } = this.#deps;
+    const { clockMonitor, infoIndex, lifecycle, mailbox, push, status } = this.#deps;
     const { committed, events } = ready;
     clockMonitor.tick();
     // Events first: an author sees `accepted` before `final`.
     for (const event of events) this.#applyEvent(event);
     for (const entry of committed) this.#applyFinal(entry, false);
     for (const part of this.#afterTurnListeners) part.afterTurn(ready);
-    if (status.isDirty) infoDirectory.refresh();
+    if (status.isDirty) infoIndex.refresh();
     if (committed.length > 0 && !lifecycle.isClosingOrFailed)
       lifecycle.emit({ kind: 'final', entries: committed });
     const hasStatusChanged = status.flush(ready.status);
@@ -121,7 +121,7 @@ export class ReadyDispatcher {
     const detached = await this.#deps.detached.load(pending);
     this.#replayPending(detached, pending);
     for (const message of [...durable.tail, ...pending, ...detached]) outbox.observe(message);
-    this.#deps.infoDirectory.refresh();
+    this.#deps.infoIndex.refresh();
     await this.#deps.deviceDeletions.repair();
     return first;
   }

@@ -76,31 +76,34 @@ export class InfoCommands implements GroupInfoHandlers {
     this.#deps = deps;
   }
 
-  async renameGroup({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
+  async renameGroup({ name }: Named): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommand(problem);
-    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name), correlationId);
+    return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name));
   }
 
   /** Renames the user, in the group and for later starts. */
-  async renameSelf({ name }: Named, correlationId?: unknown): Promise<SendOutcome> {
+  async renameSelf({ name }: Named): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommand(problem);
     // Persisted first: after a crash in between, the next start announces the name.
     void this.#deps.metadata.update({ name });
-    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name), correlationId);
+    return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
   }
 
-  pinMessage(
-    { isOn, message }: { readonly message: MessageId; readonly isOn: boolean },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  pinMessage({
+    isOn,
+    message,
+  }: {
+    readonly message: MessageId;
+    readonly isOn: boolean;
+  }): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const { history, info } = this.#deps;
       const isPinned = info.pins.some((pin) => pin.message === message);
       if (!isOn)
         return isPinned
-          ? this.#change({ verb: 'unpin', message }, correlationId)
+          ? this.#change({ verb: 'unpin', message })
           : badCommand('that message is not pinned');
       if (isPinned) return badCommand('that message is pinned already');
       if (info.pins.length >= PINS_MAX)
@@ -114,19 +117,16 @@ export class InfoCommands implements GroupInfoHandlers {
       if (kind === 'erased' || info.isGone(message, author))
         return badCommand('that message is deleted or hidden');
       if (kind !== 'text') return badCommand('only a text, a file or a list can be pinned');
-      return this.#change({ verb: 'pin', message, author }, correlationId);
+      return this.#change({ verb: 'pin', message, author });
     });
   }
 
   /** An empty text removes the description. */
-  async setGroupDescription(
-    given: { readonly text: string },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async setGroupDescription(given: { readonly text: string }): Promise<SendOutcome> {
     const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
     const problem = descriptionProblem(text);
     if (problem === null)
-      return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }, correlationId));
+      return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }));
     return badCommand(
       problem === 'too-long'
         ? {
@@ -138,26 +138,26 @@ export class InfoCommands implements GroupInfoHandlers {
   }
 
   /** Restricts changes of the group info to admins, or allows them to every member again. Only admins may call it. */
-  async restrictInfo(
-    { isOn }: { readonly isOn: boolean },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async restrictInfo({ isOn }: { readonly isOn: boolean }): Promise<SendOutcome> {
     if (!this.#deps.group.isAdmin) return onlyAdminsCan('say who may pin');
-    return this.#enqueueCommand(() => this.#change({ verb: 'restrict', isOn }, correlationId));
+    return this.#enqueueCommand(() => this.#change({ verb: 'restrict', isOn }));
   }
 
   /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
-  setPicture(
-    { bytes, of }: { readonly of: 'self' | 'group'; readonly bytes: Uint8Array | null },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  setPicture({
+    bytes,
+    of,
+  }: {
+    readonly of: 'self' | 'group';
+    readonly bytes: Uint8Array | null;
+  }): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const stored = bytes === null ? ok(null) : await this.#store(bytes);
       if (!stored.ok) return stored;
       const picture = stored.value;
       const sent = await (of === 'group'
-        ? this.#change({ verb: 'picture', picture }, correlationId)
-        : this.#send(MEMBER_PICTURE, encodePicture(picture), correlationId));
+        ? this.#change({ verb: 'picture', picture })
+        : this.#send(MEMBER_PICTURE, encodePicture(picture)));
       if (!sent.ok && picture !== null) await this.#deps.files.dropUnsent(picture.digest);
       return sent;
     });
@@ -179,21 +179,17 @@ export class InfoCommands implements GroupInfoHandlers {
     }
   }
 
-  async #change(change: InfoChange, correlationId: unknown): Promise<SendOutcome> {
+  async #change(change: InfoChange): Promise<SendOutcome> {
     const { group, info } = this.#deps;
     const needsAdmin = info.isRestricted || change.verb === 'restrict';
     if (needsAdmin && !group.isAdmin) return badCommand(ADMINS_ONLY);
-    return this.#send(
-      needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO,
-      encodeInfoChange(change),
-      correlationId,
-    );
+    return this.#send(needsAdmin ? ADMIN_GROUP_INFO : GROUP_INFO, encodeInfoChange(change));
   }
 
-  async #send(type: number, content: Uint8Array, correlationId: unknown): Promise<SendOutcome> {
+  async #send(type: number, content: Uint8Array): Promise<SendOutcome> {
     return this.#wouldShowPlaceholder()
       ? badCommand(FIRST_RELEASE)
-      : this.#deps.outbox.send(type, content, correlationId);
+      : this.#deps.outbox.send(type, content);
   }
 
   /**

@@ -30,7 +30,7 @@ export class ServerCommands {
   }
 
   /** Sets the group's relays; an empty list switches the mailbox off. Only admins may do this. Resolves once the record is durable. */
-  async chooseRelays({ relays }: RelayChoice, correlationId?: unknown): Promise<SendOutcome> {
+  async chooseRelays({ relays }: RelayChoice): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(relays)];
     if (!group.roster.mayChooseRelays(group.self))
@@ -42,14 +42,11 @@ export class ServerCommands {
     // The consent to the file servers ends with the mailbox.
     if (unique.length === 0 && this.#topology.fileServers.length > 0)
       void outbox.trySendAutomatic(FILE_SERVERS, encodeFileServerChoice({ servers: [] }));
-    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }), correlationId);
+    return outbox.send(MAILBOX, encodeRelayChoice({ relays: unique }));
   }
 
   /** Like {@link chooseRelays}. The servers are used only while the mailbox is on. */
-  async chooseFileServers(
-    { servers }: FileServerChoice,
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async chooseFileServers({ servers }: FileServerChoice): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const unique = [...new Set(servers)];
     if (!group.roster.mayChooseRelays(group.self)) return onlyAdminsCan('choose the file servers');
@@ -57,7 +54,7 @@ export class ServerCommands {
       return badCommand(`a group has at most ${FILE_SERVERS_MAX} file servers`);
     if (!unique.every(isFileServerUrl))
       return badCommand('a file server’s address is like https://files.example.org, in lower case');
-    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }), correlationId);
+    return outbox.send(FILE_SERVERS, encodeFileServerChoice({ servers: unique }));
   }
 
   /** Applies the `choose` lists of the options, each only when it has changed. */

@@ -220,5 +220,5 @@ function relayedChannel(
   peer: PeerId,
   by: PeerId,
 ): Channel {
-  return { ...secured, address: `peer ${peer}`, route: () => ({ kind: 'passed', by }) };
+  return { ...secured, address: `peer ${peer}`, route: () => ({ kind: 'circuit', by }) };
 }

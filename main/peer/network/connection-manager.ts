@@ -224,7 +224,8 @@ export class ConnectionManager {
     if (connection === undefined) return 0;
     const route = connection.route();
     // The bytes of a relayed connection also queue on the connection to the relay.
-    const relay = route.kind === 'passed' ? this.#established.get(route.by)?.connection : undefined;
+    const relay =
+      route.kind === 'circuit' ? this.#established.get(route.by)?.connection : undefined;
     return connection.queuedBytes + (relay?.queuedBytes ?? 0);
   }
 
@@ -261,7 +262,7 @@ export class ConnectionManager {
 
   /** The connected peer that relays this route; null if none does. A DHT relay is identified by its DHT key. */
   #relayOf(route: Route): PeerId | null {
-    if (route.kind === 'passed') return route.by;
+    if (route.kind === 'circuit') return route.by;
     if (route.kind !== 'relayed') return null;
     const holds = (address: Address): boolean => dhtKeyOf(address) === route.key;
     const links = [...this.#established.values()];
@@ -311,7 +312,7 @@ export class ConnectionManager {
     this.#detachFromPages?.();
     const transport = this.#transport.close();
     // Relayed connections close first: their last frames travel over the others.
-    await this.#endAll(({ isRelayed }) => isRelayed);
+    await this.#endAll(({ isCircuit }) => isCircuit);
     for (const id of this.#established.keys()) this.#relay.onDisconnected(id);
     await Promise.all([transport, this.#endAll(() => true)]);
   }
@@ -468,7 +469,7 @@ export class ConnectionManager {
         return;
       }
       const replacesRelayed =
-        sameProcess(older.peer, peer) && older.connection.isRelayed && !connection.isRelayed;
+        sameProcess(older.peer, peer) && older.connection.isCircuit && !connection.isCircuit;
       if (!replacesRelayed && (await older.connection.probe(PROBE_MS)) !== null) {
         const refusal = clash(older.peer, peer);
         if (refusal.code === 'ID_CLASH' && this.#resolveIdClash(older, peer, refusal)) {

@@ -152,7 +152,7 @@ export class OutboundConnections {
 
   /** Connected, and not through a member's relay. */
   isConnectedWithoutRelay(id: PeerId): boolean {
-    return this.#owner.links.get(id)?.connection.isRelayed === false;
+    return this.#owner.links.get(id)?.connection.isCircuit === false;
   }
 
   async #dial(attempt: DialAttempt): Promise<void> {
@@ -193,7 +193,7 @@ export class OutboundConnections {
     for (const link of [...all.slice(first), ...all.slice(0, first)]) {
       if (isClosing() || links.has(id)) return;
       const { connection, peer } = link;
-      if (links.get(peer.id) !== link || connection.isRelayed) continue;
+      if (links.get(peer.id) !== link || connection.isCircuit) continue;
       if (!options.isStranger(peer.key) && options.mayReach(peer.id, id)) yield peer.id;
     }
   }
@@ -239,7 +239,7 @@ export class OutboundConnections {
     const attempt = this.#attempts.get(connection);
     if (attempt !== undefined) this.#joinFailures.delete(formatAddress(attempt.address));
     // While the connection is relayed, dialling continues in search of a direct one.
-    if (!connection.isRelayed) this.#dialler.linked(id, attempt?.target ?? null);
+    if (!connection.isCircuit) this.#dialler.linked(id, attempt?.target ?? null);
   }
 
   /** A connection has closed during its handshake. */

@@ -20,7 +20,7 @@ export type Route =
   /** Through the DHT relay with this key. */
   | { readonly kind: 'relayed'; readonly key: string }
   /** Through this member, which is connected to both ends (circuit-relay.ts). */
-  | { readonly kind: 'passed'; readonly by: PeerId };
+  | { readonly kind: 'circuit'; readonly by: PeerId };
 
 /** An encrypted byte stream to an endpoint that is not authenticated yet. */
 export interface Channel<Stream extends ByteStream = ByteStream> {

@@ -77,7 +77,7 @@ export class Notes implements MessageListener {
     }
     const sealed = (await this.#sealer()).seal({ channel: CHANNELS[channel], content }, to, boxes);
     return new Promise((settle) => {
-      const request = { correlationId: undefined, settle, isAutomatic: true } as const;
+      const request = { settle, isAutomatic: true } as const;
       this.#deps.outbox.enqueue({ type: NOTE, content: sealed }, request);
     });
   }

@@ -41,17 +41,20 @@ export class Push {
   }
 
   /**
-   * Whether this device has joined with an invite that admits nobody any more. Its holders can read the subscription in the join
-   * request; until then, they could also get it by joining.
+   * Whether the subscription in this device's join request is due to be replaced, since all holders of the invite can read that request.
+   * It is kept while the invite is open, unless that has no expiry.
    */
-  hasOwnInviteEnded(): boolean {
+  isJoinSubscriptionDue(): boolean {
     const { admission, roster } = this.#deps.group;
     if (admission === null) return false;
     // Until the log has the invite, only its terms are known.
     const { invite } = admission;
-    return !isInviteUsable(
-      roster.invites.get(invite.key) ?? { ...invite, isRevoked: false, used: 1 },
-      wallNow(),
+    return (
+      invite.until === 0 ||
+      !isInviteUsable(
+        roster.invites.get(invite.key) ?? { ...invite, isRevoked: false, used: 1 },
+        wallNow(),
+      )
     );
   }
 

@@ -1,7 +1,7 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
 import { expect, test } from 'vitest';
 import { parseInvite } from '../keys/invite.ts';
-import { quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
+import { DAY_MS, letPass, quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
 import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts';
 import { linkOf, until, valueOf } from '../replica-host/testing/peers.ts';
 import { startClub } from './testing/club.ts';
@@ -115,11 +115,27 @@ test('for an inviter without a phone, a member who wants every notification is r
   expect(cleo.rings()).toEqual([]);
 
   const { key } = valueOf(parseInvite(asPhone.invite)).ticket.invite;
-  // Until then the page keeps the subscription for which the join push is made.
-  expect(admitter.push.hasOwnInviteEnded()).toBe(false);
   valueOf(await (await openLaptop()).membership.revokeInvite({ invite: key }));
   await until(() => expect(admitter.push.revokedInvites()).toEqual([key]));
-  expect(admitter.push.hasOwnInviteEnded()).toBe(true);
+});
+
+test('a join request’s subscription is kept only while an invite with an expiry is open', async () => {
+  const { openLaptop, world } = await startClub();
+  const laptop = await openLaptop();
+  const terms = [
+    { until: Date.now() + DAY_MS, uses: 0 },
+    { until: Date.now() + DAY_MS, uses: 1 },
+    { until: 0, uses: 0 },
+  ];
+  const guests = [];
+  for (const [at, one] of terms.entries()) {
+    const { link: invite } = valueOf(await laptop.membership.makeInvite(one));
+    guests.push(await world.person(at + 1, `Guest ${at}`).start({ invite, learner: true }));
+  }
+  const due = () => [laptop, ...guests].map(({ push }) => push.isJoinSubscriptionDue());
+  await until(() => expect(due()).toEqual([false, false, true, true]));
+  letPass(2 * DAY_MS);
+  expect(due()).toEqual([false, true, true, true]);
 });
 
 test('a request rings three members at most, and the guest learns which', async () => {

@@ -236,10 +236,13 @@ function SystemLine(props: {
       : describeRow(status, about),
   );
   const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
-  const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
+  const showsRange = useChat(
+    ({ conversation, status }) =>
+      conversation.topic === undefined && status !== null && hasTypedIds(status),
+  );
   if (isImplied) return null;
   // Whoever studies the protocol reads a jump as a loss, so the row accounts for the entries above it that have no row.
-  const from = hasIds && seqAbove !== null ? seqAbove + 1 : seq;
+  const from = showsRange && seqAbove !== null ? seqAbove + 1 : seq;
   const pinned =
     about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
   const Icon = pinned === null ? SYSTEM_ICONS[about.kind] : Pin;

@@ -72,7 +72,7 @@ export interface PreviewPin {
   readonly apply: () => void;
 }
 
-/** What the only member has written is meant for the guests, so by default it is pinned for them. Null if there is nothing to pin. */
+/** While the founder is alone, preselects their message as a pin for the invite preview. Null if there is nothing to pin. */
 export function usePreviewPin(link: string): PreviewPin | null {
   const { pinMessage } = useActions();
   const offersDescription = useOffersDescription(link);

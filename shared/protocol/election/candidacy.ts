@@ -3,7 +3,7 @@
  * election.ts decides whether there is a reason to campaign.
  */
 import type { Heartbeat } from '../messages.ts';
-import { trackStatusChange } from '../output.ts';
+import { markStatusDirty } from '../output.ts';
 import { type ReplicaState, exponentialBackoffMs, isConnected } from '../state.ts';
 import type { PeerId, Seq } from '../types.ts';
 
@@ -125,7 +125,7 @@ export function extendWaitForWinner(
   const { winner } = candidacy;
   if (winner === null || winner.id !== from || synchronising === null) return;
   if (winner.until !== 0 && synchronising <= winner.progress) return;
-  if (winner.until === 0) trackStatusChange(s);
+  if (winner.until === 0) markStatusDirty(s);
   const until = s.now + s.config.syncMs;
   candidacy.winner = { id: from, progress: synchronising, until };
   candidacy.waitUntil = Math.max(candidacy.waitUntil, until);
@@ -137,7 +137,7 @@ export function forgetLostWinner(s: ReplicaState): void {
   if (winner === null || isConnected(s, winner.id)) return;
   forgetWinner(s);
   clearElectionDelay(s);
-  trackStatusChange(s);
+  markStatusDirty(s);
 }
 
 export function forgetWinner(s: ReplicaState): void {

@@ -24,7 +24,7 @@ import type {
   Reject,
   Support,
 } from '../messages.ts';
-import { afterWrites, nextRequest, trackStatusChange, send, sendAfterWrites } from '../output.ts';
+import { afterWrites, nextRequest, markStatusDirty, send, sendAfterWrites } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { observeEpochNumber, raisePromise } from './promise.ts';
 import type { PreVoting, Preparing, CampaignReason, Synchronising } from '../roles.ts';
@@ -391,7 +391,7 @@ function tallyVotes(s: ReplicaState, views: ReadonlyMap<PeerId, LogSummary>): Vo
 }
 
 function failAttempt(s: ReplicaState): void {
-  if (s.attempt?.kind === 'synchronising') trackStatusChange(s);
+  if (s.attempt?.kind === 'synchronising') markStatusDirty(s);
   endAttempt(s);
   trackFailure(s);
 }
@@ -501,7 +501,7 @@ function maybeWin(s: ReplicaState, attempt: Preparing): void {
     deadline: s.now + replyTimeoutMs(s, s.config.syncMs),
   };
   beginAttempt(s, synchronising);
-  trackStatusChange(s);
+  markStatusDirty(s);
   sendHeartbeatsSoon(s);
   fetchRest(s, synchronising, 'end');
 }

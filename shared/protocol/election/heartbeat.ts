@@ -7,7 +7,7 @@ import { HEARTBEAT_MS_MIN } from '../config.ts';
 import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
 import { followEstablished, followCommitIndex } from '../replication/follower.ts';
 import type { Heartbeat } from '../messages.ts';
-import { trackStatusChange, send } from '../output.ts';
+import { markStatusDirty, send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
@@ -134,7 +134,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   peer.commitIndex = Math.max(peer.commitIndex, heartbeat.commitIndex);
   observeEpochNumber(s, heartbeat.epoch.number);
   peer.hearsUs = heartbeat.hears.includes(s.self.id);
-  if (wasHearing !== peer.hearsUs) trackStatusChange(s);
+  if (wasHearing !== peer.hearsUs) markStatusDirty(s);
   peer.detector.onHeartbeat(s.now, heartbeat.intervalMs);
   if (heartbeat.echo !== null) {
     peer.rttMs = Math.max(0, s.now - heartbeat.echo.stamp - heartbeat.echo.heldMs);

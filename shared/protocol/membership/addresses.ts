@@ -1,5 +1,5 @@
 /** Which peers this one dials, and the exchange of names and addresses on a new connection. */
-import { trackAddressChange } from '../output.ts';
+import { markAddressesDirty } from '../output.ts';
 import type { KnownPeer } from '../ready.ts';
 import { type ReplicaState, isSelfVoter, newestVoterSet } from '../state.ts';
 import { wasVoter } from '../trust.ts';
@@ -89,7 +89,7 @@ export function onAddresses(s: ReplicaState, members: readonly Member[]): void {
     const isNews = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
     if (!isNews) continue;
     saveKnownPeer(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });
-    trackAddressChange(s);
+    markAddressesDirty(s);
     if (known === undefined) room--;
   }
 }

@@ -11,7 +11,7 @@ import { introductions, roomForStrangers } from './addresses.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner, isLearnersId } from './learners.ts';
 import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
-import { disconnect, trackAddressChange, trackStatusChange, send } from '../output.ts';
+import { disconnect, markAddressesDirty, markStatusDirty, send } from '../output.ts';
 import { PeerState } from '../peers.ts';
 import { observeEpochNumber } from '../election/promise.ts';
 import { VOTERS_MAX } from '../../model.ts';
@@ -44,11 +44,11 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   const peers = s.peers as Map<PeerId, PeerState>;
   if (known === undefined) peers.set(peer.id, new PeerState(peer, s.config, s.now));
   else known.reconnect(peer, s.now);
-  trackReported(s, peer, peer.promised);
+  persistReportedPromise(s, peer, peer.promised);
   limitNonVoterConnections(s, isFinalLearner(s, peer.key));
-  if (s.isLearner) trackAddressChange(s);
+  if (s.isLearner) markAddressesDirty(s);
   if (restarted) unfollowRestartedLeader(s, peer.id);
-  trackStatusChange(s);
+  markStatusDirty(s);
   send(s, peer.id, { kind: 'addresses', members: introductions(s) });
   greet(s, peer.id);
   if (leaderRoute(s) === peer.id) resubmit(s);
@@ -122,7 +122,7 @@ function greet(s: ReplicaState, peer: PeerId): void {
 }
 
 /** Persists a peer's address and the highest promise that it has reported. */
-export function trackReported(
+export function persistReportedPromise(
   s: ReplicaState,
   peer: Omit<ConnectedPeer, 'promised'>,
   promised: Epoch,
@@ -147,8 +147,8 @@ export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean
   if (peer === undefined) return;
   peer.hasConnection = false;
   cancelWants(s, id);
-  trackStatusChange(s);
-  if (s.isLearner) trackAddressChange(s);
+  markStatusDirty(s);
+  if (s.isLearner) markAddressesDirty(s);
   if (refused) peer.suspected = true;
 }
 
@@ -162,11 +162,11 @@ export function updateSuspicions(s: ReplicaState): void {
     const silent = peer.detector.isSuspect(s.now);
     if (silent && !peer.suspected) {
       peer.suspected = true;
-      trackStatusChange(s);
+      markStatusDirty(s);
     } else if (!silent && peer.suspected && peer.hasConnection) {
       peer.suspected = false;
       peer.detector.widen(s.now);
-      trackStatusChange(s);
+      markStatusDirty(s);
     }
   }
 }

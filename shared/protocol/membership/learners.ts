@@ -2,7 +2,7 @@
  * Learners: full members that never ask for a vote, because their process may be suspended or their storage erased at
  * any time. The host derives them from the log. They are not strangers, but their claims are not trusted either.
  */
-import { trackAddressChange, trackStatusChange } from '../output.ts';
+import { markAddressesDirty, markStatusDirty } from '../output.ts';
 import type { Learner } from '../ready.ts';
 import type { ReplicaState } from '../state.ts';
 import type { Member, PeerKey } from '../types.ts';
@@ -12,8 +12,8 @@ export function onLearners(s: ReplicaState, learners: readonly Learner[]): void 
   (s as { learners: ReplicaState['learners'] }).learners = new Map(
     learners.map((learner) => [learner.member.key, learner]),
   );
-  trackAddressChange(s);
-  trackStatusChange(s);
+  markAddressesDirty(s);
+  markStatusDirty(s);
 }
 
 /** True if a final record makes this key a learner. */

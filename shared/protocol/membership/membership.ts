@@ -12,7 +12,7 @@ import { leadWaitMs } from '../config.ts';
 import { keyBoundTo } from './known-peers.ts';
 import { isLearnersId } from './learners.ts';
 import type { Join, JoinRefused } from '../messages.ts';
-import { disconnect, emit, trackAddressChange, trackStatusChange, send } from '../output.ts';
+import { disconnect, emit, markAddressesDirty, markStatusDirty, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
 import type { Leading } from '../roles.ts';
@@ -157,8 +157,8 @@ export function onLeave(s: ReplicaState, from: PeerState): void {
 /** Sets the members that left permanently or were removed. They are neither dialled nor kept as voters. */
 export function onFormer(s: ReplicaState, keys: ReadonlySet<PeerKey>): void {
   (s.membership as MembershipState).former = keys;
-  trackAddressChange(s);
-  trackStatusChange(s);
+  markAddressesDirty(s);
+  markStatusDirty(s);
 }
 
 /** True if the voters other than `who` and the former members still form a quorum. */
@@ -230,7 +230,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
       at: s.now,
     };
   }
-  trackStatusChange(s);
+  markStatusDirty(s);
 }
 
 /**

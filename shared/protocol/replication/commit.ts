@@ -7,7 +7,7 @@ import { decodeVoters } from '../wire/codec.ts';
 import { saveKnownPeer } from '../membership/known-peers.ts';
 import { trackFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
 import { dropProvisionalPositions, lookupFloor } from './ordering.ts';
-import { deliver, disconnect, trackAddressChange, trackStatusChange, write } from '../output.ts';
+import { deliver, disconnect, markAddressesDirty, markStatusDirty, write } from '../output.ts';
 import { type ReplicaState, newestVoterSet } from '../state.ts';
 import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
 
@@ -52,7 +52,7 @@ function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
       disconnect(s, member.id, 'ID_TAKEN');
     }
   }
-  trackAddressChange(s);
-  trackStatusChange(s);
+  markAddressesDirty(s);
+  markStatusDirty(s);
   if (newestVoterSet(s)?.seq === entry.seq) onNewestVoterSetFinal(s);
 }

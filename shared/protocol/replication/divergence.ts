@@ -3,7 +3,7 @@
  * database can cause. The two stop counting each other towards quorums. A peer that differs from a quorum stops, even a
  * leader (S8). Differing from a single peer is not enough, because that peer may be wrong or lying.
  */
-import { disconnect, emit, trackStatusChange } from '../output.ts';
+import { disconnect, emit, markStatusDirty } from '../output.ts';
 import { isQuorum } from '../quorum.ts';
 import { type ReplicaState, activeVoterIds } from '../state.ts';
 import { becomeLeaderless, endAttempt } from '../transitions.ts';
@@ -21,7 +21,7 @@ export function onDiverged(s: ReplicaState, id: PeerId, seq: Seq): void {
   if (outvoted) stop(s);
   else if (peer.hasConnection) disconnect(s, id, 'DIVERGED');
   emit(s, { kind: 'diverged', peer: id, seq, stopped: s.stopped });
-  trackStatusChange(s);
+  markStatusDirty(s);
 }
 
 /** Stops participating in the protocol; the stored history stays readable. */

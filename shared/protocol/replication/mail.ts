@@ -8,7 +8,7 @@ import { clearElectionDelay } from '../election/candidacy.ts';
 import { trackGroupActivity } from '../election/idle.ts';
 import { raisePromise } from '../election/promise.ts';
 import { onAddresses } from '../membership/addresses.ts';
-import { emit, nextRequest, trackStatusChange, read } from '../output.ts';
+import { emit, nextRequest, markStatusDirty, read } from '../output.ts';
 import type { Checkpoint, Mail } from '../ready.ts';
 import { type ReplicaState, hasHistory, isQuorumAlone, needsAnotherVoter } from '../state.ts';
 import { becomeLeaderless } from '../transitions.ts';
@@ -50,7 +50,7 @@ export function onMail(s: ReplicaState, mail: Mail): void {
     case 'members': {
       const writes = s.out.ops.length;
       onAddresses(s, mail.members);
-      if (s.out.ops.length > writes) trackStatusChange(s);
+      if (s.out.ops.length > writes) markStatusDirty(s);
       break;
     }
     case 'checkpoint':
@@ -64,7 +64,7 @@ export function onMail(s: ReplicaState, mail: Mail): void {
       assertNever(mail, 'mail');
   }
   if (wasBlocked === needsAnotherVoter(s) || !isQuorumAlone(s)) return;
-  trackStatusChange(s);
+  markStatusDirty(s);
   // This peer has just become a quorum by itself, so the backoff from the elections that it lost before no longer
   // applies.
   if (wasBlocked && s.candidacy.winner === null) clearElectionDelay(s);
@@ -173,7 +173,7 @@ function onContradiction(s: ReplicaState, { by, seq }: Checkpoint): void {
   diverged.add(by);
   ahead.delete(by);
   emit(s, { kind: 'diverged', peer, seq, stopped: false });
-  trackStatusChange(s);
+  markStatusDirty(s);
 }
 
 /** Restores a promise that this peer made before its data were rolled back, and leaves any lower epoch (M8). */

@@ -2,7 +2,7 @@
  * A peer with stale data, such as a restored backup, may have lost entries that were committed with its vote. It is
  * therefore not a quorum by itself (`isQuorumOfEach`) until it has caught up with another voter (S12).
  */
-import { trackStatusChange } from '../output.ts';
+import { markStatusDirty } from '../output.ts';
 import type { ReplicaState } from '../state.ts';
 import { type Epoch, type Seq, compareEpochs } from '../types.ts';
 
@@ -10,7 +10,7 @@ import { type Epoch, type Seq, compareEpochs } from '../types.ts';
 export function endStaleness(s: ReplicaState): void {
   if (!s.isStale) return;
   (s as { isStale: boolean }).isStale = false;
-  trackStatusChange(s);
+  markStatusDirty(s);
 }
 
 /** A follower has caught up once its commit index reaches the leader's and covers an entry of the leader's epoch. */

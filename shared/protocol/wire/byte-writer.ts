@@ -9,7 +9,7 @@ import { UUID_BYTES, writeUuid } from './uuid.ts';
 
 /** Initial capacity in bytes. Most frames fit, and the buffer grows by doubling. */
 const FIRST_CAPACITY = 16 * 1024;
-/** A buffer that grew beyond this is not kept for the next frame, bytes. */
+/** The largest buffer, in bytes, that is reused for the next frame. */
 const KEPT_CAPACITY = 1024 * 1024;
 
 /** Serialises one frame or field list at a time; `reset` reuses the buffer for the next. */

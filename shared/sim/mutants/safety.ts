@@ -211,8 +211,8 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replica.ts',
-        find: 'trackStatusChange(this.#state);',
-        replace: `trackStatusChange(this.#state);
+        find: 'markStatusDirty(this.#state);',
+        replace: `markStatusDirty(this.#state);
     const s = this.#state;
     if (s.promised.leader === s.self.id && compareEpochs(s.log.last.epoch, s.promised) === 0) {
       s.role = {

@@ -1,6 +1,6 @@
 /** Registers the service worker, and detects and activates its updates. */
 
-/** The files that load on demand are megabytes, so a join gets the network to itself for this long; milliseconds. */
+/** The delay before the files that load on demand are cached, so that their megabytes don't compete with joining. */
 const JOIN_MS = 10_000;
 
 export class PageUpdates {

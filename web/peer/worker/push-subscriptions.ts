@@ -85,7 +85,7 @@ export class PushSubscriptions implements GroupListener {
     const gone = payload.members.filter(({ departed, removed }) => (removed ?? departed) === true);
     const push = this.#peers.get(this.#store.folderOf(ref))?.push;
     // The key of the join request stays while its invite is open: the join pushes in the invite's preview need it.
-    const joined = push?.hasOwnInviteEnded() === true ? [`joined ${ref}`] : [];
+    const joined = push?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
     this.#report([...gone.map(({ key }) => key), ...(push?.revokedInvites() ?? []), ...joined]);
   }
 

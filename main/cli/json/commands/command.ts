@@ -5,7 +5,7 @@ import type { Result } from '../../../../shared/result.ts';
 import { badCommand } from '../../../peer/replica-host/commands/command-errors.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { SessionActions } from '../../user-interface.ts';
-import type { JsonEventWriter } from '../event-writer.ts';
+import type { CommandOutcome, JsonEventWriter } from '../event-writer.ts';
 
 /** A parsed input line, not yet validated. */
 export type CommandFields = Readonly<Record<string, unknown>>;
@@ -39,27 +39,29 @@ export function jsonCommand<Fields>(
   };
 }
 
-/** A {@link jsonCommand} that submits a record, and reports its rejection. */
+/** A {@link jsonCommand} that submits a record. Its answer is an `accepted` or an `error` event. */
 export function recordCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
   submit: (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>,
 ): JsonCommand {
   return jsonCommand(schema, (fields, context) =>
-    reportRejection(submit(fields, context), context),
+    context.events.answerLater(submit(fields, context), context.correlationId),
   );
 }
 
 /** Like {@link jsonCommand}, but later commands wait for `run`, and a validation error starts with the field's path. */
 export function blockingCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  run: (fields: Fields, context: JsonCommandContext) => Promise<Result<unknown, PeerError>>,
+  run: (fields: Fields, context: JsonCommandContext) => Promise<CommandOutcome>,
 ): JsonCommand {
   return async (fields, context) => {
     const parsed = v.safeParse(schema, fields, { abortEarly: true });
-    const outcome = await (parsed.success
+    const outcome = parsed.success
       ? run(parsed.output, context)
-      : badCommand(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`));
-    if (!outcome.ok) context.events.showError(outcome.error, context.correlationId);
+      : Promise.resolve(
+          badCommand(`"${v.getDotPath(parsed.issues[0])}" ${parsed.issues[0].message}`),
+        );
+    await context.events.answerLater(outcome, context.correlationId);
   };
 }
 
@@ -69,16 +71,6 @@ export function fieldlessCommand(run: (context: JsonCommandContext) => unknown):
     run(context);
     return null;
   };
-}
-
-/** Reports a failure. A success needs no reply, because the peer emits `accepted`. */
-export function reportRejection(
-  outcome: Promise<SendOutcome>,
-  { events, correlationId }: JsonCommandContext,
-): void {
-  void outcome.then((settled) => {
-    if (!settled.ok) events.showError(settled.error, correlationId);
-  });
 }
 
 /** Replies with `event` on success, and with `error` on failure. */

@@ -30,8 +30,7 @@ export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
         device: stringField('"retire" needs the key of a "device"'),
         lost: v.optional(v.boolean('"lost" is true or false'), false),
       }),
-      ({ device, lost }, { peer, correlationId }) =>
-        peer.devices.retire({ device, isLost: lost }, correlationId),
+      ({ device, lost }, { peer }) => peer.devices.retire({ device, isLost: lost }),
     ),
   };
 }

@@ -6,22 +6,20 @@ import { message, MISSING, on } from './fields.ts';
 
 export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
   return {
-    pin: blockingCommand(
-      v.object({ message, on }, MISSING),
-      ({ message, on }, { peer, correlationId }) =>
-        peer.info.pinMessage({ message, isOn: on }, correlationId),
+    pin: blockingCommand(v.object({ message, on }, MISSING), ({ message, on }, { peer }) =>
+      peer.info.pinMessage({ message, isOn: on }),
     ),
-    unpin: blockingCommand(v.object({ message }, MISSING), ({ message }, { peer, correlationId }) =>
-      peer.info.pinMessage({ message, isOn: false }, correlationId),
+    unpin: blockingCommand(v.object({ message }, MISSING), ({ message }, { peer }) =>
+      peer.info.pinMessage({ message, isOn: false }),
     ),
     description: blockingCommand(
       v.object({ text: v.string('is a text') }, MISSING),
-      (fields, { peer, correlationId }) => peer.info.setGroupDescription(fields, correlationId),
+      (fields, { peer }) => peer.info.setGroupDescription(fields),
     ),
     picture: pictureCommand('self'),
     'group-picture': pictureCommand('group'),
-    'restrict-info': blockingCommand(v.object({ on }), ({ on }, { peer, correlationId }) =>
-      peer.info.restrictInfo({ isOn: on }, correlationId),
+    'restrict-info': blockingCommand(v.object({ on }), ({ on }, { peer }) =>
+      peer.info.restrictInfo({ isOn: on }),
     ),
   };
 }
@@ -29,6 +27,6 @@ export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
 function pictureCommand(of: 'self' | 'group'): JsonCommand {
   return blockingCommand(
     v.object({ file: v.nullable(v.string('is a path, or null')) }, MISSING),
-    ({ file }, { peer, correlationId }) => setPictureFrom(peer, of, file, correlationId),
+    ({ file }, { peer }) => setPictureFrom(peer, of, file),
   );
 }

@@ -39,40 +39,38 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
     list: blockingCommand(newList, sendList),
     pick: blockingCommand(
       v.object({ message, option: v.optional(whole, 1), on }, MISSING),
-      ({ message, on, option }, { peer, correlationId }) =>
-        peer.lists.checkedPick({ message, option, isOn: on }, correlationId),
+      ({ message, on, option }, { peer }) => peer.lists.checkedPick({ message, option, isOn: on }),
     ),
     'add-option': blockingCommand(
       v.object({ message, label: text, seats: v.optional(whole, 0) }, MISSING),
-      (fields, { peer, correlationId }) => peer.lists.addOption(fields, correlationId),
+      (fields, { peer }) => peer.lists.addOption(fields),
     ),
-    'close-list': blockingCommand(
-      v.object({ message }, MISSING),
-      (fields, { peer, correlationId }) => peer.lists.closeList(fields, correlationId),
+    'close-list': blockingCommand(v.object({ message }, MISSING), (fields, { peer }) =>
+      peer.lists.closeList(fields),
     ),
     result: blockingCommand(v.object({ message }, MISSING), replyWithResult),
     move: blockingCommand(
       v.object({ message, topic: v.nullable(text) }, MISSING),
-      ({ message, topic }, { peer, correlationId }) =>
-        peer.topics.moveMessage(
-          { message, topic: topic === null ? null : topicRefOf(peer, topic) },
-          correlationId,
-        ),
+      ({ message, topic }, { peer }) =>
+        peer.topics.moveMessage({
+          message,
+          topic: topic === null ? null : topicRefOf(peer, topic),
+        }),
     ),
     'rename-topic': blockingCommand(
       v.object({ topic: text, name: text }, MISSING),
-      async (fields, { peer, correlationId }) => {
+      async (fields, { peer }) => {
         const topic = knownTopic(peer, fields.topic);
         if (topic === undefined) return badCommand(NO_TOPIC);
-        return peer.topics.renameTopic({ topic, name: fields.name }, correlationId);
+        return peer.topics.renameTopic({ topic, name: fields.name });
       },
     ),
     'close-topic': blockingCommand(
       v.object({ topic: text, on }, MISSING),
-      async (fields, { peer, correlationId }) => {
+      async (fields, { peer }) => {
         const topic = knownTopic(peer, fields.topic);
         if (topic === undefined) return badCommand(NO_TOPIC);
-        return peer.topics.closeTopic({ topic, isClosed: fields.on }, correlationId);
+        return peer.topics.closeTopic({ topic, isClosed: fields.on });
       },
     ),
   };
@@ -80,7 +78,7 @@ export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>
 
 function sendList(
   { look: style, options, single, text, topic }: v.InferOutput<typeof newList>,
-  { peer, correlationId }: JsonCommandContext,
+  { peer }: JsonCommandContext,
 ): Promise<SendOutcome> {
   const { hasLabels, isSingle, seats } = PRESETS[style];
   const given = (options ?? (hasLabels ? [] : [''])).map((one) =>
@@ -89,10 +87,11 @@ function sendList(
       : { label: one.label, seats: one.seats ?? seats },
   );
   const list = { style, isSingle: single ?? isSingle, options: given };
-  return peer.messages.sendList(
-    { ...list, text, topic: topic === undefined ? topic : topicRefOf(peer, topic) },
-    correlationId,
-  );
+  return peer.messages.sendList({
+    ...list,
+    text,
+    topic: topic === undefined ? topic : topicRefOf(peer, topic),
+  });
 }
 
 function knownTopic(peer: Peer, named: string): TopicId | undefined {

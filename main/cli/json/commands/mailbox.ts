@@ -10,7 +10,7 @@ export function jsonMailboxCommands(): Readonly<Record<string, JsonCommand>> {
   return {
     mailbox: recordCommand(
       v.object({ relays: v.array(v.string(BAD_RELAYS), BAD_RELAYS) }, BAD_RELAYS),
-      (fields, { peer, correlationId }) => peer.mailbox.servers.chooseRelays(fields, correlationId),
+      (fields, { peer }) => peer.mailbox.servers.chooseRelays(fields),
     ),
     'stay-out': jsonCommand(
       v.object({ on: onField() }),

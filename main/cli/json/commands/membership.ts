@@ -26,11 +26,11 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
   return {
     'name-self': recordCommand(
       v.object({ name: stringField('"name-self" needs a "name"') }),
-      (fields, { peer, correlationId }) => peer.info.renameSelf(fields, correlationId),
+      (fields, { peer }) => peer.info.renameSelf(fields),
     ),
     'name-group': recordCommand(
       v.object({ name: stringField('"name-group" needs a "name"') }),
-      (fields, { peer, correlationId }) => peer.info.renameGroup(fields, correlationId),
+      (fields, { peer }) => peer.info.renameGroup(fields),
     ),
     invite: jsonCommand(
       v.object({
@@ -47,8 +47,7 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
     ),
     revoke: recordCommand(
       v.object({ endsInvites, invite: stringField(BAD_REVOKE), on: onField(BAD_REVOKE) }),
-      ({ invite }, { peer, correlationId }) =>
-        peer.membership.revokeInvite({ invite }, correlationId),
+      ({ invite }, { peer }) => peer.membership.revokeInvite({ invite }),
     ),
     code: fieldlessCommand((context) =>
       replyWith('code', context.peer.membership.makeJoinCode(), context),
@@ -58,13 +57,12 @@ export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> 
     ),
     remove: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_REMOVE), on: onField(BAD_REMOVE) }),
-      ({ endsInvites, member }, { peer, correlationId }) =>
-        peer.membership.removeMember({ who: member, revokesInvites: endsInvites }, correlationId),
+      ({ endsInvites, member }, { peer }) =>
+        peer.membership.removeMember({ who: member, revokesInvites: endsInvites }),
     ),
     admin: recordCommand(
       v.object({ endsInvites, member: stringField(BAD_ADMIN), on: onField(BAD_ADMIN) }),
-      ({ member, on }, { peer, correlationId }) =>
-        peer.membership.setAdmin({ who: member, isAdmin: on }, correlationId),
+      ({ member, on }, { peer }) => peer.membership.setAdmin({ who: member, isAdmin: on }),
     ),
   };
 }

@@ -30,11 +30,8 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
           ),
           format: v.optional(v.boolean(BAD_FORMAT), false),
         }),
-        ({ format, message, text }, { peer, correlationId }) =>
-          peer.messages.editMessage(
-            { message, text: format ? storedText(text) : text },
-            correlationId,
-          ),
+        ({ format, message, text }, { peer }) =>
+          peer.messages.editMessage({ message, text: format ? storedText(text) : text }),
       ),
       authorOnly,
     ),
@@ -46,16 +43,14 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
           emoji: stringField(BAD_REACTION),
           on: onField(BAD_REACTION),
         }),
-        ({ emoji, message, on }, { peer, correlationId }) =>
-          peer.messages.react({ message, emoji, isOn: on }, correlationId),
+        ({ emoji, message, on }, { peer }) => peer.messages.react({ message, emoji, isOn: on }),
       ),
     ),
     preview: withTarget('message', previewCommand(), authorOnly),
     delete: withTarget(
       'message',
-      recordCommand(
-        v.object({ message: messageField('delete') }),
-        (deletion, { peer, correlationId }) => peer.messages.deleteMessage(deletion, correlationId),
+      recordCommand(v.object({ message: messageField('delete') }), (deletion, { peer }) =>
+        peer.messages.deleteMessage(deletion),
       ),
       deletable,
     ),
@@ -63,8 +58,7 @@ export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
       'message',
       recordCommand(
         v.object({ message: messageField('hide'), on: onField() }),
-        ({ message, on }, { peer, correlationId }) =>
-          peer.messages.hideMessage({ message, isHidden: on }, correlationId),
+        ({ message, on }, { peer }) => peer.messages.hideMessage({ message, isHidden: on }),
       ),
     ),
   };
@@ -82,9 +76,9 @@ function previewCommand(): JsonCommand {
       }),
       v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
     ),
-    ({ address, message, site, title }, { peer, correlationId }) => {
+    ({ address, message, site, title }, { peer }) => {
       const preview = { address, site, title, picture: new Uint8Array(0) };
-      return peer.messages.addLinkPreview({ message, preview }, correlationId);
+      return peer.messages.addLinkPreview({ message, preview });
     },
   );
 }

@@ -1,11 +1,6 @@
 /** The `send` command. It is the hot path, so it validates by hand: a schema would add about half to the cost of a line. */
 import { sendFileAt } from '../../files.ts';
-import {
-  type CommandFields,
-  type JsonCommand,
-  type JsonCommandContext,
-  reportRejection,
-} from './command.ts';
+import type { CommandFields, JsonCommand, JsonCommandContext } from './command.ts';
 import {
   BAD_FORMAT,
   ILL_FORMED_TEXT,
@@ -35,7 +30,9 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
   if (topicField !== undefined && typeof topicField !== 'string') return '"topic" is a text';
   const topic = topicField === undefined ? undefined : topicRefOf(peer, topicField);
   if (file === undefined) {
-    peer.messages.enqueueText({ text, replyTo: re, topic }, correlationId);
+    peer.messages.enqueueText({ text, replyTo: re, topic }, (outcome) =>
+      events.answer(outcome, correlationId),
+    );
     return null;
   }
   if (typeof file !== 'string') return '"file" is not a path';
@@ -51,6 +48,6 @@ function send(fields: CommandFields, context: JsonCommandContext): string | null
     replyTo: re,
     topic,
   };
-  reportRejection(sendFileAt(peer, file, options, correlationId), context);
+  void events.answerLater(sendFileAt(peer, file, options), correlationId);
   return null;
 }

@@ -6,7 +6,7 @@ import type { PostPriority, PostRequest, PostResult } from '../../network/nostr-
 import { addressOf, distinctBy } from './address.ts';
 import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';
-import { refusalOf } from './reply.ts';
+import { relayRefusalOf } from './reply.ts';
 
 const RANKS: Readonly<Record<PostPriority, number>> = {
   answer: 0,
@@ -198,7 +198,7 @@ async function write(
   }
   // `mute` only says that no subscription matched.
   if (isEphemeral && answer.reason.startsWith('mute:')) return false;
-  const detail = refusalOf(answer.reason);
+  const detail = relayRefusalOf(answer.reason);
   // A rate limit counts events of all kinds.
   if (isEphemeral && detail !== 'rate-limit') limiter.ephemeralBackoff.report(true);
   else relay.reportWrite({ state: 'refusing', detail });

@@ -8,7 +8,7 @@ import { eventOf, randomSigner, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import { RelaySession } from './relay-session.ts';
 import type { RelayEndpoint } from './relay-socket.ts';
-import { refusalOf } from './reply.ts';
+import { relayRefusalOf } from './reply.ts';
 import type { WriteFault } from './write-limiter.ts';
 
 const PROBE_MS = 10_000;
@@ -66,7 +66,7 @@ export class Prober {
     const answer = await session.publish(event, signer);
     if (answer === null) return this.#failure();
     if (!answer.isAccepted)
-      return this.#report({ state: 'refusing', detail: refusalOf(answer.reason) });
+      return this.#report({ state: 'refusing', detail: relayRefusalOf(answer.reason) });
     return this.#read(endpoint, event.id);
   }
 

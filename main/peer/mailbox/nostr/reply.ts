@@ -63,7 +63,7 @@ const REFUSALS: readonly (readonly [RegExp, RelayRefusal])[] = [
   [/^(?:restricted|blocked|auth-required|pow)\b/i, 'restricted'],
 ];
 
-export function refusalOf(reason: string): RelayRefusal {
+export function relayRefusalOf(reason: string): RelayRefusal {
   return REFUSALS.find(([pattern]) => pattern.test(reason))?.[1] ?? 'other';
 }
 

@@ -224,8 +224,8 @@ export class Connection {
   }
 
   /** Whether a member relays this connection. */
-  get isRelayed(): boolean {
-    return this.route().kind === 'passed';
+  get isCircuit(): boolean {
+    return this.route().kind === 'circuit';
   }
 
   /** Bytes in the send queue. */

@@ -12,7 +12,7 @@ export interface PipeListener {
 
 /** An open pipe. It needs no backpressure of its own: `NoiseStream` bounds the bytes in flight. */
 export interface MessagePipe {
-  /** Called once, before any message is due. The listener is never called from inside a method of the pipe. */
+  /** Call once, before the first message can arrive. The listener is never called from inside a method of the pipe. */
   readonly listen: (listener: PipeListener) => void;
   /** Never throws: a closed pipe drops the message. */
   readonly send: (message: Uint8Array) => void;

@@ -110,12 +110,9 @@ export class DeviceCommands {
 
   /**
    * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
-   * durable, or with the rejection; the `accepted` event carries the `correlationId`.
+   * durable, or with the rejection.
    */
-  async retire(
-    { device, isLost = false }: Retiring,
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async retire({ device, isLost = false }: Retiring): Promise<SendOutcome> {
     const { core, group, outbox, status } = this.#deps;
     if (device === group.self)
       return badCommand('a device can not retire itself: leave the group on it');
@@ -132,7 +129,7 @@ export class DeviceCommands {
         reason: 'needed-for-quorum',
       });
     }
-    return outbox.send(RETIREMENT, encodeKey(device), correlationId);
+    return outbox.send(RETIREMENT, encodeKey(device));
   }
 
   /**

@@ -62,7 +62,7 @@ interface Removal {
   readonly revokesInvites?: boolean | undefined;
 }
 
-/** Commands resolve when their record is durable or rejected. The `accepted` event echoes its `correlationId`. */
+/** Commands resolve when their record is durable or rejected. */
 export class MembershipCommands implements MembershipHandlers {
   readonly #deps: MembershipCommandsDeps;
 
@@ -123,17 +123,14 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Only the invite's maker and admins may revoke it. */
-  async revokeInvite(
-    { invite: key }: { readonly invite: InviteKey },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async revokeInvite({ invite: key }: { readonly invite: InviteKey }): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     const invite = group.roster.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
     if (!group.isSelf(invite.maker) && !group.isAdmin) {
       return badCommand('only its maker and admins can take back an invite');
     }
-    return outbox.send(REVOCATION, encodeKey(key), correlationId);
+    return outbox.send(REVOCATION, encodeKey(key));
   }
 
   /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
@@ -154,10 +151,7 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** For admins. `revokesInvites` also revokes all open invites. */
-  async removeMember(
-    { revokesInvites = false, who: key }: Removal,
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async removeMember({ revokesInvites = false, who: key }: Removal): Promise<SendOutcome> {
     const { core, group, outbox } = this.#deps;
     const who = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
@@ -175,7 +169,7 @@ export class MembershipCommands implements MembershipHandlers {
       });
     }
     this.#revokeInvitesOf(who, revokesInvites);
-    return outbox.send(REMOVAL, encodeKey(who), correlationId);
+    return outbox.send(REMOVAL, encodeKey(who));
   }
 
   /**
@@ -195,10 +189,13 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Grants or revokes admin rights; for admins. */
-  async setAdmin(
-    { isAdmin, who }: { readonly who: PersonKey; readonly isAdmin: boolean },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async setAdmin({
+    isAdmin,
+    who,
+  }: {
+    readonly who: PersonKey;
+    readonly isAdmin: boolean;
+  }): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!this.#isMember(who)) return badCommand('there is no such member');
@@ -206,21 +203,17 @@ export class MembershipCommands implements MembershipHandlers {
       return badCommand('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
-    return outbox.send(
-      APPOINTMENT,
-      encodeAppointment({ who: group.personOf(who), isAdmin }),
-      correlationId,
-    );
+    return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }));
   }
 
   /** Forbids or allows learners; for admins. */
-  async allowBrowsers(policy: BrowserPolicy, correlationId?: unknown): Promise<SendOutcome> {
+  async allowBrowsers(policy: BrowserPolicy): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('forbid or allow browsers');
     if (!policy.isAllowed && group.learners.has(group.self)) {
       return badCommand('a browser can not forbid browsers: it would lock itself out');
     }
-    return outbox.send(BROWSER_POLICY, encodeBrowserPolicy(policy), correlationId);
+    return outbox.send(BROWSER_POLICY, encodeBrowserPolicy(policy));
   }
 
   /** The safety number that members compare to verify each other's keys. */

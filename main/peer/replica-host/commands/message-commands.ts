@@ -51,7 +51,7 @@ import { err, ok, type Result } from '../../../../shared/result.ts';
 import type { RecordRequest } from '../../record/record-writer.ts';
 import type { ServiceParts } from '../service-parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
-import type { ListDirectory } from '../list-directory.ts';
+import type { ListIndex } from '../list-index.ts';
 import { badCommand, onlyAdminsCan } from './command-errors.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
@@ -59,10 +59,10 @@ import type { TopicCommands, TopicRef } from './topic-commands.ts';
 
 export interface MessageCommandsDeps extends Pick<
   ServiceParts,
-  'files' | 'group' | 'history' | 'lifecycle' | 'outbox' | 'status'
+  'files' | 'group' | 'history' | 'outbox' | 'status'
 > {
   readonly additions: OwnAdditions;
-  readonly listDirectory: ListDirectory;
+  readonly listIndex: ListIndex;
   readonly reduced: Pick<ReducedPictures, 'offer'>;
   readonly topics: TopicCommands;
 }
@@ -87,7 +87,7 @@ const IS_DELETED = { reason: 'message-deleted', message: 'that message is delete
 
 type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
 
-/** Commands resolve when their record is durable or rejected. The `accepted` event echoes the `correlationId`. */
+/** Commands resolve when their record is durable or rejected. */
 export class MessageCommands implements MessageHandlers {
   readonly #deps: MessageCommandsDeps;
 
@@ -100,22 +100,16 @@ export class MessageCommands implements MessageHandlers {
     return this.#send(this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic));
   }
 
-  /** Like {@link sendText}, for a stream of texts: no promise, but an `accepted` or an `error` event with `correlationId`. */
-  enqueueText({ replyTo, text, topic }: NewText, correlationId?: unknown): void {
+  /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */
+  enqueueText({ replyTo, text, topic }: NewText, settle: (outcome: SendOutcome) => void): void {
     const encoded = this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic);
-    if (encoded.ok) this.#deps.outbox.enqueue(encoded.value, { correlationId, settle: null });
-    else this.#deps.lifecycle.emit({ kind: 'error', error: encoded.error, correlationId });
+    if (encoded.ok) this.#deps.outbox.enqueue(encoded.value, { settle });
+    else settle(encoded);
   }
 
   /** Sends a list; the text is its question. */
-  sendList(
-    { text, topic, ...list }: NewList & Omit<NewText, 'replyTo'>,
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
-    return this.#send(
-      this.#enqueueTopicAssignmentFor(this.#encodeList(text, list), topic),
-      correlationId,
-    );
+  sendList({ text, topic, ...list }: NewList & Omit<NewText, 'replyTo'>): Promise<SendOutcome> {
+    return this.#send(this.#enqueueTopicAssignmentFor(this.#encodeList(text, list), topic));
   }
 
   #encodeList(text: string, list: NewList): EncodeResult {
@@ -131,21 +125,17 @@ export class MessageCommands implements MessageHandlers {
     return assigned.ok ? encoded : assigned;
   }
 
-  #send(encoded: EncodeResult, correlationId?: unknown): Promise<SendOutcome> {
+  #send(encoded: EncodeResult): Promise<SendOutcome> {
     return encoded.ok
-      ? this.#deps.outbox.send(encoded.value.type, encoded.value.content, correlationId)
+      ? this.#deps.outbox.send(encoded.value.type, encoded.value.content)
       : Promise.resolve(encoded);
   }
 
   /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
-  async sendFile(
-    file: Attachment,
-    caption: FileCaption,
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async sendFile(file: Attachment, caption: FileCaption): Promise<SendOutcome> {
     const encoded = this.#enqueueTopicAssignmentFor(this.#encodeFile(file, caption), caption.topic);
     if (!encoded.ok) await this.#deps.files.dropUnsent(file.digest);
-    const sent = await this.#send(encoded, correlationId);
+    const sent = await this.#send(encoded);
     if (sent.ok && caption.reduced !== undefined)
       await this.#deps.reduced.offer({ message: sent.value, picture: caption.reduced });
     return sent;
@@ -179,25 +169,24 @@ export class MessageCommands implements MessageHandlers {
    * Edits one of the user's messages. A deleted message is rejected, since no
    * deletion would ever erase the new text.
    */
-  async editMessage(
-    { message, text }: { readonly message: MessageId; readonly text: string },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async editMessage({
+    message,
+    text,
+  }: {
+    readonly message: MessageId;
+    readonly text: string;
+  }): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     const [isErased, outline] = await Promise.all([
       this.#deps.history.isErased(message),
-      this.#deps.listDirectory.outlineOf(message),
+      this.#deps.listIndex.outlineOf(message),
     ]);
     if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
     // Gives queued link previews their ids, so that outdated ones can be deleted below.
     this.#deps.outbox.flush();
-    const edited = this.#deps.outbox.send(
-      EDIT,
-      encodeEdit({ message, ...checked.value }),
-      correlationId,
-    );
+    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }));
     this.#deps.additions.deleteOutdatedLinkPreviews(message, text);
     return edited;
   }
@@ -206,7 +195,7 @@ export class MessageCommands implements MessageHandlers {
    * Attaches a link preview to one of the user's messages. Rejected without a
    * quorum if a member has an older app, which would show a placeholder row for the pending record.
    */
-  async addLinkPreview(added: AddedLinkPreview, correlationId?: unknown): Promise<SendOutcome> {
+  async addLinkPreview(added: AddedLinkPreview): Promise<SendOutcome> {
     if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
     const { established, members } = this.#deps.status.current();
     if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
@@ -215,33 +204,30 @@ export class MessageCommands implements MessageHandlers {
     const { message } = added;
     const isErased = await this.#deps.history.isErased(message);
     if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
-    return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added), correlationId);
+    return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
   }
 
   /** Adds or removes a reaction. */
-  async react(reaction: Reaction, correlationId?: unknown): Promise<SendOutcome> {
+  async react(reaction: Reaction): Promise<SendOutcome> {
     // The first release allowed several emoji in one reaction, and those must stay removable.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
-    return this.#deps.outbox.send(REACTION, encodeReaction(reaction), correlationId);
+    return this.#deps.outbox.send(REACTION, encodeReaction(reaction));
   }
 
   /**
    * Deletes one of the user's messages with its edits, link previews and added options. Each member erases them on storing the
    * deletion, even before it is final.
    */
-  deleteMessage(
-    { message: id }: { readonly message: MessageId },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
-    return this.#deps.additions.deleteWithAdditions(id, correlationId);
+  deleteMessage({ message: id }: { readonly message: MessageId }): Promise<SendOutcome> {
+    return this.#deps.additions.deleteWithAdditions(id);
   }
 
   /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
-  async hideMessage({ isHidden, message }: Hiding, correlationId?: unknown): Promise<SendOutcome> {
+  async hideMessage({ isHidden, message }: Hiding): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
-    return outbox.send(HIDING, encodeHiding({ isHidden, message }), correlationId);
+    return outbox.send(HIDING, encodeHiding({ isHidden, message }));
   }
 
   /** A text without a reply or mentions uses the shorter record type. */

@@ -20,16 +20,20 @@ beforeEach(() => {
   own = new Outbox({
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
-    onAccepted: ({ author, id, provisionalSeq }, correlationId) =>
-      told.push(`accepted ${id} of ${author}, ${provisionalSeq}, for ${String(correlationId)}`),
-    onRejected: ({ code }, correlationId) =>
-      told.push(`refused ${code} for ${String(correlationId)}`),
+    onAccepted: ({ author, id, provisionalSeq }) =>
+      told.push(`accepted ${id} of ${author}, ${provisionalSeq}`),
   });
 });
 
-/** Enqueues messages, each with its id as the `correlationId`. */
+function requestFor(id: string) {
+  return {
+    settle: (outcome) =>
+      told.push(outcome.ok ? `stored ${id}` : `refused ${outcome.error.code} for ${id}`),
+  };
+}
+
 function add(...ids: readonly string[]): void {
-  for (const id of ids) own.enqueue(record(id), { correlationId: id, settle: null });
+  for (const id of ids) own.enqueue(record(id), requestFor(id));
   own.flush();
 }
 
@@ -72,7 +76,7 @@ test('requests are queued until the outbox opens, then submitted in order, and l
   expect(told).toEqual(['submit a', 'submit b', 'submit c']);
 });
 
-test('each caller gets its own correlation id back once, and no event for other messages', () => {
+test('a caller gets its outcome once, before the event, and there is no event for other messages', () => {
   open();
   add('a');
   expect(own.unstoredCount).toBe(1);
@@ -81,7 +85,7 @@ test('each caller gets its own correlation id back once, and no event for other 
   store('a');
   store('a');
   own.reject('a', closing);
-  expect(told).toEqual([`accepted a of ${keyOf(7)}, null, for a`]);
+  expect(told).toEqual(['stored a', `accepted a of ${keyOf(7)}, null`]);
   expect(own.unstoredCount).toBe(0);
 });
 
@@ -91,7 +95,7 @@ describe('a caller that awaits the outcome', () => {
       'is told that it is stored, as everybody is',
       () => store('a'),
       ok('a'),
-      [`accepted a of ${keyOf(7)}, null, for ref`],
+      [`accepted a of ${keyOf(7)}, null`],
     ],
     [
       'is told that it is given up, and nobody else is',
@@ -102,7 +106,7 @@ describe('a caller that awaits the outcome', () => {
   ])('%s', (_what, happen, outcome, others) => {
     const outcomes: SendOutcome[] = [];
     open();
-    own.enqueue(record('a'), { correlationId: 'ref', settle: (one) => outcomes.push(one) });
+    own.enqueue(record('a'), { settle: (one) => outcomes.push(one) });
     own.flush();
     told.length = 0;
     happen();
@@ -118,10 +122,8 @@ test('refusing the queued requests leaves submitted ones alone, and nothing is s
     ...running,
     submit: ({ id }) => told.push(`submit ${id}`),
     onAccepted: () => told.push('accepted'),
-    onRejected: ({ code }, correlationId) =>
-      told.push(`refused ${code} for ${String(correlationId)}`),
   });
-  joiner.enqueue(record('b'), { correlationId: 'b', settle: null });
+  joiner.enqueue(record('b'), requestFor('b'));
   told.length = 0;
   own.rejectQueued(closing);
   joiner.rejectQueued(closing);

@@ -20,13 +20,8 @@ import type { RecordRequest, SignedSubmission } from '../../record/record-writer
 import { CLOSED_BEFORE_STORED } from './command-errors.ts';
 
 export interface SendRequest {
-  /**
-   * Echoed in the `accepted` or `error` event. The JSON interface can't wait for the command's promise instead: that settles after the
-   * turn in which the record may become final, and `accepted` has to come before `final`.
-   */
-  readonly correlationId: unknown;
-  /** Receives the outcome. If null, a rejection is emitted as an error event instead. */
-  readonly settle: ((outcome: SendOutcome) => void) | null;
+  /** Receives the outcome, before the `accepted` event. */
+  readonly settle: (outcome: SendOutcome) => void;
   /** The peer sends the record on its own, so no `accepted` event is emitted. */
   readonly isAutomatic?: true;
 }
@@ -38,8 +33,7 @@ export interface OutboxDeps {
   readonly onQueued: () => void;
   readonly personOf?: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
-  readonly onAccepted: (message: PendingMessage, correlationId: unknown) => void;
-  readonly onRejected: (error: PeerError, correlationId: unknown) => void;
+  readonly onAccepted: (message: PendingMessage) => void;
 }
 
 export class Outbox {
@@ -81,9 +75,9 @@ export class Outbox {
   }
 
   /** Queues a record. Resolves once it is durable, or with the rejection. */
-  send(type: number, content: Uint8Array, correlationId?: unknown): Promise<SendOutcome> {
+  send(type: number, content: Uint8Array): Promise<SendOutcome> {
     return new Promise((settle) => {
-      this.enqueue({ type, content }, { correlationId, settle });
+      this.enqueue({ type, content }, { settle });
     });
   }
 
@@ -94,10 +88,7 @@ export class Outbox {
   trySendAutomatic(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
     return new Promise((resolve) => {
       const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
-      this.enqueue(
-        { type, content, sentAt },
-        { correlationId: undefined, settle, isAutomatic: true },
-      );
+      this.enqueue({ type, content, sentAt }, { settle, isAutomatic: true });
     });
   }
 
@@ -105,10 +96,7 @@ export class Outbox {
   sendFirst(records: readonly RecordRequest[]): Promise<readonly SendOutcome[]> {
     const later = this.#queue.splice(0);
     const sent = records.map(
-      (record) =>
-        new Promise<SendOutcome>((settle) =>
-          this.enqueue(record, { correlationId: undefined, settle }),
-        ),
+      (record) => new Promise<SendOutcome>((settle) => this.enqueue(record, { settle })),
     );
     this.#queue = [...this.#queue, ...later];
     return Promise.all(sent);
@@ -138,8 +126,8 @@ export class Outbox {
     if (request === undefined) return;
     this.#submitted.delete(id);
     const pending = pendingMessageOf(message, null, () => true, this.#deps.personOf);
-    if (request.isAutomatic !== true) this.#deps.onAccepted(pending, request.correlationId);
-    request.settle?.(ok(id));
+    request.settle(ok(id));
+    if (request.isAutomatic !== true) this.#deps.onAccepted(pending);
     this.#notifyIfDrained();
   }
 
@@ -175,8 +163,7 @@ export class Outbox {
   }
 
   #reject(request: SendRequest, error: PeerError): void {
-    if (request.settle === null) this.#deps.onRejected(error, request.correlationId);
-    else request.settle(err(error));
+    request.settle(err(error));
     this.#notifyIfDrained();
   }
 }

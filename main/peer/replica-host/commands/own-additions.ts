@@ -53,19 +53,18 @@ export class OwnAdditions implements MessageListener {
     return this.#deleted.has(message);
   }
 
-  deleteWithAdditions(message: MessageId, correlationId?: unknown): Promise<SendOutcome> {
+  deleteWithAdditions(message: MessageId): Promise<SendOutcome> {
     const { group } = this.#deps;
     const otherDevices = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
     return otherDevices.length === 0
-      ? this.#delete(message, ownDeletionOf(message), correlationId)
-      : this.#deleteAcrossDevices(otherDevices, message, correlationId);
+      ? this.#delete(message, ownDeletionOf(message))
+      : this.#deleteAcrossDevices(otherDevices, message);
   }
 
   /** Also deletes what the user's other devices wrote, since they may never come online to do it. */
   async #deleteAcrossDevices(
     otherDevices: readonly PeerKey[],
     message: MessageId,
-    correlationId: unknown,
   ): Promise<SendOutcome> {
     const { history, outbox, status } = this.#deps;
     const author = (await history.find(message))?.author ?? '';
@@ -89,7 +88,7 @@ export class OwnAdditions implements MessageListener {
         }
       }
     }
-    const deleted = this.#delete(message, deletion.value, correlationId);
+    const deleted = this.#delete(message, deletion.value);
     for (const [id, device] of additions) {
       const record = this.#deletionFor(device, id);
       if (record.ok) void outbox.trySendAutomatic(record.value.type, record.value.content);
@@ -116,16 +115,12 @@ export class OwnAdditions implements MessageListener {
     });
   }
 
-  #delete(
-    message: MessageId,
-    { content, type }: DeletionRecord,
-    correlationId: unknown,
-  ): Promise<SendOutcome> {
+  #delete(message: MessageId, { content, type }: DeletionRecord): Promise<SendOutcome> {
     const { outbox } = this.#deps;
     // A queued edit has no id until it is flushed.
     outbox.flush();
     this.#deleted.add(message);
-    const deleted = outbox.send(type, content, correlationId);
+    const deleted = outbox.send(type, content);
     for (const addition of this.#takeUndeletedAdditions(message))
       void outbox.send(DELETION, encodeDeletion(addition));
     return deleted;

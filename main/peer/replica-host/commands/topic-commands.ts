@@ -100,32 +100,38 @@ export class TopicCommands implements TopicHandlers {
   }
 
   /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
-  async renameTopic(
-    { name, topic }: { readonly topic: TopicId; readonly name: string },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async renameTopic({
+    name,
+    topic,
+  }: {
+    readonly topic: TopicId;
+    readonly name: string;
+  }): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.directories.topics.all, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
     if (wrong !== null) return badCommand(wrong);
-    return this.#send({ topic, verb: 'rename', name }, correlationId);
+    return this.#send({ topic, verb: 'rename', name });
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
-  async closeTopic(
-    { isClosed, topic }: { readonly topic: TopicId; readonly isClosed: boolean },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async closeTopic({
+    isClosed,
+    topic,
+  }: {
+    readonly topic: TopicId;
+    readonly isClosed: boolean;
+  }): Promise<SendOutcome> {
     const wrong = this.#changeError(topic);
     if (wrong !== null) return badCommand(wrong);
-    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' }, correlationId);
+    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });
   }
 
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
-  async moveMessage(
-    move: { readonly message: MessageId; readonly topic: TopicRef | null },
-    correlationId?: unknown,
-  ): Promise<SendOutcome> {
+  async moveMessage(move: {
+    readonly message: MessageId;
+    readonly topic: TopicRef | null;
+  }): Promise<SendOutcome> {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
     if (message === null) return badCommand('this peer has no message with that id');
@@ -134,11 +140,7 @@ export class TopicCommands implements TopicHandlers {
       return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
     if (!topic.ok) return topic;
-    return outbox.send(
-      isOwn ? MOVE : ADMIN_MOVE,
-      encodeMove({ ...move, topic: topic.value }),
-      correlationId,
-    );
+    return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }));
   }
 
   /** Resolves a reference to the id of an open topic. */
@@ -161,8 +163,8 @@ export class TopicCommands implements TopicHandlers {
     return this.#deps.directories.topics.all.find(({ id }) => id === topic);
   }
 
-  #send(act: TopicAction, correlationId?: unknown): Promise<SendOutcome> {
-    return this.#deps.outbox.send(TOPIC, encodeTopicAction(act), correlationId);
+  #send(act: TopicAction): Promise<SendOutcome> {
+    return this.#deps.outbox.send(TOPIC, encodeTopicAction(act));
   }
 }
 

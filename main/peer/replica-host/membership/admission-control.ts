@@ -368,7 +368,7 @@ export class AdmissionControl {
     return written;
   }
 
-  /** Includes verifiable evidence: this member reveals its identity only for a valid invite, so the joining peer can't trust its word. */
+  /** Attaches signed proof: the refused peer never learns who this member is, so it can't authenticate a bare refusal. */
   #refusalFor(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
     const refusal = this.#refusalWithoutEvidence(problem);

@@ -11,7 +11,7 @@ test('a newcomer reads the newest messages, with names, topics and hidings, befo
   await finalAt(ada, ada.info.renameGroup({ name: 'Our choir' }));
   valueOf(await ada.topics.openTopic(topic));
   for (let i = 0; i < LAG_THRESHOLD + 400; i++)
-    ada.messages.enqueueText({ text: i < LAG_THRESHOLD ? 'x'.repeat(4_000) : 'y' }, null);
+    ada.messages.enqueueText({ text: i < LAG_THRESHOLD ? 'x'.repeat(4_000) : 'y' }, () => {});
   const newest = valueOf(await ada.messages.sendText({ text: 'The newest' }));
   await finalAt(ada, ada.messages.hideMessage({ message: newest, isHidden: true }));
   const isNewest = ({ message }) => message?.id === newest;

@@ -4,7 +4,7 @@ import { finalAt, linkOf, startPeer, until } from '../testing/peers.ts';
 
 test('a peer whose catch-up is held has the newest messages and can write, and loads the rest once allowed', async () => {
   const { peer: ada } = await startPeer(2, { name: 'Ada' });
-  for (let i = 0; i < LAG_THRESHOLD + 400; i++) ada.messages.enqueueText({ text: 'y' }, null);
+  for (let i = 0; i < LAG_THRESHOLD + 400; i++) ada.messages.enqueueText({ text: 'y' }, () => {});
   await finalAt(ada, ada.messages.sendText({ text: 'The newest' }));
   const [consent, asked] = [Promise.withResolvers(), []];
   const holdCatchUp = (progress) => (asked.push(progress) === 1 ? consent.promise : null);

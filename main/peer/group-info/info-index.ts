@@ -7,18 +7,18 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import type { ServiceParts } from '../replica-host/service-parts.ts';
 import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
 
-export type InfoDirectoryDeps = Pick<ServiceParts, 'directories' | 'files' | 'group' | 'status'>;
+export type InfoIndexDeps = Pick<ServiceParts, 'directories' | 'files' | 'group' | 'status'>;
 
-export class InfoDirectory implements MessageListener {
+export class InfoIndex implements MessageListener {
   readonly info: GroupInfo;
-  readonly #deps: InfoDirectoryDeps;
+  readonly #deps: InfoIndexDeps;
   /** A cache; null after a change of the roster. */
   #colours: ReadonlyMap<PersonKey, number> | null = null;
 
   /** The current members who have a picture, and null if the group has one. */
   #pictured: ReadonlySet<PersonKey | null> = new Set();
 
-  constructor(deps: InfoDirectoryDeps) {
+  constructor(deps: InfoIndexDeps) {
     this.#deps = deps;
     this.info = new GroupInfo(deps.group.hasValidSignature);
   }

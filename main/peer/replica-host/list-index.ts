@@ -26,7 +26,7 @@ import type { MemberGoneStep } from '../../../shared/view/seats.ts';
 import type { ServiceParts } from './service-parts.ts';
 import type { Arrival, MessageListener } from './message-listener.ts';
 
-export type ListDirectoryDeps = Pick<ServiceParts, 'group' | 'history' | 'status'>;
+export type ListIndexDeps = Pick<ServiceParts, 'group' | 'history' | 'status'>;
 
 export interface ListResult {
   readonly author: PersonKey;
@@ -44,8 +44,8 @@ const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_
  */
 const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
 
-export class ListDirectory implements MessageListener {
-  readonly #deps: ListDirectoryDeps;
+export class ListIndex implements MessageListener {
+  readonly #deps: ListIndexDeps;
   /**
    * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, so that validating a pick reads no earlier picks.
    * Committed ones are entries.
@@ -56,7 +56,7 @@ export class ListDirectory implements MessageListener {
    */
   readonly #listsWithLoadedOptions = new Set<MessageId>();
 
-  constructor(deps: ListDirectoryDeps) {
+  constructor(deps: ListIndexDeps) {
     this.#deps = deps;
   }
 
