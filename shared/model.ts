@@ -447,17 +447,21 @@ export type RejectionReason =
 /** Why a command or an option is rejected. */
 export type Rejection = Pick<PeerError, 'message' | 'reason'>;
 
-const REJOIN_CODES: ReadonlySet<PeerError['code']> = new Set([
-  'CORRUPT',
+const INVALID_INVITE_CODES: readonly string[] = [
   'INVITE_EXPIRED',
   'INVITE_REVOKED',
   'INVITE_USED',
   'NOT_INVITED',
-]);
+] satisfies PeerError['code'][];
+
+/** Whether the code of an error or a refusal means that an invite is unknown, has expired, or was revoked or used. */
+export function meansInvalidInvite(code: string): boolean {
+  return INVALID_INVITE_CODES.includes(code);
+}
 
 /** True for a fatal error that reopening cannot fix: the user must rejoin under a new identity. */
 export function requiresRejoin({ code }: Pick<PeerError, 'code'>): boolean {
-  return REJOIN_CODES.has(code);
+  return code === 'CORRUPT' || meansInvalidInvite(code);
 }
 
 /** A fork that left some members behind: its first entry, and the member who created it. */

@@ -11,6 +11,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { StopMode, Peer } from '../peer/assembly/peer.ts';
 import type { PeerTraceListener } from '../peer/replica-host/runtime/tracer.ts';
 import { disconnectedStatus } from '../peer/replica-host/runtime/status.ts';
+import { sleep } from '../util/clock.ts';
 import { endsGroup } from './opening/form-errors.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 
@@ -181,7 +182,7 @@ class SuspendablePeer implements PeerHandle {
         return;
       }
       if (tries === QUIET_TRIES) this.#deps.emit({ kind: 'error', error: notBackYet() });
-      await Promise.race([this.#suspension.over, pause(RETRY_MS)]);
+      await Promise.race([this.#suspension.over, sleep(RETRY_MS)]);
     }
   }
 
@@ -189,10 +190,6 @@ class SuspendablePeer implements PeerHandle {
     this.#suspension?.end();
     this.#suspension = null;
   }
-}
-
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
 function notBackYet(): PeerError {

@@ -7,6 +7,7 @@ import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts
 import { lazy } from '../../shared/lazy.ts';
 import type { PeerStatus } from '../../shared/model.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
+import { sleep } from '../util/clock.ts';
 import { withTimeout } from '../util/with-timeout.ts';
 import type { DeviceHostDeps } from './devices/device-host-deps.ts';
 import { OwnDevices } from './devices/own-devices.ts';
@@ -39,9 +40,7 @@ export class UserState implements GroupListener {
   readonly #store: UserStateOptions['store'];
   readonly #direct: OnDemand<DirectService>;
   readonly #recovery: OnDemand<RecoveryService>;
-  readonly #afterFirstScreen = lazy(
-    () => new Promise<void>((resolve) => setTimeout(resolve, FIRST_SCREEN_MS)),
-  );
+  readonly #afterFirstScreen = lazy(() => sleep(FIRST_SCREEN_MS));
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
 

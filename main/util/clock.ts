@@ -18,6 +18,10 @@ export function wallNow(): number {
   return Date.now();
 }
 
+export function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => void setTimeout(resolve, ms));
+}
+
 /**
  * A reschedulable timer. A later deadline does not move it: it fires at the earlier one, and its owner then sets it again. That
  * is cheaper than a new timer for every message.

@@ -8,7 +8,6 @@ interface FieldProps {
   readonly onChange: (value: string) => void;
   readonly hint?: ReactNode;
   readonly error?: ReactNode;
-  readonly disabled?: boolean;
   readonly numeric?: boolean;
   readonly mono?: boolean;
   readonly placeholder?: string;
@@ -26,7 +25,7 @@ export function Field(props: FieldProps) {
         {props.label}
       </label>
       <input
-        {...(inputRef === undefined ? {} : { ref: inputRef })}
+        ref={inputRef}
         id={id}
         className={props.mono === true ? 'field-input mono' : 'field-input'}
         type="text"
@@ -36,7 +35,6 @@ export function Field(props: FieldProps) {
         spellCheck={false}
         value={props.value}
         placeholder={props.placeholder}
-        disabled={props.disabled}
         aria-invalid={error ? true : undefined}
         aria-describedby={describedBy || undefined}
         onChange={(event) => props.onChange(event.target.value)}

@@ -7,8 +7,7 @@ import { t } from '../../shared/i18n/texts.ts';
 const QUIET_ZONE = 4;
 
 /** The link as a QR code: one path, black on white in both themes, because scanners expect that. */
-export function QrCode(props: { readonly text: string; readonly label?: string }) {
-  const { text, label = t.invite.code } = props;
+export function QrCode({ label, text }: { readonly text: string; readonly label: string }) {
   const code = useMemo(() => drawCode(text), [text]);
   if (code === null) {
     return <p className="field-hint">{t.invite.noCode}</p>;

@@ -68,9 +68,9 @@ export function latin1Bytes(text: string): Uint8Array {
 }
 
 /** Where this Latin-1 text first occurs; -1 if nowhere. */
-export function indexOfLatin1(bytes: Uint8Array, text: string, from = 0): number {
+export function indexOfLatin1(bytes: Uint8Array, text: string): number {
   const wanted = latin1Bytes(text);
-  for (let at = from; at + wanted.length <= bytes.length; at++) {
+  for (let at = 0; at + wanted.length <= bytes.length; at++) {
     let same = 0;
     while (same < wanted.length && bytes[at + same] === wanted[same]) same++;
     if (same === wanted.length) return at;

@@ -26,8 +26,8 @@ export function splitAtSpoilers(text: string): readonly string[] {
   return text.split(SPOILER);
 }
 
-export function concealSpoilers(text: string, standIn: string = CONCEALED): string {
-  return hasSpoiler(text) ? text.replaceAll(SPOILER, () => standIn) : text;
+export function concealSpoilers(text: string): string {
+  return hasSpoiler(text) ? text.replaceAll(SPOILER, CONCEALED) : text;
 }
 
 /** A stored text as its author would type it. */

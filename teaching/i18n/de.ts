@@ -15,6 +15,7 @@ import {
   candidatesOf,
 } from '../../shared/trace/narrative.ts';
 import { grammarOf } from '../../shared/i18n/grammar.ts';
+import { groupContactLosses } from './contact-losses.ts';
 import type { NameOf, TeachingTexts } from './en.ts';
 
 const { and } = grammarOf('de');
@@ -310,17 +311,8 @@ function tellLeader(
 
 /** Peers that lost contact with the same peers share a sentence. */
 function tellSilence(silences: readonly ContactLoss[], nameOf: NameOf): string {
-  const missing = new Map<number, number[]>();
-  for (const { peer, about } of silences) missing.set(peer, [...(missing.get(peer) ?? []), about]);
-  const groups = new Map<string, { readonly who: number[]; readonly about: readonly number[] }>();
-  for (const [peer, about] of missing) {
-    const key = about.toSorted((a, b) => a - b).join(' ');
-    const group = groups.get(key) ?? { who: [], about };
-    group.who.push(peer);
-    groups.set(key, group);
-  }
   const isEnded = silences.every((silence) => silence.isEnded);
-  const sentences = [...groups.values()].map(({ who, about }) => {
+  const sentences = groupContactLosses(silences).map(({ who, about }) => {
     const [watchers, gone] = [people(who, nameOf), people(about, nameOf)];
     return isEnded
       ? `${watchers} ${forms(who.length, 'merkt', 'merken')}, dass ${gone} weg ${forms(about.length, 'ist', 'sind')}: Die Verbindung ist zu.`

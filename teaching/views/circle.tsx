@@ -12,12 +12,7 @@ import {
   snapshotEntries,
   entryStateIn,
 } from '../../shared/trace/peer-snapshot.ts';
-import {
-  type TracedFrame,
-  type Lane,
-  type TraceTimeline,
-  partitionPoint,
-} from '../../shared/trace/timeline.ts';
+import type { TracedFrame, Lane, TraceTimeline } from '../../shared/trace/timeline.ts';
 import { type NameOf, texts } from '../i18n/index.ts';
 import { frameProgress } from './diagram/arrows.tsx';
 import { type CirclePosition, circlePositions, circleDetailLevel } from './circle-layout.ts';
@@ -25,6 +20,7 @@ import { frameCategoryOf } from './diagram/frame-style.ts';
 import { FRAME_LATENCY_MAX_MS } from './diagram/scene.ts';
 import { useSize } from './use-size.ts';
 import type { TimelineProps } from './timeline-props.ts';
+import { framesBetween } from './frames-between.ts';
 
 /** How long a frame's label stays after delivery, in simulated milliseconds. */
 const LINGER_MS = 25;
@@ -115,9 +111,7 @@ function scaleFor({ height, width }: { readonly width: number; readonly height: 
 /** Frames in flight or just delivered, the newest first. */
 function framesAt({ frames }: TraceTimeline, since: number, at: number): readonly TracedFrame[] {
   const seen: TracedFrame[] = [];
-  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
-    const frame = frames[i] as TracedFrame;
-    if (frame.sentAt < Math.max(since, at - FRAME_LATENCY_MAX_MS)) break;
+  for (const frame of framesBetween(frames, Math.max(since, at - FRAME_LATENCY_MAX_MS), at)) {
     if (!frame.isQuiet && (frame.end === null || frame.end.at > at - LINGER_MS)) seen.push(frame);
   }
   return seen;

@@ -9,6 +9,7 @@ import { texts } from '../i18n/index.ts';
 import { type FrameFilter, isFrameShown } from './diagram/filter.ts';
 import { frameCategoryOf } from './diagram/frame-style.ts';
 import type { TimelineProps } from './timeline-props.ts';
+import { framesBetween } from './frames-between.ts';
 
 /** The number of frames listed. The user seeks back for older ones. */
 const ROWS = 200;
@@ -63,9 +64,8 @@ export function FramesAsText(props: Props) {
 /** The newest first. */
 function newest({ timeline: { frames }, since, at, filter }: Props): TracedFrame[] {
   const rows: TracedFrame[] = [];
-  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
-    const frame = frames[i] as TracedFrame;
-    if (frame.sentAt < since || rows.length === ROWS) break;
+  for (const frame of framesBetween(frames, since, at)) {
+    if (rows.length === ROWS) break;
     if (isFrameShown(frame, filter)) rows.push(frame);
   }
   return rows;

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Menu, nativeImage, Tray } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
+import { sleep } from '../../util/clock.ts';
 
 export interface TrayOptions {
   /** The folder with the icons: `build`. */
@@ -56,7 +57,7 @@ export class TrayIcon {
   async untilShown(): Promise<boolean> {
     for (let tries = 0; tries < RETRIES && this.#options.isWanted(); tries += 1) {
       if (await this.applySettings()) return true;
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      await sleep(RETRY_MS);
     }
     return false;
   }

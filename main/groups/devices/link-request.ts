@@ -5,7 +5,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { inviteInPairingLink, linksDevice } from '../../../shared/invites/pairing-link.ts';
 import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
-import type { PeerError, PeerKey } from '../../../shared/model.ts';
+import { meansInvalidInvite, type PeerError, type PeerKey } from '../../../shared/model.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { Alarm, wallNow } from '../../util/clock.ts';
@@ -23,19 +23,8 @@ import { type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** Timeout for the other device's confirmation number; tripled if the pairing goes through the mailbox. */
 const SILENT_MS = 10_000;
-const ENDED: readonly string[] = [
-  'INVITE_EXPIRED',
-  'INVITE_REVOKED',
-  'INVITE_USED',
-  'NOT_INVITED',
-] satisfies PeerError['code'][];
 
 type Links = readonly [ParsedInviteLink, ...ParsedInviteLink[]];
-
-/** Whether a refusal means that a link has expired, or was revoked or used. */
-export function hasEnded(code: string): boolean {
-  return ENDED.includes(code);
-}
 
 /** A pairing link, or device links to one group each. The error is worded for the user. */
 export function readLinksOfDevice(text: string): Result<Links, string> {
@@ -157,7 +146,7 @@ export class LinkRequest {
   }
 
   #onError(error: PeerError): void {
-    this.#fail(hasEnded(error.code) ? t.devices.request.expired : rejectionText(error));
+    this.#fail(meansInvalidInvite(error.code) ? t.devices.request.expired : rejectionText(error));
   }
 
   #fail(message: string): void {

@@ -4,7 +4,7 @@ import { network } from '#platform/network';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/devices.ts';
-import type { PeerError } from '../../../shared/model.ts';
+import { meansInvalidInvite, type PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
@@ -22,7 +22,7 @@ import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import { makeOffers } from './group-offers.ts';
 import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
-import { hasEnded, LinkRequest, readLinksOfDevice } from './link-request.ts';
+import { LinkRequest, readLinksOfDevice } from './link-request.ts';
 import { type DeviceDeps, joinObstacleFor, type Membership } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
 
@@ -99,7 +99,7 @@ export class Linking {
   /** Shows the refusal of a pasted link. A link from a note fails silently, since its group is offered again. */
   onOpenFailed(link: string, { code, message }: FormError): void {
     if (!isCopiedLink(link)) return;
-    this.#showError(hasEnded(code) ? t.devices.request.expired : message);
+    this.#showError(meansInvalidInvite(code) ? t.devices.request.expired : message);
   }
 
   #showError(message: string): void {

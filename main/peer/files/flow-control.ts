@@ -2,6 +2,7 @@
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
 import { CongestionWindow } from '../../../shared/files/flow-window.ts';
 import type { PeerId } from '../../../shared/model.ts';
+import { sleep } from '../../util/clock.ts';
 
 /** Requests resume when this share of the window is free: batches cost less than many small requests. */
 const ASKED_SHARE = 0.25;
@@ -69,7 +70,7 @@ export class DownloadFlowControl {
       if (ms === null) break;
       flow.window.addSample(ms);
       this.#deps.ask();
-      await new Promise<void>((resolve) => void setTimeout(resolve, PING_MS));
+      await sleep(PING_MS);
     }
     flow.isTimed = false;
   }

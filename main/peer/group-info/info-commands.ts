@@ -15,9 +15,8 @@ import {
   encodeInfoChange,
   encodePicture,
 } from '../../../shared/group-info/records.ts';
-import type { GroupInfoHandlers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs, GroupInfoHandlers } from '../../../shared/ipc/requests.ts';
 import {
-  type MessageId,
   type PeerError,
   type Rejection,
   type SendOutcome,
@@ -91,13 +90,7 @@ export class InfoCommands implements GroupInfoHandlers {
     return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
   }
 
-  pinMessage({
-    isOn,
-    message,
-  }: {
-    readonly message: MessageId;
-    readonly isOn: boolean;
-  }): Promise<SendOutcome> {
+  pinMessage({ isOn, message }: GroupArgs<'pinMessage'>): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const { history, info } = this.#deps;
       const isPinned = info.pins.some((pin) => pin.message === message);
@@ -144,13 +137,7 @@ export class InfoCommands implements GroupInfoHandlers {
   }
 
   /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
-  setPicture({
-    bytes,
-    of,
-  }: {
-    readonly of: 'self' | 'group';
-    readonly bytes: Uint8Array | null;
-  }): Promise<SendOutcome> {
+  setPicture({ bytes, of }: GroupArgs<'setPicture'>): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const stored = bytes === null ? ok(null) : await this.#store(bytes);
       if (!stored.ok) return stored;

@@ -22,14 +22,8 @@ import { TokenBucket } from '../../../shared/token-bucket.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
-import type { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
-import type { ForkOffers } from '../replica-host/membership/fork-offers.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Directories } from '../replica-host/directories.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
 import { chainHash } from '../record/verification.ts';
-import type { LogStore } from '../storage/log-store.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
@@ -40,16 +34,12 @@ const NON_VOTER_RATE = { rate: 1024 * 1024, capacity: 8 * 1024 * 1024 };
 /** The most rounds in one call of `adopt`. Each round gives the replica the entries up to one checkpoint. */
 const ADOPTIONS_AT_ONCE = 64;
 
-export interface MailReaderDeps {
-  readonly access: Pick<AccessEnforcer, 'applyRemovals'>;
-  readonly core: CoreRunner;
-  readonly detached: Pick<DetachedMessages, 'add' | 'flush' | 'has'>;
-  readonly forkOffers: Pick<ForkOffers, 'receive'>;
-  readonly group: GroupState;
-  readonly directories: Pick<Directories, 'mail'>;
+export interface MailReaderDeps extends Pick<
+  ServiceParts,
+  'access' | 'core' | 'detached' | 'directories' | 'forkOffers' | 'group' | 'store'
+> {
   readonly topology: Pick<MailTopology, 'view'>;
   readonly state: MailStore;
-  readonly store: Pick<LogStore, 'findIds'>;
   /**
    * Called with each letter, in the same tick in which its records are applied. `isNewest`: the letter has another member's newest
    * receipt.

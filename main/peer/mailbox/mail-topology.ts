@@ -6,21 +6,14 @@ import type { GroupView } from '../../../shared/mailbox/state.ts';
 import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
+import type { GroupParts } from '../replica-host/group-parts.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Directories } from '../replica-host/directories.ts';
-import type { MemberDescriber } from '../replica-host/membership/member-describer.ts';
-import type { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
 import { addressOf } from './nostr/address.ts';
 
-export interface MailTopologyDeps {
-  readonly core: Pick<CoreRunner, 'replica'>;
-  readonly directories: Directories;
-  readonly group: GroupState;
-  readonly memberDescriber: Pick<MemberDescriber, 'isLearner'>;
-  readonly status: Pick<StatusReporter, 'current'>;
-}
+export type MailTopologyDeps = Pick<
+  GroupParts,
+  'core' | 'directories' | 'group' | 'memberDescriber' | 'status'
+>;
 
 export class MailTopology {
   readonly #deps: MailTopologyDeps;

@@ -21,18 +21,12 @@ import {
 import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import { listAfter, type MemberGoneStep } from '../../../shared/view/seats.ts';
-import type { History } from '../replica-host/history.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
+import type { GroupParts } from '../replica-host/group-parts.ts';
 
 /** Only this many of the newest open lists are considered; the UI shows no more than that either. */
 const LISTS_MAX = 100;
 
-export interface HighlightDeps {
-  readonly group: GroupState;
-  readonly history: History;
-  readonly status: Pick<StatusReporter, 'current'>;
-}
+export type HighlightDeps = Pick<GroupParts, 'group' | 'history' | 'status'>;
 
 interface LogScope {
   readonly commit: Seq;

@@ -9,12 +9,9 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { MAILBOX, REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
+import type { GroupParts } from '../replica-host/group-parts.ts';
 import type { History } from '../replica-host/history.ts';
 import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Directories } from '../replica-host/directories.ts';
-import type { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import type { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
-import type { LogStore } from '../storage/log-store.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
 import { byLogOrder, bytesOf, highlightRecords } from './welcome-highlights.ts';
 
@@ -27,14 +24,11 @@ const DIRECTORY_BYTES_MAX = 16 * 1024;
 /** The most members whose addresses are named. */
 const ADDRESSES_MAX = 8;
 
-export interface WelcomeDeps {
+export interface WelcomeDeps extends Pick<
+  GroupParts,
+  'detached' | 'directories' | 'group' | 'history' | 'status' | 'store'
+> {
   readonly composer: LetterComposer;
-  readonly detached: Pick<DetachedMessages, 'all'>;
-  readonly group: GroupState;
-  readonly history: History;
-  readonly directories: Pick<Directories, 'mail'>;
-  readonly status: Pick<StatusReporter, 'current'>;
-  readonly store: Pick<LogStore, 'readEntries'>;
 }
 
 /** Null while this peer's own admission is unknown here. */

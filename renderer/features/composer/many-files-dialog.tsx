@@ -2,8 +2,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
 export function ManyFilesDialog(props: {
   readonly files: readonly File[];
@@ -14,13 +13,13 @@ export function ManyFilesDialog(props: {
   const { attachFiles } = useActions();
   const bytes = files.reduce((sum, { size }) => sum + size, 0);
   return (
-    <Dialog title={t.files.many.title(files.length)} onClose={onClose}>
+    <ConfirmDialog
+      title={t.files.many.title(files.length)}
+      label={t.files.many.add}
+      onConfirm={() => attachFiles(files, to, true)}
+      onClose={onClose}
+    >
       <p>{t.files.many.body(bytes)}</p>
-      <ConfirmButtons
-        label={t.files.many.add}
-        onConfirm={() => attachFiles(files, to, true)}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -4,8 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
 import { ok } from '../../../shared/result.ts';
 import { useActions } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { deviceFacts, deviceName } from './device-parts.tsx';
 
@@ -27,7 +26,14 @@ export function RetireDialog(props: {
   const ids = [device, ...suspects.filter(isTicked)].map(({ id }) => id);
 
   return (
-    <Dialog title={texts.title(deviceName(device))} onClose={onClose}>
+    <ConfirmDialog
+      title={texts.title(deviceName(device))}
+      label={texts.confirm}
+      cancelLabel={texts.keep}
+      isDestructive
+      onConfirm={() => retireDevices({ ids })}
+      onClose={onClose}
+    >
       <p>
         {texts.body} {device.openInvites > 0 && texts.invites(device.openInvites)}
       </p>
@@ -41,14 +47,7 @@ export function RetireDialog(props: {
           onChange={(isOn) => setTicks({ ...ticks, [each.id]: isOn })}
         />
       ))}
-      <ConfirmButtons
-        label={texts.confirm}
-        cancelLabel={texts.keep}
-        isDestructive
-        onConfirm={() => retireDevices({ ids })}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }
 
@@ -56,15 +55,15 @@ export function MoveDialog({ onClose }: { readonly onClose: () => void }) {
   const { retireSelf } = useActions();
   const texts = t.devices.move;
   return (
-    <Dialog title={texts.title} onClose={onClose}>
+    <ConfirmDialog
+      title={texts.title}
+      label={texts.confirm}
+      cancelLabel={t.devices.retire.keep}
+      isDestructive
+      onConfirm={() => retireSelf({ isOn: true }).then(ok)}
+      onClose={onClose}
+    >
       <p>{texts.body}</p>
-      <ConfirmButtons
-        label={texts.confirm}
-        cancelLabel={t.devices.retire.keep}
-        isDestructive
-        onConfirm={() => retireSelf({ isOn: true }).then(ok)}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -10,7 +10,7 @@ import { formatBrief } from '../../text/dates.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { Banner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../shell/banner.tsx';
 import './direct.css';
 
 /**
@@ -22,15 +22,14 @@ export function ChatInvitation() {
   const invitation = useChat(({ app }) => app.direct?.invitations[0]);
   if (invitation === undefined) return null;
   return (
-    <Banner kind="chat-invitation">
-      <div className="notice notice-news chat-invitation">
-        <MessageCircle size={16} aria-hidden />
-        <p role="status">{t.direct.wantsToWrite(sanitizeLine(invitation.name))}</p>
-        <Button onClick={() => void selectGroup({ group: invitation.chat })}>
-          {t.direct.show}
-        </Button>
-      </div>
-    </Banner>
+    <NoticeBanner
+      kind="chat-invitation"
+      Icon={MessageCircle}
+      className="notice-news chat-invitation"
+    >
+      <p role="status">{t.direct.wantsToWrite(sanitizeLine(invitation.name))}</p>
+      <Button onClick={() => void selectGroup({ group: invitation.chat })}>{t.direct.show}</Button>
+    </NoticeBanner>
   );
 }
 

@@ -7,8 +7,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
 
 /** Menu item, shown while any part of the file is stored locally. */
@@ -32,15 +31,15 @@ export function LastCopyDialog(props: { readonly message: TextRow; readonly onCl
   const { evictFile } = useActions();
   const texts = t.files.last;
   return (
-    <Dialog title={texts.title} onClose={onClose}>
+    <ConfirmDialog
+      title={texts.title}
+      label={texts.remove}
+      cancelLabel={texts.keep}
+      isDestructive
+      onConfirm={() => void evictFile({ message: message.id, evenLast: true })}
+      onClose={onClose}
+    >
       <p>{texts.body}</p>
-      <ConfirmButtons
-        label={texts.remove}
-        cancelLabel={texts.keep}
-        isDestructive
-        onConfirm={() => void evictFile({ message: message.id, evenLast: true })}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -2,8 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { lostVoters } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { needsRetiredVote } from '../recovery/lost-vote.tsx';
 
 export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
@@ -16,14 +15,14 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const body = isRetired ? t.recovery.lostVote.body : t.fork.body;
   const title = isRetired ? t.recovery.lostVote.title : t.fork.title(names);
   return (
-    <Dialog title={isStale ? t.fork.oldCopyTitle : title} onClose={onClose}>
+    <ConfirmDialog
+      title={isStale ? t.fork.oldCopyTitle : title}
+      label={t.fork.goOn}
+      isDestructive
+      onConfirm={() => forkGroup({ how: 'create' })}
+      onClose={onClose}
+    >
       <p>{isStale ? t.fork.oldCopyWords : body}</p>
-      <ConfirmButtons
-        label={t.fork.goOn}
-        isDestructive
-        onConfirm={() => forkGroup({ how: 'create' })}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

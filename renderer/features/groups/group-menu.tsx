@@ -22,8 +22,7 @@ import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
 import { isOnlyAdmin, otherMembersPresence, removerIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
@@ -222,18 +221,18 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
   const usual = group.isDirect === true ? t.direct.leaving : t.leaving;
   const texts = isRemoved ? t.leaving.removed : usual;
   return (
-    <Dialog title={texts.title(sanitizeLine(group.name))} onClose={onClose}>
+    <ConfirmDialog
+      title={texts.title(sanitizeLine(group.name))}
+      label={texts.leave}
+      cancelLabel={texts.stay}
+      isDestructive
+      onConfirm={() => void leaveGroup({ group: group.ref })}
+      onClose={onClose}
+    >
       <p>{company === 'none' ? t.leaving.last : texts.body}</p>
       {company !== 'none' && status !== null && isOnlyAdmin(status) && <p>{t.leaving.onlyAdmin}</p>}
       {company !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
       {company === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}
-      <ConfirmButtons
-        label={texts.leave}
-        cancelLabel={texts.stay}
-        isDestructive
-        onConfirm={() => void leaveGroup({ group: group.ref })}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -11,7 +11,7 @@ import { invitationWith } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { defaultInviteTerms } from './use-invites.ts';
-import { Banner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../shell/banner.tsx';
 
 const NAMES_MAX = 3;
 
@@ -60,21 +60,16 @@ function Notice() {
 
   const why = people.every((one) => one.why === 'expired') ? 'expired' : 'used';
   return (
-    <Banner kind="turned-away">
-      <div className="notice" role="status">
-        <UserX size={16} aria-hidden />
-        <p>{step === 'copied' ? texts.copied(who) : texts[why](who, people.length)}</p>
-        {step !== 'copied' && (
-          <Button disabled={step === 'making'} onClick={() => void makeRoom()}>
-            {texts.makeRoom}
-          </Button>
-        )}
-        <DismissButton
-          onClick={() =>
-            void dismissTurnedAway({ state: step === 'copied' ? 'answered' : 'muted' })
-          }
-        />
-      </div>
-    </Banner>
+    <NoticeBanner kind="turned-away" Icon={UserX} role="status">
+      <p>{step === 'copied' ? texts.copied(who) : texts[why](who, people.length)}</p>
+      {step !== 'copied' && (
+        <Button disabled={step === 'making'} onClick={() => void makeRoom()}>
+          {texts.makeRoom}
+        </Button>
+      )}
+      <DismissButton
+        onClick={() => void dismissTurnedAway({ state: step === 'copied' ? 'answered' : 'muted' })}
+      />
+    </NoticeBanner>
   );
 }

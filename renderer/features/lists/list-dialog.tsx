@@ -6,7 +6,7 @@ import { describeCount } from '../../../shared/view/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { useMessage } from '../message/quote.tsx';
@@ -38,10 +38,14 @@ export function ListDialog(props: {
   if (kind === 'add-option') return <OptionForm {...props} list={list} />;
   if (kind === 'close-list') {
     return (
-      <Dialog title={t.lists.closeTitle} onClose={onClose}>
+      <ConfirmDialog
+        title={t.lists.closeTitle}
+        label={t.lists.closeIt}
+        onConfirm={() => void close()}
+        onClose={onClose}
+      >
         <p>{t.lists.closeWords}</p>
-        <ConfirmButtons label={t.lists.closeIt} onConfirm={() => void close()} onClose={onClose} />
-      </Dialog>
+      </ConfirmDialog>
     );
   }
   return (

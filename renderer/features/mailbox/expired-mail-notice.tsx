@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
-import { Banner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../shell/banner.tsx';
 
 /** An absence concerns all groups, so one dismissal does too, until the next start. */
 const useIsDismissed = create(() => false);
@@ -19,12 +19,9 @@ export function ExpiredMailNotice() {
   const isDismissed = useIsDismissed();
   if (!mayLackMail || isDismissed) return null;
   return (
-    <Banner kind="expired-mail">
-      <div className="notice notice-news" role="status">
-        <History size={16} aria-hidden />
-        <p>{t.mailbox.expired}</p>
-        <DismissButton onClick={() => useIsDismissed.setState(true)} />
-      </div>
-    </Banner>
+    <NoticeBanner kind="expired-mail" Icon={History} className="notice-news" role="status">
+      <p>{t.mailbox.expired}</p>
+      <DismissButton onClick={() => useIsDismissed.setState(true)} />
+    </NoticeBanner>
   );
 }

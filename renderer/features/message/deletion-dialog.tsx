@@ -3,8 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isChangeable } from '../../store/conversation/references.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
 export function DeletionDialog(props: {
   /** Messages that the user may not delete are skipped. */
@@ -18,19 +17,19 @@ export function DeletionDialog(props: {
   const own = messages.filter((message) => isChangeable(status, message));
   const others = messages.length - own.length;
   return (
-    <Dialog title={t.deletion.title(own.length, messages.length)} onClose={onClose}>
+    <ConfirmDialog
+      title={t.deletion.title(own.length, messages.length)}
+      label={t.deletion.delete}
+      cancelLabel={t.deletion.keep}
+      isDestructive
+      onConfirm={() => {
+        for (const { id } of own) void deleteMessage({ message: id });
+        onDelete?.();
+      }}
+      onClose={onClose}
+    >
       <p>{t.deletion.body(own.length)}</p>
       {others > 0 && <p>{t.deletion.others(others)}</p>}
-      <ConfirmButtons
-        label={t.deletion.delete}
-        cancelLabel={t.deletion.keep}
-        isDestructive
-        onConfirm={() => {
-          for (const { id } of own) void deleteMessage({ message: id });
-          onDelete?.();
-        }}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

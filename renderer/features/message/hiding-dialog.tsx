@@ -4,8 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
 export function HidingDialog(props: { readonly message: TextRow; readonly onClose: () => void }) {
   const { message, onClose } = props;
@@ -15,7 +14,13 @@ export function HidingDialog(props: { readonly message: TextRow; readonly onClos
   const texts = t.hiding;
 
   return (
-    <Dialog title={texts.title} onClose={onClose}>
+    <ConfirmDialog
+      title={texts.title}
+      label={texts.hide}
+      isDestructive
+      onConfirm={() => hideMessage({ message: message.id, isHidden: true })}
+      onClose={onClose}
+    >
       <p>{texts.body}</p>
       <p>{texts.stays(authorName(status, message.author))}</p>
       {older.length > 0 && (
@@ -23,12 +28,6 @@ export function HidingDialog(props: { readonly message: TextRow; readonly onClos
           {texts.older(older.map(({ key }) => authorName(status, key)))}
         </p>
       )}
-      <ConfirmButtons
-        label={texts.hide}
-        isDestructive
-        onConfirm={() => hideMessage({ message: message.id, isHidden: true })}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -6,8 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { PersonActivity } from './person-activity.tsx';
 
@@ -27,7 +26,15 @@ export function RemovalDialog(props: {
   const texts = t.person.removing;
 
   return (
-    <Dialog title={texts.title(name)} onClose={props.onClose}>
+    <ConfirmDialog
+      title={texts.title(name)}
+      label={texts.remove}
+      cancelLabel={texts.keep}
+      isDestructive
+      onConfirm={() => removeMember({ who, revokesInvites })}
+      onCancel={props.onCancel}
+      onClose={props.onClose}
+    >
       {isNamesake && (
         <div className="dialog-note">
           <p>{t.person.namesake}</p>
@@ -43,14 +50,6 @@ export function RemovalDialog(props: {
           onChange={setRevokesInvites}
         />
       )}
-      <ConfirmButtons
-        label={texts.remove}
-        cancelLabel={texts.keep}
-        isDestructive
-        onConfirm={() => removeMember({ who, revokesInvites })}
-        onCancel={props.onCancel}
-        onClose={props.onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

@@ -1,12 +1,11 @@
 /** Offers to fork a group that can never have a quorum again, because it needs the vote of a retired device of the user. */
-import { TriangleAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { Banner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../shell/banner.tsx';
 
 export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   if (status === null || status.established || status.diverged || status.progress !== null)
@@ -30,12 +29,9 @@ export function LostVoteNotice() {
   const { openDialog } = useActions();
   if (!useChat(needsRetiredVote)) return null;
   return (
-    <Banner kind="lost-vote">
-      <div className="notice" role="status">
-        <TriangleAlert size={16} aria-hidden />
-        <p>{t.recovery.lostVote.notice}</p>
-        <Button onClick={() => openDialog({ kind: 'fork' })}>{t.recovery.lostVote.goOn}</Button>
-      </div>
-    </Banner>
+    <NoticeBanner kind="lost-vote" role="status">
+      <p>{t.recovery.lostVote.notice}</p>
+      <Button onClick={() => openDialog({ kind: 'fork' })}>{t.recovery.lostVote.goOn}</Button>
+    </NoticeBanner>
   );
 }

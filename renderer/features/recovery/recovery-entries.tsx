@@ -1,5 +1,5 @@
 /** The entry points of the lazily loaded recovery dialogs, and the banners about the recovery file. */
-import { LifeBuoy, TriangleAlert } from 'lucide-react';
+import { LifeBuoy } from 'lucide-react';
 import { lazy } from 'react';
 import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
-import { Banner } from '../shell/banner.tsx';
+import { Banner, NoticeBanner } from '../shell/banner.tsx';
 
 const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
 const RestoreDialog = lazy(async () => ({
@@ -70,12 +70,9 @@ export function RestoreRefusal() {
   const refused = useChat(({ app }) => app.recovery?.refused);
   if (refused === undefined || refused.length === 0) return null;
   return (
-    <Banner kind="restore-refused">
-      <div className="notice asker" role="alert">
-        <TriangleAlert size={16} aria-hidden />
-        <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
-        <DismissButton onClick={() => void dismissRecoveryNotice({ note: 'refused' })} />
-      </div>
-    </Banner>
+    <NoticeBanner kind="restore-refused" className="asker" role="alert">
+      <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
+      <DismissButton onClick={() => void dismissRecoveryNotice({ note: 'refused' })} />
+    </NoticeBanner>
   );
 }

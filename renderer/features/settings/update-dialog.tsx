@@ -2,8 +2,7 @@
 import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { ConfirmButtons } from '../../ui/confirm-buttons.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import './update-dialog.css';
 
 export function UpdateLine() {
@@ -27,7 +26,13 @@ export function UpdateDialog({
   const { installUpdate } = useActions();
   const { isReady, news, version } = update;
   return (
-    <Dialog title={t.update.title(version)} onClose={onClose}>
+    <ConfirmDialog
+      title={t.update.title(version)}
+      label={isReady ? t.update.restart : t.update.open}
+      cancelLabel={t.update.later}
+      onConfirm={() => void installUpdate({})}
+      onClose={onClose}
+    >
       {news.length > 0 && (
         <ul className="update-news">
           {news.map((point) => (
@@ -36,12 +41,6 @@ export function UpdateDialog({
         </ul>
       )}
       <p>{isReady ? t.update.ready : t.update.elsewhere}</p>
-      <ConfirmButtons
-        label={isReady ? t.update.restart : t.update.open}
-        cancelLabel={t.update.later}
-        onConfirm={() => void installUpdate({})}
-        onClose={onClose}
-      />
-    </Dialog>
+    </ConfirmDialog>
   );
 }

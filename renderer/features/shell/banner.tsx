@@ -2,6 +2,7 @@
  * One banner at a time. A component that has something to say mounts a {@link Banner}, and the window shows the one that is
  * first in {@link PRIORITY}. Notices stand below the header, and offers above the composer.
  */
+import { type LucideIcon, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useLayoutEffect } from 'react';
 import { create } from 'zustand';
 
@@ -58,4 +59,23 @@ export function Banner({ children, kind }: Claim & { readonly children: ReactNod
     ({ claims }) => PRIORITY.find((one) => claims.some((claim) => claim.kind === one)) === kind,
   );
   return isFirst ? children : null;
+}
+
+interface NoticeProps extends Claim {
+  readonly Icon?: LucideIcon;
+  readonly className?: string;
+  readonly role?: 'alert' | 'status';
+  readonly children: ReactNode;
+}
+
+/** A banner below the header: an icon, by default a warning sign, before a text and its buttons. */
+export function NoticeBanner({ Icon = TriangleAlert, className, ...props }: NoticeProps) {
+  return (
+    <Banner kind={props.kind}>
+      <div className={className === undefined ? 'notice' : `notice ${className}`} role={props.role}>
+        <Icon size={16} aria-hidden />
+        {props.children}
+      </div>
+    </Banner>
+  );
 }

@@ -6,7 +6,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { isAlone, isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
-import { Banner } from './banner.tsx';
+import { NoticeBanner } from './banner.tsx';
 
 /** Delays the notice, so that it does not flash during a reload or a wake-up; milliseconds. */
 const SHOWN_AFTER_MS = 3_000;
@@ -49,12 +49,9 @@ function DelayedNotice({ children }: { readonly children: ReactNode }) {
   }, []);
   if (!isDue) return null;
   return (
-    <Banner kind="no-connection">
-      <div className="notice host-gone" role="status">
-        <WifiOff size={16} aria-hidden />
-        {children}
-      </div>
-    </Banner>
+    <NoticeBanner kind="no-connection" Icon={WifiOff} className="host-gone" role="status">
+      {children}
+    </NoticeBanner>
   );
 }
 

@@ -1,5 +1,5 @@
 /** The banners below the header: faults, errors and news. banner.tsx shows one of them. */
-import { ListChecks, OctagonAlert, TriangleAlert } from 'lucide-react';
+import { ListChecks, OctagonAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/view/row-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
@@ -12,7 +12,7 @@ import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
 import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { LostVoteNotice } from '../recovery/lost-vote.tsx';
-import { Banner } from './banner.tsx';
+import { Banner, NoticeBanner } from './banner.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
 
 export function Notices({ health }: { readonly health: GroupHealth | null }) {
@@ -46,23 +46,17 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
         </Banner>
       )}
       {forkedBy !== undefined && (
-        <Banner kind="forked">
-          <div className="notice" role="alert">
-            <TriangleAlert size={16} aria-hidden />
-            <p>{hasOthersOnBranch ? t.fork.beside(by) : t.fork.without(by)}</p>
-            <Button onClick={() => void forkGroup({ how: 'follow' })}>{t.fork.comeAlong}</Button>
-          </div>
-        </Banner>
+        <NoticeBanner kind="forked" role="alert">
+          <p>{hasOthersOnBranch ? t.fork.beside(by) : t.fork.without(by)}</p>
+          <Button onClick={() => void forkGroup({ how: 'follow' })}>{t.fork.comeAlong}</Button>
+        </NoticeBanner>
       )}
       {isStale && <StaleNotice />}
       {notice !== null && !(alarm && notice.code === 'DIVERGED') && (
-        <Banner kind="error">
-          <div className="notice" role="alert">
-            <TriangleAlert size={16} aria-hidden />
-            <p>{notice.message}</p>
-            <DismissButton onClick={dismissNotice} />
-          </div>
-        </Banner>
+        <NoticeBanner kind="error" role="alert">
+          <p>{notice.message}</p>
+          <DismissButton onClick={dismissNotice} />
+        </NoticeBanner>
       )}
       <ConnectionNotice />
       <ExpiredMailNotice />
@@ -79,13 +73,10 @@ function StaleNotice() {
   const { openDialog } = useActions();
   if (!useCapabilities().startsGroups) return null;
   return (
-    <Banner kind="old-copy">
-      <div className="notice" role="status">
-        <TriangleAlert size={16} aria-hidden />
-        <p>{t.fork.oldCopy}</p>
-        <Button onClick={() => openDialog({ kind: 'fork' })}>{t.fork.alone}</Button>
-      </div>
-    </Banner>
+    <NoticeBanner kind="old-copy" role="status">
+      <p>{t.fork.oldCopy}</p>
+      <Button onClick={() => openDialog({ kind: 'fork' })}>{t.fork.alone}</Button>
+    </NoticeBanner>
   );
 }
 
@@ -101,13 +92,10 @@ function TurnNotice() {
   }
 
   return (
-    <Banner kind="turn">
-      <div className="notice notice-news" role="status">
-        <ListChecks size={16} aria-hidden />
-        <p>{describeListNotification(news.event, news.question)}</p>
-        <Button onClick={() => show(news.seq)}>{t.lists.show}</Button>
-        <DismissButton onClick={dismissListNotice} />
-      </div>
-    </Banner>
+    <NoticeBanner kind="turn" Icon={ListChecks} className="notice-news" role="status">
+      <p>{describeListNotification(news.event, news.question)}</p>
+      <Button onClick={() => show(news.seq)}>{t.lists.show}</Button>
+      <DismissButton onClick={dismissListNotice} />
+    </NoticeBanner>
   );
 }

@@ -6,7 +6,8 @@
 import { useEffect, useState } from 'react';
 import { useListener } from '../../hooks/use-listener.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useSettings } from '../../hooks/use-settings.ts';
+import { useChat } from '../../store/store-context.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
@@ -35,8 +36,7 @@ export interface Sidebars {
 }
 
 export function useSidebars(): Sidebars {
-  const { chooseSettings } = useActions();
-  const settings = useChat((state) => state.app.settings);
+  const [settings, choose] = useSettings();
   const groupsFit = useMediaQuery(GROUPS_QUERY);
   const isWide = useMediaQuery(DETAILS_QUERY);
   const isTile = useChat((state) => state.app.isTile === true);
@@ -85,7 +85,7 @@ export function useSidebars(): Sidebars {
       shown: detailsFit ? settings.statusPanel : over === 'details',
       over: !detailsFit,
       toggle: () => {
-        if (detailsFit) chooseSettings({ ...settings, statusPanel: !settings.statusPanel });
+        if (detailsFit) choose({ statusPanel: !settings.statusPanel });
         else setOver(over === 'details' ? null : 'details');
       },
     },

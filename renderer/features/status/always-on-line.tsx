@@ -5,6 +5,7 @@
 import { Plug } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
+import { useSettings } from '../../hooks/use-settings.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -14,15 +15,15 @@ import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
 import { Banner } from '../shell/banner.tsx';
 
 export function AlwaysOnLine({ health }: { readonly health: GroupHealth | null }) {
-  const { chooseSettings, openDialog } = useActions();
-  const settings = useChat((state) => state.app.settings);
+  const { openDialog } = useActions();
+  const [settings, choose] = useSettings();
   const hasUnsent = useChat((state) => state.unsent.size > 0);
   const hasMailbox = useChat((state) => usesMailbox(state.status) || isMailboxOffered(state));
   const isOfUse =
     settings.alwaysOn === null && health?.kind === 'alone' && hasUnsent && !hasMailbox;
   const { runsInBackground } = useCapabilities();
   if (!isOfUse || !runsInBackground) return null;
-  const end = () => chooseSettings({ ...settings, alwaysOn: false });
+  const end = () => choose({ alwaysOn: false });
   return (
     <Banner kind="always-on">
       <ComposerHint Icon={Plug} onClose={end}>

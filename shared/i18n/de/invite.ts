@@ -54,7 +54,6 @@ export const invite = {
     until: (day: string) => `bis ${day}`,
     forEver: 'für immer',
     renew: 'Neuen Link erstellen',
-    code: 'QR-Code des Einladungslinks',
     noCode: 'Dieser Link ist zu lang für einen QR-Code.',
     onlyYou: (isNear: boolean) =>
       `Sie können beitreten, solange du ${isNear ? 'in diesem Netz ' : ''}online bist.`,

@@ -56,7 +56,6 @@ export const invite = {
     until: (day: string) => `until ${day}`,
     forEver: 'for ever',
     renew: 'Make a new link',
-    code: 'QR code of the invite link',
     noCode: 'This link is too long for a QR code.',
     onlyYou: (isNear: boolean) =>
       `They can join while you are online${isNear ? ' in this network' : ''}.`,

@@ -1,5 +1,6 @@
 /** Adaptive playback speed: slow while frames are in flight, faster while the group is idle. */
 import { type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
+import { framesBetween } from '../../views/frames-between.ts';
 
 /** Speed-up factor while the group is idle. */
 const HURRY = 14;
@@ -29,9 +30,7 @@ export function playbackRateAt(timeline: TraceTimeline, at: number, speed: numbe
 
 /** Whether a frame with new information is in flight. */
 function isUnderWay({ frames }: TraceTimeline, at: number): boolean {
-  for (let i = partitionPoint(frames, ({ sentAt }) => sentAt > at) - 1; i >= 0; i--) {
-    const frame = frames[i];
-    if (frame === undefined || frame.sentAt < at - 200) return false;
+  for (const frame of framesBetween(frames, at - 200, at)) {
     if (!frame.isQuiet && (frame.end === null || frame.end.at > at)) return true;
   }
   return false;

@@ -2,7 +2,6 @@
  * The offer to put the page on the Home Screen: a note after the user's first message, until they answer it or leave the chat,
  * and an item in the conversation's menu. An iPhone has icon-hints.tsx in place of this hint.
  */
-import { Menu } from '@base-ui/react/menu';
 import { SquarePlus } from 'lucide-react';
 import { use, useEffect, useRef } from 'react';
 import { create } from 'zustand';
@@ -11,6 +10,7 @@ import { ComposerHint } from '../../../renderer/features/composer/composer-hint.
 import { IsChatLeft } from '../../../renderer/features/shell/chat-window.tsx';
 import { useMediaQuery } from '../../../renderer/hooks/use-media-query.ts';
 import { useChat } from '../../../renderer/store/store-context.tsx';
+import { MenuItem } from '../../../renderer/ui/menu-item.tsx';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { pageTexts } from '../i18n/texts.ts';
 
@@ -106,10 +106,5 @@ export function InstallHint({ isExplained }: { readonly isExplained: boolean }) 
 
 export function InstallMenuItem() {
   if (!useCanInstall()) return null;
-  return (
-    <Menu.Item className="menu-item" onClick={install}>
-      <SquarePlus size={16} aria-hidden />
-      {pageTexts().install.menu}
-    </Menu.Item>
-  );
+  return <MenuItem Icon={SquarePlus} label={pageTexts().install.menu} onClick={install} />;
 }

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { ComposerHint } from '../../../renderer/features/composer/composer-hint.tsx';
 import { HostInviteHint } from '../../../renderer/features/invite/host-invite-hint.ts';
 import { MissingNotificationPermission } from '../../../renderer/features/settings/notification-permission.ts';
+import { useSettings } from '../../../renderer/hooks/use-settings.ts';
 import { selectedGroup } from '../../../renderer/store/selectors.ts';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { recipientsOf } from '../../../renderer/store/conversation/holders.ts';
@@ -21,11 +22,10 @@ interface Props {
 /** Context provider that tells the menus, the settings and the invite dialog when the browser lacks the notification permission. */
 export function NotificationPermission({ children, onAccept }: Props) {
   const state = useNotificationState();
-  const { chooseSettings } = useActions();
-  const settings = useChat(({ app }) => app.settings);
+  const [settings, choose] = useSettings();
   const { blocked, off, turnOn } = pageTexts().notifications;
   const run = (): void => {
-    if (settings.notifications === 'off') chooseSettings({ ...settings, notifications: 'all' });
+    if (settings.notifications === 'off') choose({ notifications: 'all' });
     onAccept();
   };
   const unasked = state === 'unasked' ? { body: off, action: { label: turnOn, run } } : null;
@@ -41,8 +41,7 @@ export function NotificationPermission({ children, onAccept }: Props) {
 
 export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const state = useNotificationState();
-  const { chooseSettings } = useActions();
-  const settings = useChat(({ app }) => app.settings);
+  const [settings, choose] = useSettings();
   // A private tab forgets the subscription.
   const isWanted = useChat(
     ({ app }) =>
@@ -83,7 +82,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const close = (): void => {
     if (state === 'on' || state === 'only-while-open' || settings.notifications === 'off')
       dismiss(state);
-    else chooseSettings({ ...settings, notifications: 'off' });
+    else choose({ notifications: 'off' });
   };
   const accept = (): void => {
     setAccepted({ lastSent });
@@ -103,8 +102,8 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
 /** In the invite dialog: says that guests have to wait, unless a waiting guest rings this browser. */
 function WaitingInviteesHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const state = useNotificationState();
-  const { chooseSettings, setNotificationLevel } = useActions();
-  const settings = useChat(({ app }) => app.settings);
+  const { setNotificationLevel } = useActions();
+  const [settings, choose] = useSettings();
   const group = useChat(({ app }) => selectedGroup(app));
   const isAlone = useChat(({ status }) => recipientsOf(status).length === 0);
   // The guest's page sends the push itself, so a member's computer can't stand in for the forwarder.
@@ -116,8 +115,7 @@ function WaitingInviteesHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const isMuted = group.mutedUntil !== undefined;
   if (canRing && state === 'on' && !isOff && !isMuted) return null;
   const accept = (): void => {
-    if (isOff && group.notificationLevel === null && !isMuted)
-      chooseSettings({ ...settings, notifications: 'all' });
+    if (isOff && group.notificationLevel === null && !isMuted) choose({ notifications: 'all' });
     else if (isOff || isMuted)
       void setNotificationLevel({
         group: group.ref,

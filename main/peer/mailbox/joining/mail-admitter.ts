@@ -8,11 +8,7 @@ import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
-import type { Outbox } from '../../replica-host/commands/outbox.ts';
-import type { GroupState } from '../../replica-host/membership/group-state.ts';
-import type { Directories } from '../../replica-host/directories.ts';
-import type { CoreRunner } from '../../replica-host/runtime/core-runner.ts';
-import type { OnlinePeers } from '../../replica-host/runtime/online-peers.ts';
+import type { GroupParts } from '../../replica-host/group-parts.ts';
 import type { Sealer } from '../envelope.ts';
 import {
   isAuthenticRequest,
@@ -34,12 +30,10 @@ const REQUESTS_MAX = 256;
 /** Other members may be reading a request younger than this at the same moment, so each member handles it after a staggered delay. */
 const LIVE_MS = 60_000;
 
-export interface MailAdmitterDeps {
-  readonly core: Pick<CoreRunner, 'commitIndex' | 'input' | 'isCaughtUp'>;
-  readonly group: GroupState;
-  readonly directories: Pick<Directories, 'mail'>;
-  readonly online: Pick<OnlinePeers, 'isConnected'>;
-  readonly outbox: Outbox;
+export interface MailAdmitterDeps extends Pick<
+  GroupParts,
+  'core' | 'directories' | 'group' | 'online' | 'outbox'
+> {
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'view'>;
   readonly sealer: Pick<Sealer, 'canSealFor'>;
   readonly state: Pick<MailStore, 'data'>;

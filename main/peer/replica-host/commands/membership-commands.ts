@@ -1,6 +1,6 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
-import type { MembershipHandlers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs, MembershipHandlers } from '../../../../shared/ipc/requests.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import {
   type SafetyNumber,
@@ -189,13 +189,7 @@ export class MembershipCommands implements MembershipHandlers {
   }
 
   /** Grants or revokes admin rights; for admins. */
-  async setAdmin({
-    isAdmin,
-    who,
-  }: {
-    readonly who: PersonKey;
-    readonly isAdmin: boolean;
-  }): Promise<SendOutcome> {
+  async setAdmin({ isAdmin, who }: GroupArgs<'setAdmin'>): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!this.#isMember(who)) return badCommand('there is no such member');

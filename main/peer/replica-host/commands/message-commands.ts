@@ -5,7 +5,7 @@
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isFileName } from '../../../../shared/files/names.ts';
-import type { MessageHandlers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs, MessageHandlers } from '../../../../shared/ipc/requests.ts';
 import {
   BODY_BYTES_MAX,
   type Hiding,
@@ -169,13 +169,7 @@ export class MessageCommands implements MessageHandlers {
    * Edits one of the user's messages. A deleted message is rejected, since no
    * deletion would ever erase the new text.
    */
-  async editMessage({
-    message,
-    text,
-  }: {
-    readonly message: MessageId;
-    readonly text: string;
-  }): Promise<SendOutcome> {
+  async editMessage({ message, text }: GroupArgs<'editMessage'>): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     const [isErased, outline] = await Promise.all([

@@ -9,7 +9,11 @@ import type { SignedSubmission, RecordRequest } from '../../record/record-writer
 const closing: PeerError = { code: 'NOT_READY', message: 'words', fatal: false };
 
 /** Whether the peer is shutting down. The test triggers each flush itself. */
-const running = { rejectsCommands: () => false, onQueued: () => undefined };
+const running = {
+  rejectsCommands: () => false,
+  onQueued: () => undefined,
+  personOf: (device: string) => device,
+};
 
 let own: Outbox;
 /** Submissions and events, in order. */

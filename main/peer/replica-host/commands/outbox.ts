@@ -31,7 +31,7 @@ export interface OutboxDeps {
   readonly rejectsCommands: () => boolean;
   /** Must schedule a call of {@link Outbox.flush}. */
   readonly onQueued: () => void;
-  readonly personOf?: (device: PeerKey) => PersonKey;
+  readonly personOf: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
   readonly onAccepted: (message: PendingMessage) => void;
 }

@@ -1,5 +1,5 @@
 /** The user's topic commands: open, rename and close a topic, file a message under one, and move a message. */
-import type { TopicHandlers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs, TopicHandlers } from '../../../../shared/ipc/requests.ts';
 import type {
   MessageId,
   PeerError,
@@ -100,13 +100,7 @@ export class TopicCommands implements TopicHandlers {
   }
 
   /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
-  async renameTopic({
-    name,
-    topic,
-  }: {
-    readonly topic: TopicId;
-    readonly name: string;
-  }): Promise<SendOutcome> {
+  async renameTopic({ name, topic }: GroupArgs<'renameTopic'>): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.directories.topics.all, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
@@ -115,13 +109,7 @@ export class TopicCommands implements TopicHandlers {
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
-  async closeTopic({
-    isClosed,
-    topic,
-  }: {
-    readonly topic: TopicId;
-    readonly isClosed: boolean;
-  }): Promise<SendOutcome> {
+  async closeTopic({ isClosed, topic }: GroupArgs<'closeTopic'>): Promise<SendOutcome> {
     const wrong = this.#changeError(topic);
     if (wrong !== null) return badCommand(wrong);
     return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });

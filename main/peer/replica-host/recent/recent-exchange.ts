@@ -8,7 +8,7 @@ import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
-import { monotonicNow } from '../../../util/clock.ts';
+import { monotonicNow, sleep } from '../../../util/clock.ts';
 import { FRAME_BYTES_MAX } from '../../network/limits.ts';
 import type { GroupParts } from '../group-parts.ts';
 import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
@@ -84,8 +84,7 @@ export class RecentExchange {
   /** Resolves when a catch-up would no longer compete with the first answer for the thread; null if it would not now. */
   headStart(): Promise<void> | null {
     const leftMs = (this.#firstAskedAt ?? -Infinity) + HEAD_START_MS - monotonicNow();
-    if (leftMs <= 0) return null;
-    return new Promise((resolve) => void setTimeout(resolve, leftMs));
+    return leftMs <= 0 ? null : sleep(leftMs);
   }
 
   /** False for a malformed frame, which closes the connection. */

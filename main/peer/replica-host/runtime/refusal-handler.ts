@@ -3,7 +3,12 @@
  * only from a proven member, or with a reason that this peer can verify. Any other refusal just means trying the next
  * address, and its text is never shown.
  */
-import type { FatalCode, PeerError, PeerKey } from '../../../../shared/model.ts';
+import {
+  type FatalCode,
+  meansInvalidInvite,
+  type PeerError,
+  type PeerKey,
+} from '../../../../shared/model.ts';
 import type { KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
@@ -27,14 +32,6 @@ const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
   INVITE_REVOKED: 'This invite was taken back. Ask a member for a new one.',
   INVITE_USED: 'Somebody else has used this invite. Ask a member for a new one.',
 };
-
-/** Codes that mean that the joining peer's invite is invalid. */
-const INVALID_INVITE: ReadonlySet<RefusalCode> = new Set([
-  'NOT_INVITED',
-  'INVITE_EXPIRED',
-  'INVITE_REVOKED',
-  'INVITE_USED',
-]);
 
 /**
  * Refusal codes about which a single member may be wrong, because its log is behind or its clock is off. The joining peer tries
@@ -106,7 +103,7 @@ export function fatalErrorFor(
   if (losesId && isCredible) return fatalError('ID_TAKEN');
   // A joining peer has no log against which to check a refusal, so it must believe the members that it dials.
   const isConclusive = isCredible && (isUnanimous || !INCONCLUSIVE.has(code));
-  if (joining && INVALID_INVITE.has(code) && (isInviteInvalid || isConclusive))
+  if (joining && meansInvalidInvite(code) && (isInviteInvalid || isConclusive))
     return fatalError(code as FatalCode);
   const mismatch = joining && seed ? versionError(refused) : null;
   return mismatch === null ? null : { ...mismatch, fatal: true };

@@ -1,10 +1,13 @@
-/** The end of a confirmation dialog: why the action has failed, if it has, and the buttons to cancel and to confirm. */
-import { useState } from 'react';
+/** A confirmation dialog: its content, why the action has failed, if it has, and the buttons to cancel and to confirm. */
+import { type ReactNode, useState } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import type { Result } from '../../shared/result.ts';
 import { Button } from './button.tsx';
+import { Dialog } from './dialog.tsx';
 
-export function ConfirmButtons(props: {
+export function ConfirmDialog(props: {
+  readonly title: string;
+  /** The text of the confirming button. */
   readonly label: string;
   readonly cancelLabel?: string;
   /** The confirming button is red, and does not get the initial focus. */
@@ -14,6 +17,7 @@ export function ConfirmButtons(props: {
   /** Defaults to `onClose`. */
   readonly onCancel?: () => void;
   readonly onClose: () => void;
+  readonly children: ReactNode;
 }) {
   const { cancelLabel = t.common.cancel, isDestructive = false, onClose } = props;
   const [error, setError] = useState<string | null>(null);
@@ -24,7 +28,8 @@ export function ConfirmButtons(props: {
     else onClose();
   }
   return (
-    <>
+    <Dialog title={props.title} onClose={onClose}>
+      {props.children}
       {error !== null && <p role="alert">{error}</p>}
       <div className="dialog-actions">
         <Button onClick={props.onCancel ?? onClose}>{cancelLabel}</Button>
@@ -32,6 +37,6 @@ export function ConfirmButtons(props: {
           {props.label}
         </Button>
       </div>
-    </>
+    </Dialog>
   );
 }
