@@ -7,7 +7,6 @@ import { joinOnSite, serveSite, shownTexts } from './browser-peer.ts';
 import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
 import { foundWithMailbox, openMailWorld } from './mailbox-steps.ts';
-import { ANY, like } from './text-patterns.ts';
 
 const button = ({ page }: AppDriver, name: string) =>
   page.getByRole('button', { name, exact: true });
@@ -52,10 +51,8 @@ test('a browser writes to one member, who blocks it, thinks again, and answers',
       .toEqual(['Is it a surprise for Cleo?', 'It is. Not a word!']);
   }
   await ada.page.getByRole('heading', { name: 'Ben', level: 1 }).waitFor();
-  await ben.page
-    .getByRole('banner')
-    .getByText(like(t.people.lastSeen.today(ANY)))
-    .waitFor();
+  // Ada has just written, by mail.
+  await ben.page.getByRole('banner').getByText(t.status.online, { exact: true }).waitFor();
   expect(await button(ada, t.header.invite).count()).toBe(0);
   await ada.saveScreenshots('direct-chat');
   await ben.saveScreenshots('direct-chat-phone');
