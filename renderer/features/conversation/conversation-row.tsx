@@ -6,7 +6,6 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary } from '../../../shared/view/row.ts';
-import { hasTypedIds } from '../../../shared/names.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { deliveryOf, isDeliveryStale } from '../../store/conversation/delivery.ts';
@@ -236,13 +235,7 @@ function SystemLine(props: {
       : describeRow(status, about),
   );
   const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
-  const showsRange = useChat(
-    ({ conversation, status }) =>
-      conversation.topic === undefined && status !== null && hasTypedIds(status),
-  );
   if (isImplied) return null;
-  // Whoever studies the protocol reads a jump as a loss, so the row accounts for the entries above it that have no row.
-  const from = showsRange && seqAbove !== null ? seqAbove + 1 : seq;
   const pinned =
     about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
   const Icon = pinned === null ? SYSTEM_ICONS[about.kind] : Pin;
@@ -260,7 +253,7 @@ function SystemLine(props: {
     >
       <Icon className="row-note-icon" size={14} aria-hidden />
       <RowNumber
-        text={from < seq ? `#${from}–${seq}` : `#${seq}`}
+        text={`#${seq}`}
         gap={gap}
         title={`${t.conversation.missingNumbers}\n${formatFull(sentAt)}`}
       />
