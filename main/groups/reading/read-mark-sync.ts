@@ -11,6 +11,7 @@ import {
   type Seq,
 } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
+import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
@@ -134,7 +135,7 @@ export class ReadMarkSync {
     for (const device of this.#connected.values()) {
       if (device.knows >= seq) continue;
       device.knows = seq;
-      this.#session.peer?.sendEphemeral({ kind: 'has-read', seq }, device.id);
+      this.#session.peer?.sendEphemeral(readReceiptOf(seq), device.id);
     }
   }
 }

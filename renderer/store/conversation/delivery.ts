@@ -95,7 +95,7 @@ function deliveryByMail(
   if (tracked !== undefined) {
     // It is neither being sent nor waiting in the mailbox.
     if (tracked.isStranded === true) return null;
-    // It is being posted again for whoever may have missed it. A tick never turns back into a clock.
+    // This peer is reposting a message that was sent before, so its state stays `sent` instead of going back to `sending`.
     if (tracked.hasExpired === true) return SENT;
     // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
     return isPosted && status.mailbox?.relays.length === 1 && canPostMail(status) ? SENT : SENDING;
