@@ -20,6 +20,8 @@ export class BufferedStdout {
   /** Lines not yet flushed, and their total size. */
   #lines: Buffer[] = [];
   #lineBytes = 0;
+  /** The lines after those, less than a chunk: encoding them together costs less than one by one. */
+  #text = '';
   #scheduled = false;
   #gone = false;
   /** Chunks not yet written, and their total size. The first chunk is in flight. */
@@ -49,12 +51,18 @@ export class BufferedStdout {
 
   /** Appends one line; `text` has no newline. */
   line(text: string): void {
-    const line = Buffer.from(`${text}\n`);
-    this.#lines.push(line);
-    this.#lineBytes += line.length;
+    this.#text += `${text}\n`;
+    if (this.#text.length >= PIECE_BYTES) this.#encodeText();
     if (this.#scheduled) return;
     this.#scheduled = true;
     queueMicrotask(() => this.#flush());
+  }
+
+  #encodeText(): void {
+    const bytes = Buffer.from(this.#text);
+    this.#text = '';
+    this.#lines.push(bytes);
+    this.#lineBytes += bytes.length;
   }
 
   /**
@@ -156,7 +164,8 @@ export class BufferedStdout {
 
   #flush(): void {
     this.#scheduled = false;
-    if (this.#lineBytes === 0 || this.#inLongLine) return;
+    if (this.#inLongLine) return;
+    this.#encodeText();
     const lines = Buffer.concat(this.#lines);
     this.#lines = [];
     this.#lineBytes = 0;

@@ -5,13 +5,13 @@
  */
 import type { MessageId } from '../../../shared/model.ts';
 import type { BufferedStdout } from '../output.ts';
-import { refField } from './correlation-id.ts';
+import { type CorrelationId, refField } from './correlation-id.ts';
 
 type Output = Pick<BufferedStdout, 'line' | 'longLine'>;
 
 export class AcceptedRefs implements Output {
   readonly #output: Output;
-  readonly #refs = new Map<MessageId, unknown>();
+  readonly #refs = new Map<MessageId, string>();
   /** The writes that wait; null while output flows. */
   #waiting: (() => void)[] | null = null;
   /** The commands whose outcome is not known yet. Without any, nothing has to wait. */
@@ -22,7 +22,7 @@ export class AcceptedRefs implements Output {
   }
 
   /** Call when a command is stored. The command must report that without further I/O. */
-  set(message: MessageId, correlationId: unknown): void {
+  set(message: MessageId, correlationId: CorrelationId): void {
     if (correlationId !== undefined) this.#refs.set(message, correlationId);
   }
 

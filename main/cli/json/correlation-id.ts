@@ -1,29 +1,18 @@
 /** The correlation id of a command, its `ref` field: an arbitrary JSON value that the events answering it echo. */
 
-/** An object or array `ref`, serialised once. */
-class RawJson {
-  readonly text: string;
+/** The value as JSON text; undefined if the command had no `ref`. */
+export type CorrelationId = string | undefined;
 
-  constructor(text: string) {
-    this.text = text;
-  }
-}
-
-export const TOO_DEEP = Symbol('a ref that cannot be echoed');
-
-/** Serialises a nested `ref` up front, so that a command whose `ref` cannot be echoed is rejected before it runs. */
-export function prepareCorrelationId(correlationId: unknown): unknown {
-  if (typeof correlationId !== 'object' || correlationId === null) return correlationId;
+/** Null if the value cannot be echoed: JSON.parse accepts deeper nesting than JSON.stringify. */
+export function correlationIdOf(ref: unknown): CorrelationId | null {
   try {
-    return new RawJson(JSON.stringify(correlationId));
+    return JSON.stringify(ref);
   } catch {
-    // JSON.parse accepts deeper nesting than JSON.stringify.
-    return TOO_DEEP;
+    return null;
   }
 }
 
 /** The `ref` field with its leading comma; empty if the command had no `ref`. */
-export function refField(correlationId: unknown): string {
-  if (correlationId === undefined) return '';
-  return `,"ref":${correlationId instanceof RawJson ? correlationId.text : JSON.stringify(correlationId)}`;
+export function refField(correlationId: CorrelationId): string {
+  return correlationId === undefined ? '' : `,"ref":${correlationId}`;
 }

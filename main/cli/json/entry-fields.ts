@@ -11,6 +11,8 @@ import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts'
 import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { safeJson } from './json-writer.ts';
 
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+
 /**
  * An entry's fields without the enclosing braces. Hot path, run for every final entry. Ids are hex digits and dashes, so
  * they need no escaping. A `person` of null leaves out that field.
@@ -37,7 +39,7 @@ export function topicField(topicAssignments: TopicAssignments, entry: Entry): st
 function contentFields({ body, kind }: Entry): string {
   if (kind !== 'message') return '"text":null';
   const plain = textIn(body);
-  if (plain !== null) return `"text":${safeJson(Buffer.from(plain).toString('utf8'))}`;
+  if (plain !== null) return `"text":${safeJson(decoder.decode(plain))}`;
   const { text = null, ...others } = payloadFields(payloadOf(body));
   return safeJson({ text, ...others }).slice(1, -1);
 }

@@ -20,7 +20,7 @@ import type { SessionActions, ShownEvent } from '../user-interface.ts';
 import { AcceptedRefs } from './accepted-refs.ts';
 import { entryFields, payloadFields, topicField } from './entry-fields.ts';
 import { safeJson } from './json-writer.ts';
-import { refField } from './correlation-id.ts';
+import { type CorrelationId, refField } from './correlation-id.ts';
 import { StatusThrottle } from './status-throttle.ts';
 
 /** Entries per read for a `history` event: 16 MiB at most. */
@@ -55,13 +55,13 @@ export class JsonEventWriter {
   }
 
   /** Answers a command with its rejection, or has the `accepted` event of its record echo the `ref`. Null stands for no record. */
-  answer(outcome: CommandOutcome, correlationId: unknown): void {
+  answer(outcome: CommandOutcome, correlationId: CorrelationId): void {
     if (!outcome.ok) this.showError(outcome.error, correlationId);
     else if (outcome.value !== null) this.#output.set(outcome.value, correlationId);
   }
 
   /** Like {@link answer}, once the outcome is known. */
-  answerLater(outcome: Promise<CommandOutcome>, correlationId: unknown): Promise<void> {
+  answerLater(outcome: Promise<CommandOutcome>, correlationId: CorrelationId): Promise<void> {
     return this.#output.during(outcome.then((settled) => this.answer(settled, correlationId)));
   }
 
@@ -88,21 +88,21 @@ export class JsonEventWriter {
     }
   }
 
-  showError(error: PeerError, correlationId?: unknown): void {
+  showError(error: PeerError, correlationId?: CorrelationId): void {
     this.#output.line(errorLine(error, correlationId));
   }
 
   /** Rejects a command with BAD_COMMAND. */
-  reject(message: string, correlationId: unknown): void {
+  reject(message: string, correlationId: CorrelationId): void {
     this.showError({ code: 'BAD_COMMAND', message, fatal: false }, correlationId);
   }
 
   /** Writes an event that answers a command. */
-  reply(event: string, fields: object, correlationId: unknown): void {
+  reply(event: string, fields: object, correlationId: CorrelationId): void {
     this.#output.line(`${safeJson({ event, ...fields }).slice(0, -1)}${refField(correlationId)}}`);
   }
 
-  history(peer: Peer, from: Seq, limit: number, correlationId: unknown): void {
+  history(peer: Peer, from: Seq, limit: number, correlationId: CorrelationId): void {
     this.#output.longLine(() => historyLine(peer, { from, limit, correlationId }));
   }
 
@@ -123,7 +123,7 @@ function finalFields(entry: Entry, verdicts: Verdicts, topicAssignments: TopicAs
 /** Streams a `history` event in chunks, because the whole line may not fit in memory. */
 async function* historyLine(
   peer: Peer,
-  asked: { readonly from: Seq; readonly limit: number; readonly correlationId: unknown },
+  asked: { readonly from: Seq; readonly limit: number; readonly correlationId: CorrelationId },
 ): AsyncGenerator<string> {
   const { from, limit, correlationId } = asked;
   const last = Math.min(from + limit - 1, peer.status().commit);
@@ -143,7 +143,7 @@ async function* historyLine(
   yield `]${cut}${refField(correlationId)}}\n`;
 }
 
-function errorLine({ code, message }: PeerError, correlationId?: unknown): string {
+function errorLine({ code, message }: PeerError, correlationId?: CorrelationId): string {
   return `{"event":"error","code":"${code}","message":${JSON.stringify(message)}${refField(correlationId)}}`;
 }
 

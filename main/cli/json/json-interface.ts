@@ -9,7 +9,7 @@ import type { HeadlessInterface } from '../user-interface.ts';
 import type { CommandFields } from './commands/command.ts';
 import { jsonCommands } from './commands/index.ts';
 import { JsonEventWriter } from './event-writer.ts';
-import { prepareCorrelationId, TOO_DEEP } from './correlation-id.ts';
+import { correlationIdOf } from './correlation-id.ts';
 
 export class JsonInterface extends JsonEventWriter implements HeadlessInterface {
   /** Keeps commands in input order when one of them has to read from disk first. */
@@ -31,8 +31,8 @@ export class JsonInterface extends JsonEventWriter implements HeadlessInterface 
       this.reject('not a JSON object', undefined);
       return null;
     }
-    const correlationId = prepareCorrelationId(fields['ref']);
-    if (correlationId === TOO_DEEP) {
+    const correlationId = correlationIdOf(fields['ref']);
+    if (correlationId === null) {
       this.reject('"ref" is nested too deep to be echoed', undefined);
       return null;
     }

@@ -33,5 +33,5 @@ export const runtime: Runtime = {
     return ~crc >>> 0;
   },
   toHex: bytesToHex,
-  utf8Length: (text) => encoder.encode(text).length,
+  toUtf8: (text) => encoder.encode(text),
 };

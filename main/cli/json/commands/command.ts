@@ -6,6 +6,7 @@ import { badCommand } from '../../../peer/replica-host/commands/command-errors.t
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { SessionActions } from '../../user-interface.ts';
 import type { CommandOutcome, JsonEventWriter } from '../event-writer.ts';
+import type { CorrelationId } from '../correlation-id.ts';
 
 /** A parsed input line, not yet validated. */
 export type CommandFields = Readonly<Record<string, unknown>>;
@@ -14,7 +15,7 @@ export interface JsonCommandContext {
   readonly peer: Peer;
   readonly session: SessionActions;
   readonly events: JsonEventWriter;
-  readonly correlationId: unknown;
+  readonly correlationId: CorrelationId;
 }
 
 /** Validates and runs a command. Returns a promise if later commands must wait for it, otherwise null. */

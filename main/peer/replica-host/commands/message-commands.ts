@@ -229,7 +229,7 @@ export class MessageCommands implements MessageHandlers {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     if (replyTo === undefined && checked.value.mentions === undefined) {
-      return ok({ type: TEXT, content: encodeUtf8(text) });
+      return ok({ type: TEXT, content: runtime.toUtf8(text) });
     }
     const content = encodeText({ ...checked.value, ...(replyTo !== undefined && { re: replyTo }) });
     return ok({ type: REFERRING_TEXT, content });
@@ -243,7 +243,7 @@ export class MessageCommands implements MessageHandlers {
 
   /** Checks the length, and resolves the mentions. */
   #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 're'>, PeerError> {
-    const length = runtime.utf8Length(text);
+    const { length } = runtime.toUtf8(text);
     if (length > TEXT_BYTES_MAX) {
       const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
       return err({ code: 'TOO_LONG', message, fatal: false });
