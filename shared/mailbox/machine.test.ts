@@ -22,7 +22,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
   const machine = new MailMachine(state);
   const absent = devices.slice(1);
   const group = { self: ada.member.key, commit, devices, absent, relays: RELAYS, addressOf };
-  machine.group = { ...machine.group, ...group };
+  machine.onGroup({ ...machine.group, ...group });
   const [pending, now] = [[], { wall: START, monotonic: 0 }];
   const plan = (given = {}, log = []) => {
     const planning = machine.plan({
@@ -68,7 +68,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
     machine.deliveries.accepted(pending.at(-1));
   };
   const hear = (part, events = []) =>
-    machine.read(letterOf(ben, { sentAt: state.clock + 1, ...part }), events, Infinity, now);
+    machine.onLetter(letterOf(ben, { sentAt: state.clock + 1, ...part }), events, Infinity, now);
   return {
     hear,
     machine,
@@ -77,7 +77,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
     post,
     state,
     write,
-    report: () => machine.deliveryReport(now.wall),
+    report: () => machine.deliveryReport(machine.group, now.wall),
   };
 }
 
@@ -85,7 +85,7 @@ test('a text is left only for its recipients, and a later member gets a letter o
   const { report, machine, plan, post, write } = adaWith();
   write();
   post();
-  machine.group = { ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] };
+  machine.onGroup({ ...machine.group, devices: [ada, ben, cleo], absent: [ben, cleo] });
   expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [ben.member.key] }] });
   expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
 });
@@ -95,10 +95,10 @@ test('the letters of a removed member count as gone', () => {
   hear({});
   write();
   for (const relay of ['a', 'b'])
-    machine.served(relay, { id: 'x', author: cleo.nostr, createdAt: START, tag: null }, now);
+    machine.onServed(relay, { id: 'x', author: cleo.nostr, createdAt: START, tag: null }, now);
   hear({ sender: cleo.member, messages: [text(1)] }, ['x']);
   expect(report().deliveries[0].leftFor).toContain(ben.member.key);
-  machine.group = { ...machine.group, devices: [ada, ben], absent: [ben] };
+  machine.onGroup({ ...machine.group, devices: [ada, ben], absent: [ben] });
   expect(report()).toMatchObject({ unposted: 1, deliveries: [{ leftFor: [] }] });
   expect(plan()).toMatchObject({ task: 'repair', selection: { messages: [text(1)] } });
 });
@@ -117,7 +117,7 @@ test('two relays with one address hold one copy, and the second goes to another 
 function afterReplacement() {
   const one = adaWith();
   const by = [{ author: ada.member.key, sentAt: START, seq: 7, ids: [] }];
-  one.machine.group = { ...one.machine.group, replaced: [{ relays: ['x', 'y'], by }] };
+  one.machine.onGroup({ ...one.machine.group, replaced: [{ relays: ['x', 'y'], by }] });
   one.hear({});
   one.write();
   one.post();
@@ -132,7 +132,7 @@ test('a text is left for a device that may lack a choice only once both lists ha
     post([relay]);
   }
   expect(report()).toMatchObject({ unposted: 0, deliveries: [{ leftFor: [ben.member.key] }] });
-  machine.lost('a', `${START}`);
+  machine.onLost('a', `${START}`);
   expect(report().deliveries).toMatchObject([{ leftFor: [] }]);
   hear({ receipt: { commit: 7, seen: 7 } });
   expect(machine.relays).toEqual(RELAYS);
@@ -220,9 +220,9 @@ test('the read mark is posted again until it covers the mail', () => {
 test('the read mark is posted for mail that has got its number here', () => {
   const { hear, machine, plan, post, state } = adaWith({ commit: 5 });
   hear({ messages: [messageOf(50, 2)], receipt: { commit: 5, seen: 5 } });
-  machine.group = { ...machine.group, commit: 6 };
-  machine.heartbeat(ben.member.key, 6, { wall: START });
-  machine.heartbeat(cleo.member.key, 6, { wall: START });
+  machine.onGroup({ ...machine.group, commit: 6 });
+  machine.onHeartbeat(ben.member.key, 6, { wall: START });
+  machine.onHeartbeat(cleo.member.key, 6, { wall: START });
   post(['a', 'b'], 5);
   const owed = (readTo) => plan({ readTo }) && state.receipt;
   expect([owed(5), owed(6)]).toEqual(['none', 'due']);
@@ -240,7 +240,7 @@ test('a post that fails delays only its own task', () => {
 test('a welcome counts only on a relay that has served the request, and goes there first', () => {
   const newcomer = { ...cleo, publishedBy: ada.member.key, publishedAt: START };
   const { report, machine, now, plan, write } = adaWith({ devices: [ada, newcomer] });
-  machine.served('c', { id: 'r', author: cleo.nostr, createdAt: START, tag: 'invite' }, now);
+  machine.onServed('c', { id: 'r', author: cleo.nostr, createdAt: START, tag: 'invite' }, now);
   const job = plan();
   expect(job).toMatchObject({ kind: 'welcome', relays: ['c'] });
   const relays = RELAYS.map((url) => ({ url, state: 'read', tokens: url === 'c' ? 0 : 10 }));
@@ -268,7 +268,7 @@ test('another member’s welcome is believed only as far as the log reaches', ()
   const { machine, now, state } = adaWith({ commit: 5, devices: [ada, ben, cleo] });
   const letter = { sender: ben.member, sentAt: START, messages: [text(1)], run: null, welcome: {} };
   const recipients = [recipientOf(cleo.member.key)];
-  machine.sawWelcome({ ...letter, recipients, receipt: { commit: 1e9 } }, [], now);
+  machine.onOthersWelcome({ ...letter, recipients, receipt: { commit: 1e9 } }, [], now);
   expect(state.members[cleo.member.key].seen).toBe(5);
 });
 
@@ -335,7 +335,7 @@ test('a hidden page repairs without waiting for its turn', () => {
   const { machine, plan, post, write } = adaWith();
   write();
   post();
-  machine.group = { ...machine.group, devices: [ben, ada, cleo], absent: [ben, cleo] };
+  machine.onGroup({ ...machine.group, devices: [ben, ada, cleo], absent: [ben, cleo] });
   expect(plan()).toMatchObject({ kind: 'wait' });
   machine.pacing.isPageHidden = true;
   expect(plan()).toMatchObject({ task: 'repair' });
@@ -351,7 +351,7 @@ test.each([
     [15],
     ({ machine, plan }) => {
       for (const absent of [[], [ben]]) {
-        machine.group = { ...machine.group, absent };
+        machine.onGroup({ ...machine.group, absent });
         plan();
       }
     },
@@ -371,7 +371,9 @@ test.each([
     device.plan();
   }
   happens(device);
-  expect(device.machine.mayLackExpiredMail(device.now.wall)).toBe(isShown);
+  expect(device.machine.mayLackExpiredMail(device.machine.group.absent, device.now.wall)).toBe(
+    isShown,
+  );
 });
 
 test.each([
@@ -384,5 +386,5 @@ test.each([
   now.wall += 20 * DAY_MS;
   hear({ sentAt: now.wall - 5 * DAY_MS, receipt });
   plan();
-  expect(machine.mayLackExpiredMail(now.wall)).toBe(isShown);
+  expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
 });

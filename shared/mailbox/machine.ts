@@ -77,8 +77,7 @@ export class MailMachine {
   readonly cursors: Cursors;
   readonly deliveries: Deliveries;
   readonly pacing = new Pacing();
-  /** The host updates this view whenever the group changes. */
-  group: GroupView = {
+  #group: GroupView = {
     self: '',
     commit: 0,
     devices: [],
@@ -114,28 +113,37 @@ export class MailMachine {
     );
   }
 
+  get group(): GroupView {
+    return this.#group;
+  }
+
+  /** The group as the host sees it now. All later inputs and decisions refer to it. */
+  onGroup(group: GroupView): void {
+    this.#group = group;
+  }
+
   /** See `MailboxStatus.mayLackExpiredMail`. In a group that stays silent, the warning ends after a week. */
-  mayLackExpiredMail(wall: number): boolean {
-    return this.group.absent.length > 0 && Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;
+  mayLackExpiredMail(absent: readonly Device[], wall: number): boolean {
+    return absent.length > 0 && Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;
   }
 
   /** The relays to read and to check, replaced ones included. */
   get relays(): readonly string[] {
-    return relaysInUse(this.#state, this.group);
+    return relaysInUse(this.#state, this.#group);
   }
 
   #known(device: Device): Correspondent {
-    return correspondentOfDevice(this.#state, this.group, device);
+    return correspondentOfDevice(this.#state, this.#group, device);
   }
 
   /** A relay serves an event, whether or not this device can open it. */
-  served(relay: string, event: StoredEvent, now: Now): void {
+  onServed(relay: string, event: StoredEvent, now: Now): void {
     const { author, createdAt, id, tag } = event;
     this.cursors.served(relay, event, now.wall);
-    const device = this.group.devices.find(({ nostr }) => nostr === author);
+    const device = this.#group.devices.find(({ nostr }) => nostr === author);
     if (device === undefined) return;
     this.#deposits.served(relay, id, createdAt, now);
-    if (device.member.key === this.group.self) this.stored(createdAt);
+    if (device.member.key === this.#group.self) this.onStored(createdAt);
     else if (tag === null) this.#known(device).isIn = true;
     else this.#trackRequest(device, relay, createdAt, now);
   }
@@ -154,7 +162,7 @@ export class MailMachine {
   }
 
   /** A relay has delivered all that it had stored at the time `at`. */
-  synced(relay: string, at: number): void {
+  onSynced(relay: string, at: number): void {
     this.cursors.synced(relay, at);
     this.pacing.resume();
   }
@@ -164,17 +172,17 @@ export class MailMachine {
    * The letter's entries count only up to the seq `final`, since any member can make up a run. Returns whether the letter has another
    * device's newest receipt.
    */
-  read(letter: LetterFacts, events: readonly string[], final: Seq, now: Now): boolean {
+  onLetter(letter: LetterFacts, events: readonly string[], final: Seq, now: Now): boolean {
     const { receipt, sender, welcome } = letter;
     this.#advanceClock(letter, now);
-    const isOwn = sender.key === this.group.self;
+    const isOwn = sender.key === this.#group.self;
     const isNewest = !isOwn && this.#applyReceipt(letter, now);
     const contents = this.#contentsOf(letter, final);
     if (welcome === null) {
       this.#trackStored(letter, events, contents);
     } else {
       // The records in this device's own welcome are assumed to be posted for all other devices.
-      const to = this.group.devices.map(({ member }) => recipientOf(member.key));
+      const to = this.#group.devices.map(({ member }) => recipientOf(member.key));
       this.#deposits.assumePosted({
         ...contents,
         to,
@@ -195,7 +203,7 @@ export class MailMachine {
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
     const known = correspondentOf(state, sender.key, seen);
-    const current = new Set(this.group.devices.map(({ member }) => recipientOf(member.key)));
+    const current = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
     known.knows = [...new Set([...known.knows.filter((one) => current.has(one)), ...recipients])];
     if (sentAt <= known.letterAt && known.letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
     Object.assign(known, { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true });
@@ -207,13 +215,13 @@ export class MailMachine {
     if (wantsRefill) known.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
-    const own = heads.find(({ author }) => author === this.group.self);
+    const own = heads.find(({ author }) => author === this.#group.self);
     this.deliveries.received(sender.key, commit, own ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
       this.requireReceipt('due');
       this.pacing.trackText(now.monotonic);
-      this.#reading.mailedTo = this.group.commit;
+      this.#reading.mailedTo = this.#group.commit;
       this.#unnumbered = letter.messages.at(-1)?.id ?? this.#unnumbered;
     }
     return true;
@@ -240,16 +248,16 @@ export class MailMachine {
     if (contents.ids.length === 0 && contents.runs.length === 0) return;
     this.#deposits.opened(events, contents);
     if (letter.welcome === null) return;
-    for (const device of this.group.devices) {
+    for (const device of this.#group.devices) {
       const known = contents.to.includes(recipientOf(device.member.key)) && this.#known(device);
       if (known && !known.isIn) known.seen = letter.receipt.commit;
     }
   }
 
   /** A member has posted a welcome for another device. Its contents are trusted only as far as this peer's log reaches. */
-  sawWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
+  onOthersWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
     this.#advanceClock(letter, now);
-    const commit = Math.min(letter.receipt.commit, this.group.commit);
+    const commit = Math.min(letter.receipt.commit, this.#group.commit);
     const believed = { ...letter, receipt: { ...letter.receipt, commit } };
     this.#trackStored(believed, events, this.#contentsOf(believed, commit));
   }
@@ -258,14 +266,14 @@ export class MailMachine {
    * Reports an event under the welcome tag of `who` that this device can't open. Either an older app has posted it, or its sender did
    * not know this device yet.
    */
-  sawSealedWelcome(who: PeerKey, event: string): void {
+  onSealedWelcome(who: PeerKey, event: string): void {
     const sentAt = Math.max(1, this.#state.clock);
     const to = [recipientOf(who)];
     this.#deposits.opened([event], { sentAt, from: null, to, isWelcome: true, ids: [], runs: [] });
   }
 
   /** A connected device has reported its commit index. */
-  heartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
+  onHeartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
     const known = correspondentOf(this.#state, key, commit);
     const seen = Math.max(known.seen, commit);
     Object.assign(known, { commit, seen, heardAt: wall, isIn: known.isIn || commit > 0 });
@@ -276,18 +284,20 @@ export class MailMachine {
     if (this.#state.receipt !== 'refill') this.#state.receipt = receipt;
   }
 
-  /** The event that a relay should be asked for now, or null. Report a missing one with {@link lost}, and then ask again. */
+  /** The event that a relay should be asked for now, or null. Report a missing one with {@link onLost}, and then ask again. */
   toCheck(relay: string, now: Now): string | null {
     return this.cursors.isSynced(relay) ? this.#deposits.toCheck(relay, now) : null;
   }
 
-  lost(relay: string, event: string): void {
+  onLost(relay: string, event: string): void {
     this.#deposits.lost(relay, event);
   }
 
   /** Decides what to post now. May be called again before that post is done. */
   plan(situation: Situation): Planning<Decision> {
-    const [state, { group, pacing }, { now, relays }] = [this.#state, this, situation];
+    const state = this.#state;
+    const group = this.#group;
+    const { now, relays } = situation;
     this.#prune(situation);
     if (relays.some((one) => one.state === 'read')) this.#trackAbsence(situation);
     const hasConnection = group.absent.length < group.devices.length - 1;
@@ -299,12 +309,15 @@ export class MailMachine {
     if (group.absent.length === 0) state.receipt = 'none';
     const needs = new Needs(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
-    return new Planner({ state, group, needs, pacing, subscriptions }, situation).decide();
+    return new Planner(
+      { state, group, needs, pacing: this.pacing, subscriptions },
+      situation,
+    ).decide();
   }
 
   /** Whether this device has all that the unexpired receipts acknowledge, one of which is from a device that asks for nothing. */
   #hasCaughtUp({ committed, now, pending }: Situation): boolean {
-    const receipts = this.group.absent
+    const receipts = this.#group.absent
       .map((device) => this.#known(device))
       .filter(({ letterAt }) => now.wall - letterAt < RETENTION_MS);
     const held = new Set([...committed, ...pending.map(({ id }) => id)]);
@@ -312,7 +325,7 @@ export class MailMachine {
       receipts.some(({ letterAt, missedUpTo }) => missedUpTo < letterAt) &&
       receipts.every(
         ({ commit, heads }) =>
-          commit <= this.group.commit && heads.every(({ last }) => held.has(last)),
+          commit <= this.#group.commit && heads.every(({ last }) => held.has(last)),
       )
     );
   }
@@ -327,7 +340,7 @@ export class MailMachine {
 
   /** Push subscriptions travel only in letters, so here every other device counts as absent, even a connected one. */
   #dueSubscriptions(wall: number): DueSubscriptions {
-    const { group } = this;
+    const group = this.#group;
     const absent = group.devices.filter(({ member }) => member.key !== group.self);
     const lacked = subscriptionsOf(this.#state, group).filter((one) =>
       absent.some((device) => lacksSubscription(this.#known(device), one)),
@@ -343,7 +356,7 @@ export class MailMachine {
 
   /** The push subscriptions for a job's letter. A welcome has all, and new ones ride along with any letter to everybody. */
   subscriptionsFor(job: Job, { wall }: Now): Pick<PushSection, 'held' | 'subscriptions'> {
-    const all = subscriptionsOf(this.#state, this.group);
+    const all = subscriptionsOf(this.#state, this.#group);
     const { fresh, repair } = this.#dueSubscriptions(wall);
     const due =
       job.task === 'subscriptions' ? [...fresh, ...repair] : job.task === 'copy' ? [] : fresh;
@@ -354,7 +367,7 @@ export class MailMachine {
   }
 
   #prune({ detached, now, pending }: Situation): void {
-    const { commit, devices, self } = this.group;
+    const { commit, devices, self } = this.#group;
     const others = devices.filter(({ member }) => member.key !== self);
     const kept = new Set([
       ...pending.map(({ id }) => id),
@@ -384,7 +397,7 @@ export class MailMachine {
 
   /** Whether all devices get the receipt in a job's letter. */
   #isForAll({ kind, relays }: Job): boolean {
-    return kind !== 'welcome' && relays.some((relay) => this.group.relays.includes(relay));
+    return kind !== 'welcome' && relays.some((relay) => this.#group.relays.includes(relay));
   }
 
   /**
@@ -398,7 +411,7 @@ export class MailMachine {
   }
 
   /** A relay has stored this device's event with that time. */
-  stored(createdAt: number): void {
+  onStored(createdAt: number): void {
     this.#state.stamp = Math.max(this.#state.stamp, createdAt);
   }
 
@@ -427,9 +440,9 @@ export class MailMachine {
   }
 
   /** The delivery state of the user's own records, for display. */
-  deliveryReport(wall: number): DeliveryReport {
-    const { devices, self } = this.group;
-    const needs = new Needs(this.#state, this.group, wall);
+  deliveryReport(group: GroupView, wall: number): DeliveryReport {
+    const { devices, self } = group;
+    const needs = new Needs(this.#state, group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);
     return {
       deliveries: this.deliveries.report(others, needs),

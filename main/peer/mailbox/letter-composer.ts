@@ -153,7 +153,7 @@ export class LetterComposer {
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
     const { hasQuorum, isPoster, view } = topology;
-    state.machine.group = { ...view, commit };
+    state.machine.onGroup({ ...view, commit });
     const planning = state.machine.plan({
       ...given,
       now: now(),

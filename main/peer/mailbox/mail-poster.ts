@@ -162,7 +162,7 @@ export class MailPoster {
     const event = state.machine.toCheck(relay, now());
     if (event === null || (await relays.holds(relay, event)) !== false) return;
     if (this.#abort.signal.aborted) return;
-    state.machine.lost(relay, event);
+    state.machine.onLost(relay, event);
     state.scheduleSave();
     onChange();
     this.wake();

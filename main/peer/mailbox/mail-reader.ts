@@ -85,7 +85,7 @@ export class MailReader {
     this.#applyRecords(letters);
     // The state machine learns of the letters before the next await. A plan that saw the records without their deposits would post them
     // again.
-    this.#deps.state.machine.group = this.#deps.topology.view;
+    this.#deps.state.machine.onGroup(this.#deps.topology.view);
     for (const one of kept) this.#trackLetter(one);
     await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);
@@ -168,7 +168,7 @@ export class MailReader {
       ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
     );
     const final = Math.max(this.#deps.core.commitIndex, ...trusted.map(({ seq }) => seq));
-    const isNewest = state.machine.read(letter, events, final, now());
+    const isNewest = state.machine.onLetter(letter, events, final, now());
     if (run !== null) this.#advanceSeen(run, final);
     onLetter(letter, isNewest, postedAt);
   }

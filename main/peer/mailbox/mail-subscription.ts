@@ -55,11 +55,11 @@ export class MailSubscription {
       since: (relay, key) => machine.cursors.ask(relay, key, wallNow()),
       item: onItem,
       served: (relay, event) => {
-        machine.served(relay, event, now());
+        machine.onServed(relay, event, now());
         onChange();
       },
       synced: (relay, at) => {
-        machine.synced(relay, at);
+        machine.onSynced(relay, at);
         this.#deps.onSynced();
         onChange();
       },

@@ -30,7 +30,8 @@ import { uncommittedInReplica } from '../replica-host/history.ts';
 import { votersIn } from '../replica-host/runtime/status.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import { MailTopology } from './mail-topology.ts';
-import type { MailService, MailServiceDeps } from './mail-service.ts';
+import type { MailServiceDeps } from './mail-parts.ts';
+import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 import type { OpenRinging } from './ringing.ts';
 import { ServerCommands } from './server-commands.ts';
@@ -50,7 +51,7 @@ export class Mailbox {
   #service: MailService | null = null;
   #switching: Promise<void> = Promise.resolve();
   #isSwitching = false;
-  #readTimer: Timer | null = null;
+  #backlogTimer: Timer | null = null;
   #pushSubscription: Subscription | null | undefined;
   /** See `MailboxStatus.isFetching`. */
   #isFetching = false;
@@ -126,8 +127,7 @@ export class Mailbox {
   #deliveryReport(): DeliveryReport {
     const machine = this.#state?.machine;
     if (machine === undefined) return { deliveries: [], unposted: 0 };
-    machine.group = this.#topology.view;
-    return machine.deliveryReport(wallNow());
+    return machine.deliveryReport(this.#topology.view, wallNow());
   }
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
@@ -211,7 +211,7 @@ export class Mailbox {
     this.#report();
     void this.#startOrStop();
     if (!this.#isFetching) return false;
-    this.#readTimer = setTimeout(() => this.#onRead(), BACKLOG_MS);
+    this.#backlogTimer = setTimeout(() => this.#releaseReplica(), BACKLOG_MS);
     return true;
   }
 
@@ -276,7 +276,7 @@ export class Mailbox {
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    if (this.#readTimer !== null) clearTimeout(this.#readTimer);
+    if (this.#backlogTimer !== null) clearTimeout(this.#backlogTimer);
     await this.#service?.close();
     await this.#state?.save();
   }
@@ -367,8 +367,8 @@ export class Mailbox {
       state,
       subscription: () => this.#pushSubscription,
       onChange: () => this.#report(),
-      onRead: () => {
-        this.#onRead();
+      onBacklogApplied: () => {
+        this.#releaseReplica();
         const { cursors, relays: urls } = state.machine;
         if (!this.#isFetching || !urls.some((url) => cursors.isSynced(url))) return;
         this.#isFetching = false;
@@ -394,10 +394,11 @@ export class Mailbox {
     if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_MS);
   }
 
-  #onRead(): void {
-    if (this.#readTimer === null) return;
-    clearTimeout(this.#readTimer);
-    this.#readTimer = null;
+  /** The replica waits at its start until the mail is applied, or the time for that is up. */
+  #releaseReplica(): void {
+    if (this.#backlogTimer === null) return;
+    clearTimeout(this.#backlogTimer);
+    this.#backlogTimer = null;
     this.#deps.core.input({ kind: 'mail', mail: { kind: 'read' } });
   }
 
@@ -449,7 +450,7 @@ export class Mailbox {
   get #mayLackExpiredMail(): boolean {
     return (
       this.#service?.joiner?.hasMissedWelcome === true ||
-      this.#state?.machine.mayLackExpiredMail(wallNow()) === true
+      this.#state?.machine.mayLackExpiredMail(this.#topology.absent, wallNow()) === true
     );
   }
 

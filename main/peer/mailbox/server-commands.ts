@@ -15,7 +15,7 @@ import {
 import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record-types.ts';
 import { badCommand, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
 import type { MailTopology } from './mail-topology.ts';
-import type { MailServiceDeps } from './mail-service.ts';
+import type { MailServiceDeps } from './mail-parts.ts';
 import type { MailStore } from './mail-store.ts';
 
 type ServerCommandsDeps = Pick<MailServiceDeps, 'group' | 'options' | 'outbox'>;

@@ -24,7 +24,7 @@ export async function postStamped(
   });
   if (result === null) return null;
   if (result.storedAt.length > 0) {
-    state.machine.stored(createdAt);
+    state.machine.onStored(createdAt);
     state.scheduleSave();
   }
   return { ...result, createdAt };

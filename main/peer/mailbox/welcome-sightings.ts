@@ -50,9 +50,9 @@ export class WelcomeSightings {
     for (const { id: event, received, tag } of this.#waiting) {
       const key = keys.get(tag ?? '');
       if (key === undefined) continue;
-      if (received === null) machine.sawSealedWelcome(key, event);
+      if (received === null) machine.onSealedWelcome(key, event);
       else if (bytesEqual(received.letter.group, id))
-        machine.sawWelcome(
+        machine.onOthersWelcome(
           { ...received.letter, recipients: [recipientOf(key)] },
           received.events,
           now(),

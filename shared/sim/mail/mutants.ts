@@ -59,7 +59,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'replaced-relays-are-not-read': {
     file: '../mailbox/machine.ts',
-    find: 'relaysInUse(this.#state, this.group)',
+    find: 'relaysInUse(this.#state, this.#group)',
     replace: 'this.group.relays',
   },
   'letters-of-the-removed-count': {

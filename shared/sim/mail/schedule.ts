@@ -137,7 +137,7 @@ class Schedule {
   #act(visit: Visit, present: readonly SimDevice[]): void {
     const { random } = this.world;
     if (this.#isCalm || !visit.isMember || !random.chance(0.6)) return;
-    const before = visit.machine.deliveryReport(visit.now.wall).unposted;
+    const before = visit.deliveryReport.unposted;
     if (visit.device.member.id === 1 && random.chance(0.15)) {
       visit.write(MAILBOX);
       visit.read();
@@ -146,7 +146,7 @@ class Schedule {
     const type = random.chance(0.2) ? REMOVAL : TEXT;
     const gone = type === REMOVAL ? this.#remove(visit, present) : undefined;
     visit.write(type, gone);
-    if (gone === undefined && visit.machine.deliveryReport(visit.now.wall).unposted <= before)
+    if (gone === undefined && visit.deliveryReport.unposted <= before)
       throw new Broken('unposted: a new record is not counted');
   }
 
@@ -217,7 +217,7 @@ class Schedule {
     const { devices, hasWrongClocks } = this.world;
     if (!visit.hasReadAll) return;
     visit.read();
-    const { deliveries, unposted } = visit.machine.deliveryReport(visit.now.wall);
+    const { deliveries, unposted } = visit.deliveryReport;
     if (unposted > 0 && hadTime && !hasWrongClocks)
       throw new Broken(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
     if (visit.device.replica.removed.size < this.#removed.size) return;

@@ -5,7 +5,12 @@
 import { must } from '../../assert.ts';
 import { DAY_MS } from '../../durations.ts';
 import { recipientOf, recordsIn } from '../../mailbox/letter.ts';
-import { type LetterFacts, MailMachine, type PostedEvent } from '../../mailbox/machine.ts';
+import {
+  type DeliveryReport,
+  type LetterFacts,
+  MailMachine,
+  type PostedEvent,
+} from '../../mailbox/machine.ts';
 import { headsOf } from '../../mailbox/plan.ts';
 import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
 import type { GroupView, Now } from '../../mailbox/state.ts';
@@ -90,14 +95,18 @@ export class Visit {
         hash: NO_BYTES,
       });
     const devices = [...replica.devices.values()];
-    this.machine.group = {
+    this.machine.onGroup({
       self: member.key,
       commit: replica.log.length,
       devices,
       absent: devices.filter((one) => one.member.key !== member.key),
       addressOf: (url) => url,
       ...this.#relays(),
-    };
+    });
+  }
+
+  get deliveryReport(): DeliveryReport {
+    return this.machine.deliveryReport(this.machine.group, this.now.wall);
   }
 
   #relays(): Pick<GroupView, 'invitedAt' | 'oldestInviteAt' | 'relays' | 'replaced'> {
@@ -140,7 +149,7 @@ export class Visit {
   #check({ events, url }: SimRelay): void {
     const { machine, now } = this;
     for (let id = machine.toCheck(url, now); id !== null; id = machine.toCheck(url, now))
-      if (!events.some((one) => one.id === id)) machine.lost(url, id);
+      if (!events.some((one) => one.id === id)) machine.onLost(url, id);
   }
 
   #subscribe(): void {
@@ -164,7 +173,7 @@ export class Visit {
       const since = new Map(added.map((key) => [key, cursors.ask(relay.url, key, this.now.wall)]));
       const pages = relay.pages(since).slice(0, stalls ? 1 : Infinity);
       for (const event of pages.flat()) this.serve(relay, event);
-      if (!stalls) this.machine.synced(relay.url, this.now.wall);
+      if (!stalls) this.machine.onSynced(relay.url, this.now.wall);
     }
   }
 
@@ -173,7 +182,7 @@ export class Visit {
     if (!keys?.has(event.author) && !keys?.has(event.tag ?? '')) return;
     if (!this.#seen.has(event.id)) this.#inbox.push(event);
     this.#seen.add(event.id);
-    this.machine.served(relay.url, event, this.now);
+    this.machine.onServed(relay.url, event, this.now);
   }
 
   /** Returns whether there was anything to apply. */
@@ -199,7 +208,7 @@ export class Visit {
       .filter(({ id }) => !replica.has(id));
     for (const { letter } of letters) this.#store(letter);
     this.#number();
-    for (const { id, letter } of letters) this.machine.read(letter, [id], Infinity, this.now);
+    for (const { id, letter } of letters) this.machine.onLetter(letter, [id], Infinity, this.now);
     const hasGap = replica.detached.length > 0 || this.#numbered.size > 0;
     if (fresh.length > 0) this.machine.requireReceipt(hasGap ? 'refill' : 'due');
     for (const event of inbox) if (event.tag !== null && this.isMember) this.#handleTagged(event);
@@ -239,9 +248,9 @@ export class Visit {
     } else if (subject.key === member.key) {
       // Applied as a letter.
     } else if (event.sealedFor.includes(member.key)) {
-      this.machine.sawWelcome(event.letter, [event.id], this.now);
+      this.machine.onOthersWelcome(event.letter, [event.id], this.now);
     } else {
-      this.machine.sawSealedWelcome(subject.key, event.id);
+      this.machine.onSealedWelcome(subject.key, event.id);
     }
   }
 
@@ -348,7 +357,7 @@ export class Visit {
       // The backoff after a refusal.
       else tokens.drain(tokens.left(world.time));
     }
-    if (storedAt.length > 0) this.machine.stored(createdAt);
+    if (storedAt.length > 0) this.machine.onStored(createdAt);
     return { id, createdAt, storedAt };
   }
 }

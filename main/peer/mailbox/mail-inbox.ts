@@ -1,0 +1,136 @@
+/** Opens the envelopes that the relays serve, and collects their letters until they are applied as one batch. */
+import { recipientOf } from '../../../shared/mailbox/letter.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
+import type { RelayItem } from '../network/nostr-relays.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
+import type { Sealer } from './envelope.ts';
+import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
+import { welcomeTagOf } from './joining/join-request.ts';
+import { groupOfWelcome } from './joining/mail-joiner.ts';
+import type { MailIdentity } from './mail-identity.ts';
+import type { MailReader } from './mail-reader.ts';
+import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
+import { WelcomeSightings } from './welcome-sightings.ts';
+
+/** With this many letters the batch is applied at once, which bounds its memory. */
+const BATCH_LETTERS_MAX = 1_000;
+
+export interface MailInboxDeps extends Pick<ServiceParts, 'core' | 'directories' | 'group'> {
+  readonly keys: MailIdentity;
+  readonly sealer: Sealer;
+  readonly state: MailStore;
+  readonly topology: MailTopology;
+  readonly reader: MailReader;
+  /** Binds this peer to the group of a welcome, and starts its replica. */
+  readonly join: (group: GroupIdentity) => Promise<void>;
+  /** Takes an event that is no letter, such as a join request or a notice. Returns false for any other. */
+  readonly receiveOther: (item: RelayItem) => boolean;
+  /** Whether this run of the peer has written the letter with that time. */
+  readonly hasWritten: (sentAt: number) => boolean;
+  readonly onLetter: () => void;
+  readonly onFull: () => void;
+}
+
+export class MailInbox {
+  readonly #deps: MailInboxDeps;
+  readonly #assembler = new LetterAssembler();
+  readonly #welcomes: WelcomeSightings;
+  #letters: ReceivedLetter[] = [];
+  #hasUnapplied = false;
+
+  constructor(deps: MailInboxDeps) {
+    const { group, state, topology } = deps;
+    this.#deps = deps;
+    this.#welcomes = new WelcomeSightings({ group, machine: state.machine, topology });
+  }
+
+  /** Whether an event has arrived that {@link endBatch} has not covered. */
+  get hasUnapplied(): boolean {
+    return this.#hasUnapplied;
+  }
+
+  /** The tag under which this device's welcome is posted; null unless it is joining. */
+  get welcomeTag(): string | null {
+    const { group, keys, state } = this.#deps;
+    return state.data.joining === null || group.id === null
+      ? null
+      : welcomeTagOf(group.id, keys.box);
+  }
+
+  receive(item: RelayItem): void {
+    const { group, reader, sealer, state } = this.#deps;
+    this.#hasUnapplied = true;
+    if (this.#deps.receiveOther(item)) return;
+    const opened = sealer.open(item.content);
+    if (!opened.ok) {
+      if (opened.error !== 'not-for-us') return;
+      if (item.tag === null) this.#onUnreadable(item);
+      else this.#welcomes.add(item, null);
+      return;
+    }
+    // Events under this device's welcome tag hold no cursor back: that tag is always read from its beginning, and any stranger can post
+    // under it.
+    const hasOwnTag = item.tag !== null && item.tag === this.welcomeTag;
+    if (!hasOwnTag) state.machine.cursors.hold(item);
+    const received = this.#assembler.add(item, opened.value);
+    if (received === null) return;
+    state.machine.cursors.release(received.events);
+    const { recipients, sender, sentAt, welcome } = received.letter;
+    // A welcome must have a tag, and any other letter must have none.
+    if ((welcome === null) !== (item.tag === null)) return;
+    if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return;
+    const isSought = welcome === null || hasOwnTag;
+    if (!isSought && !recipients.includes(recipientOf(group.self))) {
+      if (reader.isFromMember(received)) this.#welcomes.add(item, received);
+      return;
+    }
+    // A welcome for this device after it has joined counts as an ordinary letter: its sender has missed the join.
+    const letter = isSought ? received.letter : { ...received.letter, welcome: null };
+    this.#deps.onLetter();
+    if (this.#letters.push({ ...received, letter }) === BATCH_LETTERS_MAX) this.#deps.onFull();
+  }
+
+  /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
+  #onUnreadable({ author, createdAt }: RelayItem): void {
+    const { directories, group, state, topology } = this.#deps;
+    const sender = topology.others.find(({ nostr }) => nostr === author);
+    const own = directories.mail.deviceOf(group.self);
+    if (sender !== undefined && own !== null && createdAt > own.publishedAt)
+      state.trackUnreadableEnvelope(createdAt);
+  }
+
+  /** Applies the collected letters. For a joining peer, the first welcome among them starts the replica. */
+  async applyBatch(): Promise<void> {
+    const { core, group, join, reader, topology } = this.#deps;
+    const sought = group.id;
+    const batch = this.#letters;
+    if (batch.length === 0 || sought === null || (group.known !== null && core.replica === null))
+      return;
+    this.#letters = [];
+    const welcomes = batch.flatMap((one) => {
+      const learned = groupOfWelcome(one.letter, sought);
+      return learned === null ? [] : [{ one, learned }];
+    });
+    if (group.known === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
+    if (core.replica === null) return;
+    const letters = batch.filter(
+      (one) =>
+        one.letter.welcome === null &&
+        reader.isFromMember(one) &&
+        !topology.isForbiddenBrowser(one.letter.sender.key),
+    );
+    await reader.apply([...welcomes.map(({ one }) => one), ...letters]);
+  }
+
+  /** Saves the cursors, unless more letters have arrived meanwhile. `isSynced`: the relays have served all that they had stored. */
+  endBatch(isSynced: boolean): void {
+    const { state } = this.#deps;
+    this.#hasUnapplied = this.#letters.length > 0;
+    if (!this.#hasUnapplied) {
+      state.machine.cursors.save();
+      state.scheduleSave();
+    }
+    this.#welcomes.report(isSynced);
+  }
+}

@@ -1,0 +1,214 @@
+/** Builds the parts of a running mailbox, and connects them. `MailService` decides when each of them acts. */
+import type { Subscription } from '../../../shared/push/subscription.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
+import type { ParsedInviteLink } from '../keys/invite.ts';
+import type { Relays } from '../network/nostr-relays.ts';
+import type { Greetings } from '../replica-host/commands/greetings.ts';
+import type { ServiceParts } from '../replica-host/service-parts.ts';
+import { BanNotices } from './ban-notice.ts';
+import { Sealer } from './envelope.ts';
+import { BlobService, type BlobServiceDeps } from './file-servers/blob-service.ts';
+import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
+import { MailAdmitter } from './joining/mail-admitter.ts';
+import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
+import { RefusalNotices } from './joining/refusal-notice.ts';
+import { LetterComposer } from './letter-composer.ts';
+import { type MailIdentity, mailIdentityOf } from './mail-identity.ts';
+import { MailInbox } from './mail-inbox.ts';
+import { MailPoster } from './mail-poster.ts';
+import { MailReader } from './mail-reader.ts';
+import type { MailStore } from './mail-store.ts';
+import { MailSubscription } from './mail-subscription.ts';
+import type { MailTopology } from './mail-topology.ts';
+import { NoticePoster } from './notice-poster.ts';
+import type { Ringing } from './ringing.ts';
+import { MailSignalling } from './signalling/mail-signalling.ts';
+import { directoryOf } from './signalling/signalling-directory.ts';
+import { SubscriptionStore } from './subscription-store.ts';
+import { composeWelcome } from './welcome.ts';
+
+export interface MailServiceDeps
+  extends Omit<ServiceParts, 'options'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
+  readonly greetings: Greetings;
+  /** The invite link with which this peer was started. */
+  readonly invite: ParsedInviteLink | null;
+  /** Binds this peer to the group of a welcome, and starts its replica. */
+  readonly join: (group: GroupIdentity) => Promise<void>;
+}
+
+export interface MailServiceOwner {
+  readonly relays: Relays;
+  readonly topology: MailTopology;
+  readonly state: MailStore;
+  readonly ringing: Ringing;
+  /** This device's push subscription: null if it has none, and undefined until the page has reported which is the case. */
+  readonly subscription: () => Subscription | null | undefined;
+  /** The status or the deliveries may have changed. */
+  readonly onChange: () => void;
+  /** Called once the mail that was waiting on the relays at startup has been applied. */
+  readonly onBacklogApplied: () => void;
+}
+
+/** What the parts need of the service that runs them. */
+interface Scheduler {
+  /** There may be something to do. */
+  readonly wake: () => void;
+  /** The inbox is full, and must not wait for the next refresh. */
+  readonly onInboxFull: () => void;
+  readonly joiner: () => MailJoiner | null;
+}
+
+interface CommonDeps
+  extends MailServiceDeps, Pick<MailServiceOwner, 'relays' | 'state' | 'topology'> {
+  readonly keys: MailIdentity;
+  readonly sealer: Sealer;
+}
+
+/** The parts that answer those who want to join. */
+interface AdmissionParts {
+  readonly admitter: MailAdmitter;
+  readonly previewPoster: InvitePreviewPoster;
+  readonly notices: NoticePoster;
+  readonly bans: BanNotices;
+  readonly refusals: RefusalNotices;
+}
+
+export interface MailParts extends AdmissionParts {
+  readonly keys: MailIdentity;
+  readonly relaySubscription: MailSubscription;
+  readonly inbox: MailInbox;
+  readonly reader: MailReader;
+  readonly poster: MailPoster;
+  readonly blobs: BlobService;
+  readonly pushSubscriptions: SubscriptionStore;
+  /** Null on a platform without WebRTC. */
+  readonly signalling: MailSignalling | null;
+}
+
+export function assembleMail(
+  deps: MailServiceDeps,
+  owner: MailServiceOwner,
+  { joiner, onInboxFull, wake }: Scheduler,
+): MailParts {
+  const { identity, network, readReceipts } = deps;
+  const { onChange, relays, ringing, state, topology } = owner;
+  const keys = mailIdentityOf(identity);
+  const sealer = new Sealer(keys);
+  const common: CommonDeps = { ...deps, keys, relays, sealer, state, topology };
+
+  const pushSubscriptions = new SubscriptionStore(common);
+  const composer = new LetterComposer(common);
+  const relaySubscription = new MailSubscription({
+    machine: state.machine,
+    relays,
+    onItem: (item) => {
+      wake();
+      inbox.receive(item);
+    },
+    onSynced: () => joiner()?.resume(),
+    onChange: wake,
+  });
+  const reader: MailReader = new MailReader({
+    ...common,
+    onLetter: (letter, isNewest, postedAt) => {
+      if (isNewest) readReceipts.onLetter(letter, postedAt);
+      pushSubscriptions.merge(letter.push?.subscriptions ?? []);
+      ringing.onLetter(letter);
+      blobs.onLetter(letter, isNewest);
+    },
+  });
+  const blobs = new BlobService({ ...common, composer, reader, onChange: wake });
+  const poster: MailPoster = new MailPoster({
+    ...common,
+    blobs,
+    composer,
+    ringing,
+    composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
+    // A relay counts as read only once its mail is applied: that mail may meet the need that a post is planned for.
+    viewOf: (relay) => {
+      const view = relaySubscription.viewOf(relay);
+      return view.state === 'read' && inbox.hasUnapplied ? { ...view, state: 'unread' } : view;
+    },
+    onStored: () => signalling?.trackActivity(),
+    onChange,
+  });
+
+  const admission = assembleAdmission(common, ringing, pushSubscriptions);
+
+  const { webRtc } = network;
+  const signalling =
+    webRtc &&
+    new MailSignalling({ directory: directoryOf(common), keys, relays, sealer }, webRtc.role);
+  webRtc?.slot.plug(signalling);
+
+  const inbox = new MailInbox({
+    ...common,
+    reader,
+    receiveOther: (item) =>
+      admission.admitter.receive(item) ||
+      admission.bans.receive(item) ||
+      joiner()?.receive(item) === true,
+    hasWritten: (sentAt) => poster.hasWritten(sentAt),
+    onLetter: () => signalling?.trackActivity(),
+    onFull: onInboxFull,
+  });
+
+  return {
+    ...admission,
+    keys,
+    relaySubscription,
+    inbox,
+    reader,
+    poster,
+    blobs,
+    pushSubscriptions,
+    signalling,
+  };
+}
+
+function assembleAdmission(
+  common: CommonDeps,
+  ringing: Ringing,
+  pushSubscriptions: SubscriptionStore,
+): AdmissionParts {
+  const { group, network, topology } = common;
+  const notices = new NoticePoster(common);
+  const bans = new BanNotices({
+    ...common,
+    notices,
+    groupId: () => group.id,
+    isLearner: network.isLearner,
+  });
+  const refusals = new RefusalNotices({ group, notices, topology });
+  const admitter = new MailAdmitter({
+    ...common,
+    onAdmitted: ({ admission, signed, subscription }, isByThisPeer) => {
+      if (signed !== undefined) pushSubscriptions.merge([signed]);
+      if (isByThisPeer) ringing.onAdmitted(admission.who, subscription);
+    },
+    onBanned: () => bans.post(),
+    onRefused: (request) => {
+      refusals.add(request.admission);
+      group.turnedAway.track(request.admission, request.keys.member.name);
+    },
+  });
+  const previewPoster = new InvitePreviewPoster({ ...common, joinPushes: ringing.joinPushes });
+  return { admitter, previewPoster, notices, bans, refusals };
+}
+
+/** Null for a member, and for a peer that has nothing to put into a join request, such as one that came with a join code. */
+export function joinerOf(
+  deps: MailServiceDeps,
+  owner: MailServiceOwner,
+  keys: MailIdentity,
+): MailJoiner | null {
+  const stage = owner.topology.relays.length === 0 ? joinStageOf(deps) : null;
+  const { joinPushes } = owner.ringing;
+  return stage && new MailJoiner({ ...deps, ...owner, joinPushes, keys, stage });
+}
+
+function joinStageOf({ group, invite }: MailServiceDeps): JoinStage | null {
+  const { admission, known } = group;
+  if (known === null) return invite && { kind: 'invited', invite };
+  return admission && { kind: 'admitted', admission, group: known };
+}
