@@ -15,14 +15,15 @@ import type {
 import type { Entry } from '../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../shared/record/payload.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
-import { type FoldedPending, foldPending, rowAfter } from '../../shared/view/changes.ts';
+import { rowAfter } from '../../shared/view/changes.ts';
 import { type ArrivalContext, lateArrival } from '../../shared/view/late-arrival.ts';
-import { orderPending, type PendingOrder } from '../../shared/view/pending-order.ts';
+import type { PendingOrder } from '../../shared/view/pending-order.ts';
 import { messageSummaryOf } from '../../shared/view/row-text.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../peer/view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../peer/view/views.ts';
+import { PendingList } from './pending-list.ts';
 import {
   IncomingMessages,
   type IncomingMessagesDeps,
@@ -59,11 +60,6 @@ export type ConversationListener = UnreadTrackerDeps['listener'] &
     readonly onListNotice: (notice: ListNotice) => void;
   };
 
-interface OrderedPending extends FoldedPending {
-  readonly order: PendingOrder;
-  readonly messages: readonly PendingMessage[];
-}
-
 /** The `rowGeneration` of the first conversation that the app opens. A generation identifies one numbering of the rows. */
 export const FIRST_ROW_GENERATION = 1;
 
@@ -80,11 +76,7 @@ export class Conversation {
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
   readonly #view: View;
-  readonly #pending = new Map<MessageId, PendingMessage>();
-  /** `#pending` in order and folded; null after a change, until it is needed. */
-  #ordered: OrderedPending | null = null;
-  /** Sequence numbers of messages that are final but not yet projected. */
-  readonly #unprojected = new Map<MessageId, Seq>();
+  readonly #pending: PendingList;
   #allTopics = EMPTY_CONVERSATION_VIEW;
   /**
    * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
@@ -104,10 +96,9 @@ export class Conversation {
   constructor(deps: ConversationDeps) {
     const { folder, origin, wasTruncated, onFailed, self, views } = deps;
     this.#deps = deps;
+    this.#pending = new PendingList(deps.order);
     this.unread = new UnreadTracker(deps, {
       pending: this.#pending,
-      unprojected: this.#unprojected,
-      folded: () => this.#folded,
       topic: () => this.#topic?.topic,
       view: () => this.#view,
     });
@@ -134,8 +125,7 @@ export class Conversation {
   async begin(pending: readonly PendingMessage[]): Promise<void> {
     const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
-    for (const message of pending) this.#pending.set(message.id, this.#registerArrival(message));
-    this.#ordered = null;
+    for (const message of pending) this.#pending.set(this.#registerArrival(message));
     this.#view.commitTo(commit);
     this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
@@ -152,7 +142,7 @@ export class Conversation {
     for (const entry of entries) {
       // A malicious leader can give other entries the ids of pending messages.
       if (entry.kind !== 'message') continue;
-      if (this.#pending.has(entry.id)) this.#unprojected.set(entry.id, entry.seq);
+      if (this.#pending.has(entry.id)) this.#pending.markFinal(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
         this.#incoming.report(
           this.#registerArrival(pendingMessageOf(entry, null, () => true, this.#deps.personOf)),
@@ -177,8 +167,7 @@ export class Conversation {
       return null;
     const { isDetached: _, ...kept } = known ?? this.#registerLiveArrival(incoming);
     const message = { ...kept, ...this.#withCorrectedTime(incoming) };
-    this.#pending.set(message.id, message);
-    this.#ordered = null;
+    this.#pending.set(message);
     if (known === undefined) {
       this.#applyPendingDeletions([message]);
       if (message.isRead === true) this.unread.trackSeen(message);
@@ -224,7 +213,7 @@ export class Conversation {
   }
 
   get #arrivalContext(): ArrivalContext {
-    const shownWhilePending = [...this.#unprojected.keys()].map(
+    const shownWhilePending = this.#pending.finalIds.map(
       (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
     return {
@@ -257,21 +246,12 @@ export class Conversation {
 
   /** The pending and detached messages, in the order in which they are shown. */
   get pending(): readonly PendingMessage[] {
-    return this.#folded.messages;
-  }
-
-  get #folded(): OrderedPending {
-    const order = this.#deps.order();
-    if (this.#ordered?.order.kind !== order.kind) {
-      const messages = orderPending([...this.#pending.values()], order);
-      this.#ordered = { ...foldPending(messages), messages, order };
-    }
-    return this.#ordered;
+    return this.#pending.folded.messages;
   }
 
   /** The newest text message with its edits applied; null if there is none. */
   get newest(): MessageSummary | null {
-    const { changes, rows } = this.#folded;
+    const { changes, rows } = this.#pending.folded;
     const last = rows.findLast(({ kind }) => kind === 'text');
     if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
@@ -307,13 +287,8 @@ export class Conversation {
     skipped,
     listNotices,
   }: ViewChange): void {
-    const finalized = [...this.#unprojected].flatMap(([id, at]) => (at <= seq ? [id] : []));
-    for (const id of finalized) {
-      this.#unprojected.delete(id);
-      this.#pending.delete(id);
-      this.#ordered = null;
-      this.unread.trackFinalized(id);
-    }
+    const finalized = this.#pending.removeUpTo(seq);
+    for (const id of finalized) this.unread.trackFinalized(id);
     // A renderer that switches from a topic back to the all-topics view has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;

@@ -6,6 +6,7 @@ import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { SentElsewhere } from '../../peer/view/view-messages.ts';
 import type { View } from '../../peer/view/views.ts';
+import type { PendingList } from '../pending-list.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const COUNT_MS = 50;
@@ -43,16 +44,9 @@ export interface UnreadTrackerDeps {
   };
 }
 
-/** The conversation's messages. The conversation keeps the maps up to date. */
+/** The conversation's messages. */
 interface MessageSource {
-  readonly pending: ReadonlyMap<MessageId, PendingMessage>;
-  /** Those of `pending` that are final, but have no row yet. */
-  readonly unprojected: ReadonlyMap<MessageId, Seq>;
-  /** The pending messages in the order in which they are shown, and their rows. */
-  readonly folded: () => {
-    readonly messages: readonly PendingMessage[];
-    readonly rows: readonly PendingMessageRow[];
-  };
+  readonly pending: Pick<PendingList, 'folded' | 'has' | 'ids' | 'isFinal'>;
   /** The selected topic; undefined in the all-topics view. */
   readonly topic: () => TopicId | undefined;
   readonly view: () => Pick<View, 'query'>;
@@ -189,22 +183,20 @@ export class UnreadTracker {
       this.#deps,
       this.#pendingSentElsewhere?.sentAt ?? -Infinity,
     ];
-    return this.#source
-      .folded()
-      .rows.filter(
-        (row) =>
-          row.sentAt > sentElsewhereAt &&
-          !isErasedOrHidden(row) &&
-          !this.#alreadySeen.has(row.id) &&
-          row.author !== self &&
-          !this.#readPending.has(row.id),
-      );
+    return this.#source.pending.folded.rows.filter(
+      (row) =>
+        row.sentAt > sentElsewhereAt &&
+        !isErasedOrHidden(row) &&
+        !this.#alreadySeen.has(row.id) &&
+        row.author !== self &&
+        !this.#readPending.has(row.id),
+    );
   }
 
   /** The user's newest pending message from another device. It is ordered after all final messages. */
   get #pendingSentElsewhere(): SentElsewhere | undefined {
     const { isSentElsewhere } = this.#deps;
-    const text = isSentElsewhere && this.#source.folded().messages.findLast(isSentElsewhere);
+    const text = isSentElsewhere && this.#source.pending.folded.messages.findLast(isSentElsewhere);
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
   }
 
@@ -212,7 +204,7 @@ export class UnreadTracker {
   markRead(seq: Seq): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.#readPending = new Set(this.#source.pending.keys());
+    this.#readPending = new Set(this.#source.pending.ids);
     this.recountSoon();
   }
 
@@ -220,15 +212,14 @@ export class UnreadTracker {
   raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.applyPendingMarks(this.#source.folded().messages, readPending);
+    this.applyPendingMarks(this.#source.pending.folded.messages, readPending);
     this.recountSoon();
   }
 
   /** Marks a topic's pending messages as read. `ReadState` persists the read position for its final ones. */
   markReadIn(topic: TopicId): void {
-    const read = this.#source
-      .folded()
-      .messages.filter((message) => message.topic === topic)
+    const read = this.#source.pending.folded.messages
+      .filter((message) => message.topic === topic)
       .map(({ id }) => id);
     // Earlier ids are kept: they may be final by now, in a topic that the user has not viewed since.
     const earlier = [...this.#readPending];
@@ -251,7 +242,7 @@ export class UnreadTracker {
       self: this.#deps.self,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readPending].filter(
-        (id) => !this.#source.pending.has(id) || this.#source.unprojected.has(id),
+        (id) => !this.#source.pending.has(id) || this.#source.pending.isFinal(id),
       ),
       ...readState,
     };
