@@ -250,11 +250,11 @@ export interface ReplicaStatus {
   readonly progress: { readonly at: Seq; readonly target: Seq } | null;
   /** Set if the data are a backup or lack a file, until the peer has caught up with another voter. */
   readonly stale?: true;
-  /** Set if a connected voter above the leader is waiting out its newcomer delay. */
+  /** Set if a connected voter above the leader is waiting out its leadership delay. */
   readonly takeover?: Takeover;
 }
 
-/** An upcoming leader change that only waits for the newcomer delay. */
+/** An upcoming leader change that only waits for the leadership delay. */
 export interface Takeover {
   readonly id: PeerId;
   /** When the delay ends, milliseconds since 1970; null if this process did not see the peer become a voter. */

@@ -115,7 +115,7 @@ export interface Preparing {
 export interface Synchronising {
   readonly kind: 'synchronising';
   readonly epoch: Epoch;
-  readonly owner: PeerId;
+  readonly bestPeer: PeerId;
   readonly target: Position;
   /** Request number of the outstanding FETCH. */
   request: number;

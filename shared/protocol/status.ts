@@ -46,7 +46,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
   };
 }
 
-/** The connected voter above the established leader whose new voter delay ends first (E17); null if there is none. */
+/** The connected voter above the established leader whose leadership delay ends first (E17); null if there is none. */
 function nextTakeover(s: ReplicaState): Takeover | null {
   const leader = leaderOf(s);
   const waitMs = leadWaitMs(s.config, s.log.founderId);

@@ -95,7 +95,7 @@ export interface SimOptions {
   readonly steps: number;
   readonly config: ProtocolConfig;
   /**
-   * Half of the hosts have no newcomer delay, whatever the others use, because released versions differ in this (E17).
+   * Half of the hosts have no leadership delay, whatever the others use, because released versions differ in this (E17).
    */
   readonly mixed: boolean;
   /** Hosts that may join in addition to the initial ones. */
@@ -267,7 +267,7 @@ export function withLearners(options: SimOptions): SimOptions {
 }
 
 /**
- * Without `leadAfterMs` the founder's id decides the newcomer delay (E17): a chosen id means none, the app's default id
+ * Without `leadAfterMs` the founder's id decides the leadership delay (E17): a chosen id means none, the app's default id
  * means a delay.
  */
 function groupThatWaits(waitMs: number, [founderId]: readonly PeerId[]): Partial<ProtocolConfig> {

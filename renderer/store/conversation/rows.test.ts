@@ -26,7 +26,7 @@ import {
   describeRow,
   describeRun,
   latestTimestampsAbove,
-  type SystemNote,
+  type SystemRowContent,
   rowAt,
   totalRowCount,
 } from './rows.ts';
@@ -47,7 +47,7 @@ describe('system notes', () => {
     [{ ...base, kind: 'member-name', name: 'Ben', was: '' }, 'Somebody is now called Ben'],
   ];
   test.each(notes)('name the member (%#)', (row, words) => {
-    expect(describeRow(status(), row as SystemNote)).toBe(words);
+    expect(describeRow(status(), row as SystemRowContent)).toBe(words);
   });
 
   test.each([

@@ -66,10 +66,10 @@ export interface SystemRow {
   readonly seq: Seq;
   readonly sentAt: number;
   readonly protocol: ProtocolSummary | null;
-  readonly about: SystemNote;
+  readonly about: SystemRowContent;
 }
 
-export type SystemNote = Exclude<Row, Pick<MessageRowContent, 'kind'>>;
+export type SystemRowContent = Exclude<Row, Pick<MessageRowContent, 'kind'>>;
 
 /** Placeholder for a row that is not loaded. */
 export interface PlaceholderRow {

@@ -248,7 +248,7 @@ function leaderAgainst(s: ReplicaState, candidate: PeerState): PeerId | null {
   if (leader === null || leader === candidate.id) return null;
   const voterSet = newestVoterSet(s);
   const listed = voterSet !== null && isInVoterSet(voterSet.voters, candidate);
-  // The candidate's version or configuration may not apply the new voter delay itself.
+  // The candidate's version or configuration may not apply the leadership delay itself.
   const isTooEarly = waitsToLead(s, candidate.key);
   return leader > candidate.id || !listed || isTooEarly ? leader : null;
 }
@@ -313,9 +313,9 @@ function decide(s: ReplicaState, attempt: PreVoting): void {
     waitForHigher(s);
     return;
   }
-  const views = new Map<PeerId, LogSummary>(attempt.supports);
-  views.set(s.self.id, logSummary(s));
-  const count = tallyVotes(s, views);
+  const summaries = new Map<PeerId, LogSummary>(attempt.supports);
+  summaries.set(s.self.id, logSummary(s));
+  const count = tallyVotes(s, summaries);
   if (count.quorum && count.listed) {
     if (isFarBehind(s, count) && s.candidacy.failures < DEFERRALS_MAX) {
       backOff(s);
@@ -339,10 +339,10 @@ function maybeLeadProvisionally(s: ReplicaState): void {
 }
 
 /** An electable supporter has a much longer log. If this peer won, the group would stall until it caught up (E5). */
-function isFarBehind(s: ReplicaState, { owner, best }: VoteCount): boolean {
+function isFarBehind(s: ReplicaState, { bestPeer, best }: VoteCount): boolean {
   const newest = best.voterSets.at(-1) ?? [];
   if (best.last.seq - s.log.last.seq <= s.config.farBehindEntries) return false;
-  return s.peers.get(owner)?.leaving !== true && newest.some(({ id }) => id === owner);
+  return s.peers.get(bestPeer)?.leaving !== true && newest.some(({ id }) => id === bestPeer);
 }
 
 /** Follows the leader named in a refusal, through the peer that refused. */
@@ -367,25 +367,25 @@ interface VoteCount {
   readonly quorum: boolean;
   /** This peer is in the newest of those voter sets. */
   readonly listed: boolean;
-  readonly owner: PeerId;
+  readonly bestPeer: PeerId;
   readonly best: LogSummary;
 }
 
 /** Tallies votes against the voter sets of the most up-to-date log among the voting peers. */
-function tallyVotes(s: ReplicaState, views: ReadonlyMap<PeerId, LogSummary>): VoteCount {
-  let owner = s.self.id;
-  let best = must(views.get(owner), "this peer's log is among the votes");
-  for (const [id, view] of views) {
-    if (comparePositions(view.last, best.last) > 0) {
-      best = view;
-      owner = id;
+function tallyVotes(s: ReplicaState, summaries: ReadonlyMap<PeerId, LogSummary>): VoteCount {
+  let bestPeer = s.self.id;
+  let best = must(summaries.get(bestPeer), "this peer's log is among the votes");
+  for (const [id, summary] of summaries) {
+    if (comparePositions(summary.last, best.last) > 0) {
+      best = summary;
+      bestPeer = id;
     }
   }
   const newest = best.voterSets.at(-1) ?? [];
   return {
-    quorum: isQuorumOfEach(s, best.voterSets, (id) => views.has(id)),
+    quorum: isQuorumOfEach(s, best.voterSets, (id) => summaries.has(id)),
     listed: isInVoterSet(newest, s.self),
-    owner,
+    bestPeer,
     best,
   };
 }
@@ -481,20 +481,20 @@ function maybeWin(s: ReplicaState, attempt: Preparing): void {
   }
   // Catch-up may also have appended entries since this peer promised, so use its current log.
   attempt.promises.set(s.self.id, logSummary(s));
-  const { quorum, listed, owner, best } = tallyVotes(s, attempt.promises);
+  const { quorum, listed, bestPeer, best } = tallyVotes(s, attempt.promises);
   if (!quorum || !listed) {
     if (attempt.awaited.size === 0) failAttempt(s);
     return;
   }
   stopCatchUp(s);
-  if (owner === s.self.id) {
+  if (bestPeer === s.self.id) {
     becomeLeading(s, attempt.epoch);
     return;
   }
   const synchronising: Synchronising = {
     kind: 'synchronising',
     epoch: attempt.epoch,
-    owner,
+    bestPeer,
     target: best.last,
     request: 0,
     progressAt: s.now,
@@ -513,7 +513,7 @@ function maybeWin(s: ReplicaState, attempt: Preparing): void {
 function fetchRest(s: ReplicaState, attempt: Synchronising, from: 'end' | 'commit'): void {
   const position = s.log.positionAt(from === 'end' ? s.log.last.seq : s.commitIndex);
   attempt.request = nextRequest(s);
-  send(s, attempt.owner, {
+  send(s, attempt.bestPeer, {
     kind: 'fetch',
     request: attempt.request,
     after: must(position, 'the log from the commit index on is in memory'),
@@ -525,7 +525,7 @@ function fetchRest(s: ReplicaState, attempt: Synchronising, from: 'end' | 'commi
 export function onSynchronisingEntries(s: ReplicaState, from: PeerId, batch: Entries): void {
   const { attempt } = s;
   if (attempt?.kind !== 'synchronising') return;
-  if (attempt.request !== batch.request || attempt.owner !== from) return;
+  if (attempt.request !== batch.request || attempt.bestPeer !== from) return;
   if (!batch.matched) {
     // The logs always match at the commit index, unless the source has promised another candidate since.
     if (batch.prev.seq === s.commitIndex) failAttempt(s);
@@ -569,7 +569,7 @@ export function checkAttempt(s: ReplicaState): void {
       return;
     }
     case 'synchronising':
-      if (isOver || !isConnected(s, attempt.owner)) failAttempt(s);
+      if (isOver || !isConnected(s, attempt.bestPeer)) failAttempt(s);
       return;
     default:
       assertNever(attempt, 'attempt');
@@ -599,7 +599,7 @@ export function retryAttemptOnReconnect(s: ReplicaState, peer: PeerId): void {
       return;
     }
     case 'synchronising':
-      if (attempt.owner === peer) fetchRest(s, attempt, 'end');
+      if (attempt.bestPeer === peer) fetchRest(s, attempt, 'end');
       return;
     default:
       assertNever(attempt, 'attempt');

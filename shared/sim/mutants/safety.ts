@@ -345,9 +345,9 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: 'quorum: isQuorumOfEach(s, best.voterSets, (id) => views.has(id)),',
+        find: 'quorum: isQuorumOfEach(s, best.voterSets, (id) => summaries.has(id)),',
         replace:
-          "quorum: isQuorumOfEach(s, must(views.get(s.self.id), 'own').voterSets, (id) => views.has(id)),",
+          "quorum: isQuorumOfEach(s, must(summaries.get(s.self.id), 'own').voterSets, (id) => summaries.has(id)),",
       },
     ],
     within: null,
