@@ -310,7 +310,7 @@ describe('holders of a file', () => {
     });
   });
 
-  test('an older app, which does not announce files, is polled after its download', async () => {
+  test('an older app, which does not announce files, is asked after its download', async () => {
     const [ada] = [await start(1), await start(2)];
     isLost = (from, { kind }) =>
       from === 2 && kind === 'have' && frames.filter((one) => one.frame.kind === 'have').length < 3;

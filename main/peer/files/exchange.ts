@@ -12,6 +12,7 @@ import {
 import { fileChunkCount } from '../../../shared/files/chunks.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
+import { Alarm } from '../../util/clock.ts';
 import type { ConnectionManager } from '../network/connection-manager.ts';
 import { ReplicaCheck } from './replica-check.ts';
 import { Download } from './download.ts';
@@ -23,6 +24,8 @@ import type { BlobStore } from './blob-store.ts';
 
 /** Limit on FINDs per round, since the files of a whole history may be missing. */
 const FINDS_AT_ONCE = 500;
+/** Older apps don't announce a finished download, so FIND follows this long after the last PART of an undelivered file. */
+const DELIVERY_CHECK_MS = 3_000;
 
 export interface FileExchangeDeps {
   readonly blobs: BlobStore;
@@ -40,8 +43,8 @@ export interface FileExchangeDeps {
   readonly changed: (digest: string) => void;
   /** Called when a member reports whether it has the complete file. */
   readonly heard: (digest: string, key: PeerKey, hasAll: boolean) => void;
-  /** Called when a peer requests bytes of a file. */
-  readonly served: (digest: string) => void;
+  /** Whether this user sent the file, and no other member is known to have it. */
+  readonly isUndelivered: (digest: string) => boolean;
   /** Called after each PART. `failure` says why it was not stored: the disk is full, or the file was just deleted. */
   readonly stored: (digest: string, failure: string | null) => void;
 }
@@ -58,6 +61,12 @@ export class FileExchange {
   readonly #flows = new DownloadFlowControl({
     ping: async (peer) => (await this.#deps.connections()?.ping(peer)) ?? null,
     ask: () => this.#fillWindows(),
+  });
+  readonly #uploadedUndelivered = new Set<string>();
+  readonly #deliveryCheck = new Alarm(() => {
+    for (const digest of this.#uploadedUndelivered)
+      if (this.#deps.isUndelivered(digest)) this.find(digest);
+    this.#uploadedUndelivered.clear();
   });
 
   constructor(deps: FileExchangeDeps) {
@@ -176,6 +185,7 @@ export class FileExchange {
   close(): void {
     this.#replicas.end();
     this.#offers.close();
+    this.#deliveryCheck.clear();
     this.#peers.clear();
     this.#downloads.clear();
     this.#withSources = [];
@@ -187,6 +197,11 @@ export class FileExchange {
 
   /** Sends a PART with backpressure. False if the connection is gone. */
   async #handOver(to: PeerId, frame: FileFrame): Promise<boolean> {
+    if (this.#peers.has(to) && this.#deps.isUndelivered(frame.digest)) {
+      this.#uploadedUndelivered.add(frame.digest);
+      this.#deliveryCheck.clear();
+      this.#deliveryCheck.within(DELIVERY_CHECK_MS);
+    }
     const connections = this.#deps.connections();
     return (
       connections !== null &&
@@ -207,7 +222,6 @@ export class FileExchange {
         return true;
       case 'want':
         if (this.#deps.known(frame.digest) === undefined) return true;
-        this.#deps.served(frame.digest);
         return this.#uploader.enqueue(from, frame);
       case 'part':
         void this.#store(from, frame);

@@ -35,7 +35,6 @@ import { HolderRegistry } from './holders.ts';
 import type { FileImport } from './import.ts';
 import type { FileMailer, LocalFiles } from './mail-port.ts';
 import { MarkerFiles } from './marker-files.ts';
-import { DeliveryPoller } from './delivery-poller.ts';
 
 /** The suffix keeps the system's search indexer out. */
 export const BLOB_FOLDER = 'files.noindex';
@@ -91,7 +90,6 @@ interface Components {
   readonly holders: HolderRegistry;
   readonly exchange: FileExchange;
   readonly downloads: DownloadQueue;
-  readonly receipts: DeliveryPoller;
 }
 
 export class FileSharing implements QuotaTenant {
@@ -193,10 +191,6 @@ export class FileSharing implements QuotaTenant {
   #assemble(blobs: BlobStore, markers: MarkerFiles): Components {
     const [preferences, holders] = [new DownloadPreferences(markers), new HolderRegistry(markers)];
     const changed = (digest: string): void => this.#changed(digest);
-    const receipts = new DeliveryPoller(
-      (digest) => holders.undelivered.has(digest),
-      (digest) => exchange.find(digest),
-    );
     const exchange: FileExchange = new FileExchange({
       blobs,
       changed,
@@ -212,7 +206,7 @@ export class FileSharing implements QuotaTenant {
         const isFirst = hasAll && isOther && holders.markDelivered(digest);
         if (isNews || isFirst) this.#changes.add(digest, 'holders');
       },
-      served: (digest) => receipts.expect(digest),
+      isUndelivered: (digest) => holders.undelivered.has(digest),
       stored: (digest, failure) => void this.#trackStored(digest, failure),
     });
     const [known, quota] = [this.#index.files, this.#quota];
@@ -224,7 +218,7 @@ export class FileSharing implements QuotaTenant {
       blobs,
       preferences,
     });
-    return { downloads, exchange, holders, markers, receipts, blobs, preferences };
+    return { downloads, exchange, holders, markers, blobs, preferences };
   }
 
   async close(): Promise<void> {
@@ -236,13 +230,7 @@ export class FileSharing implements QuotaTenant {
     this.#quota.remove(this);
     this.#changes.close();
     if (components === null) return;
-    for (const part of [
-      components.downloads,
-      components.receipts,
-      components.exchange,
-      components.blobs,
-    ])
-      part.close();
+    for (const part of [components.downloads, components.exchange, components.blobs]) part.close();
     await components.markers.written();
   }
 
