@@ -34,7 +34,6 @@ export const files: Files = {
   readText: (path) => fs.readFile(path, 'utf8'),
   write: (path, bytes) => fs.writeFile(path, bytes, { mode: FILE_MODE }),
   writeAtomically: (path, text) => writeFileAtomically(path, [text]),
-  truncate: (path, size) => fs.truncate(path, size),
   async stat(path) {
     const { ctimeMs, ino, mtimeMs, size } = await fs.stat(path);
     return { size, modifiedAt: mtimeMs, version: `${ino} ${size} ${ctimeMs}` };

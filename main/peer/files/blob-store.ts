@@ -367,10 +367,8 @@ export class BlobStore {
     for (let piece = 0; piece < fileChunkCount(size); piece++) {
       if ((await this.readChunk(digest, piece, memory)) === null) return null;
     }
-    const path = this.#pathOf(digest);
-    // No checksum covers trailing bytes.
-    if ((await files.stat(path)).size > size) await files.truncate(path, size);
-    return this.#copies?.create(digest, path, name) ?? null;
+    // No checksum covers trailing bytes, so the copy leaves them out.
+    return this.#copies?.create(digest, { path: this.#pathOf(digest), size }, name) ?? null;
   }
 
   /** Removes a blob and its temporary copies. A failed removal is retried later. */

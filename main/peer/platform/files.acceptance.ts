@@ -75,13 +75,15 @@ export function describeFilesContract(
       expect([await namesIn(folder), await contentOf('b')]).toEqual([['b'], [4]]);
     });
 
-    test('truncation changes the size and the version', async () => {
+    test('a write in place changes the size and the version', async () => {
       await files.write(at('a'), bytes(1, 2, 3));
       const before = await files.stat(at('a'));
       expect((await files.stat(at('a'))).version).toBe(before.version);
-      await files.truncate(at('a'), 2);
+      const file = await files.open(at('a'), 'update');
+      await file.write(bytes(4), 3);
+      await file.close();
       const after = await files.stat(at('a'));
-      expect([before.size, after.size]).toEqual([3, 2]);
+      expect([before.size, after.size]).toEqual([3, 4]);
       expect(after.version).not.toBe(before.version);
     });
 
@@ -143,10 +145,11 @@ export function describeFilesContract(
   test('a temporary copy is created once, and removed by its digest', async ({ skip }) => {
     const copies = files.temporaryCopies(at('copies'));
     if (copies === null) return skip();
-    await files.write(at('blob'), bytes(1, 2));
-    const path = await copies.create('aa', at('blob'), 'photo.jpg');
-    const other = await copies.create('bb', at('blob'), 'photo.jpg');
-    expect(await copies.create('aa', at('missing'), 'photo.jpg')).toBe(path);
+    await files.write(at('blob'), bytes(1, 2, 3));
+    const blob = { path: at('blob'), size: 2 };
+    const path = await copies.create('aa', blob, 'photo.jpg');
+    const other = await copies.create('bb', blob, 'photo.jpg');
+    expect(await copies.create('aa', { ...blob, path: at('missing') }, 'photo.jpg')).toBe(path);
     expect([path.endsWith('photo.jpg'), ...(await files.read(path))]).toEqual([true, 1, 2]);
     await copies.remove('aa');
     await expect(files.stat(path)).rejects.toMatchObject(MISSING);

@@ -56,8 +56,12 @@ export interface JsonDocuments {
 
 /** Read-only, quarantined copies of blobs for other programs to open. */
 export interface TemporaryCopies {
-  /** Copies the file at `from` under `name`, unless that copy exists. Returns the path of the copy. */
-  readonly create: (digest: string, from: string, name: string) => Promise<string>;
+  /** Copies the first `size` bytes of a file under `name`, unless that copy exists. Returns the path of the copy. */
+  readonly create: (
+    digest: string,
+    from: { path: string; size: number },
+    name: string,
+  ) => Promise<string>;
   /** Best effort, like `removeAll`: neither rejects. */
   readonly remove: (digest: string) => Promise<void>;
   readonly removeAll: () => Promise<void>;
@@ -77,7 +81,6 @@ export interface Files {
   readonly write: (path: string, bytes: Uint8Array) => Promise<void>;
   /** Writes UTF-8 to a temporary file in the same folder, syncs it, and renames it to `path`. */
   readonly writeAtomically: (path: string, text: string) => Promise<void>;
-  readonly truncate: (path: string, size: number) => Promise<void>;
   readonly stat: (path: string) => Promise<FileStat>;
   /** Sets `modifiedAt`. Rejects where that is not supported. */
   readonly touch: (path: string, at: number) => Promise<void>;

@@ -4,7 +4,7 @@
  * next opened.
  */
 import { constants } from 'node:fs';
-import { access, chmod, copyFile, mkdir, rm } from 'node:fs/promises';
+import { access, chmod, copyFile, mkdir, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TemporaryCopies } from '../../peer/platform/files.ts';
 import { retryWhileBusy } from './retry-busy.ts';
@@ -20,7 +20,11 @@ export class TemporaryCopyFolder implements TemporaryCopies {
     this.#folder = folder;
   }
 
-  async create(digest: string, from: string, name: string): Promise<string> {
+  async create(
+    digest: string,
+    from: { path: string; size: number },
+    name: string,
+  ): Promise<string> {
     const folder = this.#folderOf(digest);
     const path = join(folder, name);
     const isThere = await access(path).then(
@@ -30,7 +34,8 @@ export class TemporaryCopyFolder implements TemporaryCopies {
     if (isThere) return path;
     await mkdir(folder, { recursive: true, mode: 0o700 });
     // A copy-on-write clone, where the file system supports it.
-    await copyFile(from, path, constants.COPYFILE_FICLONE);
+    await copyFile(from.path, path, constants.COPYFILE_FICLONE);
+    await truncate(path, from.size);
     await quarantine(path);
     await chmod(path, 0o400);
     return path;

@@ -108,12 +108,6 @@ export const files: Files = {
   readText: async (path) => new TextDecoder().decode(await read(path)),
   write: replace,
   writeAtomically: (path, text) => replace(path, new TextEncoder().encode(text)),
-  async truncate(path, size) {
-    const { blobs, tree } = mounted();
-    const node = tree.file(path);
-    await using(blobs.open(node.id), (blob) => blob.truncate(size));
-    tree.trackWrite(node);
-  },
   async stat(path) {
     const size = await using(open(path, 'read'), (file) => file.size());
     const { id, modifiedAt, writes } = mounted().tree.file(path);

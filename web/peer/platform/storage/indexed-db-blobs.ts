@@ -5,8 +5,8 @@ import { type LeasedDatabase, resultOf } from './indexed-db.ts';
 
 type BlockKey = [id: string, index: number];
 
-function blocksOf(id: string, from = 0): IDBKeyRange {
-  return IDBKeyRange.bound([id, from], [id, Infinity]);
+function blocksOf(id: string): IDBKeyRange {
+  return IDBKeyRange.bound([id, 0], [id, Infinity]);
 }
 
 /** The indexes of the blocks that hold the bytes from `at` up to `end`. */
@@ -60,16 +60,6 @@ function openBlob(db: LeasedDatabase, id: string): OpenBlob {
             return block;
           });
         }
-      }),
-    truncate: (length) =>
-      db.write('blocks', (store) => {
-        const index = Math.floor(length / BLOCK_BYTES);
-        store.delete(blocksOf(id, index + 1));
-        update(store, [id, index], (old) => {
-          const block = new Uint8Array(length % BLOCK_BYTES);
-          copy(old, 0, block, 0);
-          return block;
-        });
       }),
     sync: () => Promise.resolve(),
     close: () => Promise.resolve(),

@@ -33,7 +33,6 @@ export async function openOpfsBlobs(): Promise<Blobs> {
         if (handle.write(bytes, { at }) !== bytes.length) throw fileError('ENOSPC', id);
       },
       size: async () => handle.getSize(),
-      truncate: async (size) => handle.truncate(size),
       sync: async () => handle.flush(),
       async close() {
         if (!isOpen) return;
