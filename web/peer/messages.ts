@@ -1,6 +1,5 @@
 /** The messages between the page and its worker. */
 import type { HostCommand, HostEvent } from '../../main/peer/network/webrtc/peer-connections.ts';
-import type { Retention } from '../../shared/ipc/capabilities.ts';
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
@@ -78,7 +77,7 @@ export type TabObstacle =
 
 export type WorkerMessage =
   | NotificationNews
-  | { readonly kind: 'started'; readonly retention: Retention }
+  | { readonly kind: 'started' }
   /** An earlier release moved this storage's groups to the Home Screen app, so this tab runs no peer. */
   | { readonly kind: 'retired' }
   | { readonly kind: 'stopped'; readonly obstacle: TabObstacle }

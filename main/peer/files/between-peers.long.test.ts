@@ -69,6 +69,7 @@ function filesOf(id: number, quota?: DiskQuota, life = { isStopping: false }): F
     hasValidSignature: () => ++signaturesChecked > 0,
     options: { data, quota, logger: { warn: () => undefined } },
     emit: () => undefined,
+    onPicture: () => undefined,
   } as never);
 }
 

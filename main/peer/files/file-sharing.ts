@@ -61,17 +61,14 @@ export interface FileSharingDeps {
   /** Whether the peer is closing, or its store has failed. */
   readonly isStopping: () => boolean;
   readonly hasValidSignature: SignatureCheck;
-  /**
-   * A learner (a non-voting member, such as a browser) may serve a file, but never counts as a replica, because its storage can vanish.
-   * By default no peer is a learner.
-   */
-  readonly isLearner?: (key: PeerKey) => boolean;
-  /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. By default none does. */
-  readonly isOwnDevice?: (key: PeerKey) => boolean;
+  /** A learner (a non-voting member, such as a browser) may serve a file, but never counts as a replica, because its storage can vanish. */
+  readonly isLearner: (key: PeerKey) => boolean;
+  /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. */
+  readonly isOwnDevice: (key: PeerKey) => boolean;
   /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */
   readonly isTrusted: (key: PeerKey) => boolean;
   /** The picture of the group or of a member may have arrived or vanished. */
-  readonly onPicture?: () => void;
+  readonly onPicture: () => void;
 }
 
 /** The part of `PeerOptions` that is about files. */
@@ -102,7 +99,7 @@ export class FileSharing implements QuotaTenant {
   readonly #changes = new FileChangeThrottle((digest, change) => {
     const kind = change === 'bytes' ? 'file' : 'file-holders';
     this.#deps.emit({ kind, ...this.#stateOf(digest) });
-    if (this.#pictures.some((one) => one.digest === digest)) this.#deps.onPicture?.();
+    if (this.#pictures.some((one) => one.digest === digest)) this.#deps.onPicture();
   });
   readonly #quota: DiskQuota;
   #components: Components | null = null;
@@ -159,7 +156,7 @@ export class FileSharing implements QuotaTenant {
     const backlog = this.#backlog ?? [];
     this.#backlog = null;
     for (const work of backlog) work();
-    if (this.#pictures.length > 0) this.#deps.onPicture?.();
+    if (this.#pictures.length > 0) this.#deps.onPicture();
     this.#endLoad();
   }
 
@@ -202,7 +199,7 @@ export class FileSharing implements QuotaTenant {
         if (hasAll) this.#mailer?.onHolder(digest, key);
         if (!this.#index.files.has(digest)) return;
         const isNews = holders.track(digest, key, hasAll, this.#isOwn(digest));
-        const isOther = this.#deps.isOwnDevice?.(key) !== true;
+        const isOther = !this.#deps.isOwnDevice(key);
         const isFirst = hasAll && isOther && holders.markDelivered(digest);
         if (isNews || isFirst) this.#changes.add(digest, 'holders');
       },
@@ -360,12 +357,8 @@ export class FileSharing implements QuotaTenant {
   /** The connected peers whose claim to hold a file is trusted. Others are not: anyone with an invite link can connect and claim it. */
   get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
     return [...(this.#components?.exchange.connectedPeers ?? [])].filter(
-      ([, key]) => this.#deps.isTrusted(key) && !this.#isLearner(key),
+      ([, key]) => this.#deps.isTrusted(key) && !this.#deps.isLearner(key),
     );
-  }
-
-  #isLearner(key: PeerKey): boolean {
-    return this.#deps.isLearner?.(key) === true;
   }
 
   /**
@@ -422,7 +415,7 @@ export class FileSharing implements QuotaTenant {
       (components?.downloads.costOf(digest) ?? 0) > this.#quota.remainingBytes;
     const holders = components?.holders.of(digest, known?.authors ?? []) ?? [];
     const mail = this.#mailer?.mailOf(digest) ?? null;
-    const browsers = holders.filter((key) => key !== this.#deps.self && this.#isLearner(key));
+    const browsers = holders.filter((key) => key !== this.#deps.self && this.#deps.isLearner(key));
     return {
       digest,
       size: holding?.size ?? known?.size ?? 0,
@@ -431,7 +424,7 @@ export class FileSharing implements QuotaTenant {
       sources: mail?.kind === 'downloading' ? 1 : (components?.exchange.sourcesOf(digest) ?? 0),
       isHeldBack: components?.preferences.of(digest) === 'refused' || lacksRoom,
       isPlayedOrOwn: this.#isOwn(digest) || this.#isPlayed(digest),
-      holders: holders.filter((key) => key !== this.#deps.self && !this.#isLearner(key)),
+      holders: holders.filter((key) => key !== this.#deps.self && !this.#deps.isLearner(key)),
       isUndelivered: components?.holders.undelivered.has(digest) === true && !isOnServer(mail),
       repairs: known?.repairs ?? 0,
       ...(browsers.length > 0 && { browsers }),

@@ -97,7 +97,6 @@ export interface ConnectionRefused extends Refusal {
   readonly seed: boolean;
   /** The other side had proven its identity, and shown that it belongs to the group. */
   readonly proven: boolean;
-  readonly evidence?: Uint8Array;
 }
 
 /**

@@ -5,10 +5,6 @@ interface RawStream {
   readonly socket: unknown;
   readonly remoteHost: string;
   readonly remotePort: number;
-  readonly connect: (socket: unknown, remoteId: number, port: number, host: string) => void;
-  readonly write: (bytes: Uint8Array) => boolean;
-  readonly destroy: () => void;
-  readonly on: (event: string, listener: (value: never) => void) => RawStream;
 }
 
 /** An encrypted stream. It resembles a Node stream, but is not one. */
@@ -81,34 +77,11 @@ declare module 'hyperdht' {
       onConnection: (stream: Stream) => void,
     ): Server;
     createRawStream(options: object): RawStream;
-    fullyBootstrapped(): Promise<void>;
     destroy(options?: { readonly force: boolean }): Promise<void>;
   }
 }
 
-declare module 'hyperdht/testnet.js' {
-  /** A private DHT. */
-  export default function createTestnet(
-    size: number,
-    options: { readonly host: string; readonly port: number },
-  ): Promise<{
-    readonly bootstrap: readonly { readonly host: string; readonly port: number }[];
-    readonly destroy: () => Promise<void>;
-  }>;
-}
-
 declare module 'blind-relay' {
-  /** One of the two ends that a relay pairs. */
-  export class Client {
-    static from(stream: DhtStream, options: { readonly id: Uint8Array }): Client;
-    /** The `data` event carries the stream's id at the relay. */
-    pair(
-      isInitiator: boolean,
-      token: Uint8Array,
-      stream: RawStream,
-    ): { readonly once: (event: 'data', listener: (remoteId: number) => void) => void };
-  }
-
   /** Pairs streams, and sees only ciphertext. */
   export class Server {
     constructor(options: { readonly createStream: (options: object) => unknown });

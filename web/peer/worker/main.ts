@@ -51,7 +51,7 @@ async function start(facts: PageFacts): Promise<BrowserHost | null> {
       return null;
     }
     const host = new BrowserHost(facts, { ...storage, screenFile }, postWhenSaved(storage));
-    post({ kind: 'started', retention: storage.retention });
+    post({ kind: 'started' });
     if (facts.invite !== null) setTimeout(warmUp);
     return host;
   } catch (error) {

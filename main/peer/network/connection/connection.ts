@@ -56,7 +56,7 @@ import { PingTracker } from './pings.ts';
 
 /**
  * `knock`, `hello`, `proof` and `credentials` await that frame from the other side; `proven` lasts until both have sent
- * CONFIRM; `closing` until the last frames are flushed.
+ * CONFIRM.
  */
 export type ConnectionState =
   | 'knock'
@@ -65,7 +65,6 @@ export type ConnectionState =
   | 'credentials'
   | 'proven'
   | 'up'
-  | 'closing'
   | 'closed';
 
 /** How a connection ended. */
@@ -233,11 +232,6 @@ export class Connection {
     return this.#writer.waitingBytes;
   }
 
-  /** Resolves once all earlier writes have been handed to the operating system; false if the connection has closed. */
-  flushed(): Promise<boolean> {
-    return this.#writer.flushed();
-  }
-
   /** See {@link FrameReader.lastReadAt}. */
   get lastReadAt(): number {
     return this.#reader.lastReadAt;
@@ -306,7 +300,7 @@ export class Connection {
       : featureFrame(feature, content);
     this.#reusableFrame = null;
     this.send(frame);
-    const isFlushed = await this.flushed();
+    const isFlushed = await this.#writer.flushed();
     if (isFlushed) this.#reusableFrame = frame;
     return isFlushed;
   }
@@ -359,7 +353,7 @@ export class Connection {
   }
 
   #isEnded(): boolean {
-    return this.#state === 'closing' || this.#state === 'closed';
+    return this.#state === 'closed';
   }
 
   #setTimer(ms: number | null): void {
@@ -509,7 +503,7 @@ export class Connection {
   #finish(how: { refusal?: Refusal; by?: 'them' | 'us'; why: string }): void {
     if (this.#isEnded()) return;
     const stage = this.#state;
-    this.#state = 'closing';
+    this.#state = 'closed';
     this.#setTimer(null);
     this.#probes.end();
     this.#reader.end();
@@ -525,7 +519,6 @@ export class Connection {
       this.#stream.end();
       // Drain incoming bytes: closing with unread data sends a TCP reset, which can discard the last frames.
       this.#stream.resume();
-      this.#state = 'closed';
       this.#owner.ended(this, ending);
     });
     const closeTimer = runtime.unref(setTimeout(() => this.#stream.destroy(), CLOSE_MS));

@@ -5,13 +5,13 @@ import type { SqlDatabase, SqlStatement } from '../../../../main/peer/platform/s
 /** SQLite's functions as WebAssembly exports them: pointers are numbers. */
 type Exports = Record<
   `sqlite3_${
-    | `bind_${'blob' | 'double' | 'int64' | 'null' | 'text'}`
+    | `bind_${'blob' | 'double' | 'null' | 'text'}`
     | `column_${'blob' | 'bytes' | 'double' | 'text' | 'type'}`
     | 'extended_errcode'
     | 'get_autocommit'
     | 'reset'
     | 'step'}`,
-  (...args: (number | bigint)[]) => number
+  (...args: number[]) => number
 >;
 
 const encoder = new TextEncoder();
@@ -169,7 +169,6 @@ class Statement implements SqlStatement {
     const pointer = this.#pointer;
     if (value === null) c.sqlite3_bind_null(pointer, index);
     else if (typeof value === 'number') c.sqlite3_bind_double(pointer, index, value);
-    else if (typeof value === 'bigint') c.sqlite3_bind_int64(pointer, index, value);
     else {
       const isText = typeof value === 'string';
       const bytes = isText ? encoder.encode(value) : (value as Uint8Array);
