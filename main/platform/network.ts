@@ -3,7 +3,7 @@ import { combineTransports } from '../peer/network/combined-transport.ts';
 import type { Network } from '../peer/platform/network.ts';
 import { openMdnsDiscovery } from './mdns/discovery.ts';
 import { askToJoin } from './mdns/invite-request.ts';
-import { createDhtTransport } from './network/dht-transport.ts';
+import { DhtTransport } from './network/dht-transport.ts';
 import { openPortCommand } from './network/firewall.ts';
 import { nextFreePort } from './network/free-port.ts';
 import { machineHosts } from './network/interfaces.ts';
@@ -15,7 +15,7 @@ export const network: Network = {
   createTransport: (dht) =>
     dht === undefined
       ? new TlsTransport()
-      : combineTransports(new TlsTransport(), createDhtTransport(dht)),
+      : combineTransports(new TlsTransport(), new DhtTransport(dht)),
   createTunnelOpener,
   machineHosts,
   probePort,

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { createIdentity } from '../../peer/keys/identity.ts';
 import type { TransportOwner } from '../../peer/network/transport.ts';
-import { createDhtTransport } from './dht-transport.ts';
+import { DhtTransport } from './dht-transport.ts';
 
 vi.mock('hyperdht', () => {
   throw new Error('blocked by a rule');
@@ -10,7 +10,7 @@ vi.mock('hyperdht', () => {
 
 test("a transport that can't load the DHT reports why, and fails its dials", async () => {
   const { privateKey } = createIdentity();
-  const carrier = createDhtTransport({ privateKey, bootstrap: [], groupId: () => null });
+  const carrier = new DhtTransport({ privateKey, bootstrap: [], groupId: () => null });
   const found = vi.fn<TransportOwner['found']>();
   const nothing = (): undefined => undefined;
   const owner = { enter: () => null, accepted: nothing, moved: nothing, failed: nothing, found };

@@ -8,7 +8,7 @@ import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { founder } from '../../peer/keys/testing/groups.ts';
 import type { Transport } from '../../peer/network/transport.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
-import { createDhtTransport, relayKeys } from './dht-transport.ts';
+import { DhtTransport, relayKeys } from './dht-transport.ts';
 import { describeConnectionsContract } from '../../peer/network/connections.acceptance.ts';
 import { ConnectionManager } from '../../peer/network/connection-manager.ts';
 import { openLocalDht, type LocalDht } from './testing/local-dht.ts';
@@ -22,7 +22,7 @@ afterAll(() => network.close());
 test('a member relays between two others, and survives when one of them vanishes', async () => {
   const [group, { bootstrap }] = [createGroup(founder.publicKey), network];
   const { privateKey } = createIdentity();
-  const carrier = createDhtTransport({ privateKey, bootstrap, groupId: () => group.id });
+  const carrier = new DhtTransport({ privateKey, bootstrap, groupId: () => group.id });
   let [found, at] = [(): void => undefined, dhtAddress('')];
   const isFound = new Promise<void>((resolve) => (found = resolve));
   const host = { enter: () => null, accepted: () => undefined, failed: () => undefined };
@@ -70,12 +70,13 @@ test('a member relays between two others, and survives when one of them vanishes
 
 test('the cached route of a destroyed stream is dropped', async () => {
   const connect = vi.spyOn(HyperDHT.prototype, 'connect');
-  const [called, caller] = [0, 1].map(() =>
-    createDhtTransport({
-      privateKey: createIdentity().privateKey,
-      bootstrap: network.bootstrap,
-      groupId: () => null,
-    }),
+  const [called, caller] = [0, 1].map(
+    () =>
+      new DhtTransport({
+        privateKey: createIdentity().privateKey,
+        bootstrap: network.bootstrap,
+        groupId: () => null,
+      }),
   ) as [Transport, Transport];
   const at = await new Promise<Address>((resolve) => {
     const listening = called.listen(dhtAddress(''), {
@@ -102,9 +103,10 @@ test('the cached route of a destroyed stream is dropped', async () => {
 /** Its `listen` resolves only once the peer is announced in the DHT; no test is about the time before. */
 function announced(privateKey: Uint8Array, group: Uint8Array | null): Transport {
   const { bootstrap } = network;
-  const transport = createDhtTransport({ privateKey, bootstrap, groupId: () => group });
+  const transport = new DhtTransport({ privateKey, bootstrap, groupId: () => group });
   return {
-    ...transport,
+    dial: (to, linked) => transport.dial(to, linked),
+    close: () => transport.close(),
     listen: (at, owner) =>
       new Promise((resolve) => {
         const listening = transport.listen(at, {

@@ -24,23 +24,14 @@ import { withTimeout } from '../../util/with-timeout.ts';
 import { DhtStream } from './dht-stream.ts';
 import { CLOSE_MS, DHT_POLL_MS, PUNCH_MS, RANDOM_PUNCH_MS } from '../../peer/network/limits.ts';
 
-/** Loads and opens nothing before `listen` or `dial`. */
-export function createDhtTransport(options: DhtOptions): Transport {
-  const transport = new DhtTransport(options);
-  return {
-    listen: (_at, owner) => transport.listen(owner),
-    dial: (to, linked = []) => transport.dial(to, linked),
-    close: () => transport.close(),
-  };
-}
-
 /** The DHT client, and the relay that this peer offers to other members. */
 interface Node {
   readonly dht: HyperDHT;
   readonly relay: RelayServer;
 }
 
-class DhtTransport {
+/** Loads and opens nothing before `listen` or `dial`. */
+export class DhtTransport implements Transport {
   readonly #options: DhtOptions;
   /** The DHT key pair, under whose public key this peer is announced. */
   readonly #dhtIdentity: Identity;
@@ -61,7 +52,7 @@ class DhtTransport {
   }
 
   /** Resolves at once; the peer becomes reachable when its announcement has succeeded. */
-  listen(owner: TransportOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
+  listen(_at: Address, owner: TransportOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
     void this.#join().then(
       (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
       (error: Error) => owner.found(false, error.message),
@@ -116,7 +107,7 @@ class DhtTransport {
    * Both ends hole-punch. Meanwhile one of the connected peers relays, so that there is no delay; if punching fails, it
    * keeps relaying.
    */
-  async dial(to: Address, linked: readonly Address[]): Promise<Result<Channel, DialFailure>> {
+  async dial(to: Address, linked: readonly Address[] = []): Promise<Result<Channel, DialFailure>> {
     const key = must(dhtKeyOf(to), 'this transport dials by public key');
     const relays = linked.flatMap((address) => {
       const relay = dhtKeyOf(address);
