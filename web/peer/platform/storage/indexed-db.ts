@@ -5,6 +5,7 @@
  * iOS drops connections in the background (WebKit bug 197050). A transaction that fails that way runs again on a new one.
  * If none can be opened, as in a WebKit worker that has lost its network process, the page stops and offers a reload.
  */
+import { sleep } from '../../../../main/util/clock.ts';
 import { crypto } from '../crypto.ts';
 
 const NAME = 'lockstep';
@@ -52,7 +53,7 @@ async function connect(onMissing: (request: IDBOpenDBRequest) => void): Promise<
     } catch (error) {
       if (!isDropped(error) || tries === OPEN_TRIES) throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, OPEN_PAUSE_MS));
+    await sleep(OPEN_PAUSE_MS);
   }
 }
 

@@ -1,4 +1,5 @@
 /** The worker of a reloaded page may hold its OPFS files a little longer than its page held the lock. */
+import { sleep } from '../../../../main/util/clock.ts';
 
 const TRIES = 25;
 const PAUSE_MS = 200;
@@ -14,6 +15,6 @@ export async function onceReleased<Opened>(
       const isHeld = /^(NoModificationAllowed|InvalidState)Error$/.test((error as Error).name);
       if (!isHeld || attempt === TRIES) throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+    await sleep(PAUSE_MS);
   }
 }
