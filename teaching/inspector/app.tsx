@@ -1,11 +1,11 @@
 /** The inspector: the playground's views, showing the trace of real peers. */
 import './app.css';
-import { FolderOpen, Pause, Play, Save, StepBack, StepForward } from 'lucide-react';
+import { FolderOpen, Save } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../../renderer/ui/button.tsx';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { type NameOf, texts } from '../i18n/index.ts';
+import { PlayButtons, TimeSlider } from '../playground/player-controls.tsx';
 import { usePlaybackKeys } from '../playground/use-keys.ts';
 import { usePlaybackLoop } from '../playground/use-playing.ts';
 import { FrameExplanation, lastArrived } from '../views/frame-explanation.tsx';
@@ -52,11 +52,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
   usePlaybackLoop(isRecording && isFollowing, live.tick);
   const treat: SetConnectionCondition = (from, to, how) => act({ kind: 'treat', from, to, how });
   usePlaybackKeys({
-    toggle: () => live.toggle(),
-    stepOn: () => live.step(1),
-    stepBack: () => live.step(-1),
-    go: (to) => (to === Infinity ? live.follow() : live.go(to)),
-    pick: live.pick,
+    player: live,
     zoom: choice.zoomBy,
     seen: () => ({ timeline, since, at, explained, filter: choice.filter }),
     lose: null,
@@ -110,44 +106,14 @@ export function InspectorApp({ bridge, live, view }: Props) {
         {isLab && <LabCard onAct={act} peers={timeline.lanes.length} />}
         <SideTabs {...seen} onGo={live.go} message={message} {...(isLab && { treat })} />
       </aside>
-      <Controls live={live} isRecording={isRecording} />
+      <footer className="controls">
+        <PlayButtons
+          player={live}
+          isPlaying={isFollowing}
+          playLabel={isRecording ? texts.play : texts.live.follow}
+        />
+        <TimeSlider player={live} since={since} at={at} end={timeline.until} />
+      </footer>
     </div>
-  );
-}
-
-function Controls(props: { readonly live: InspectorSession; readonly isRecording: boolean }) {
-  const { isRecording, live } = props;
-  const { timeline, since, at, isFollowing } = useStore(live.store);
-  const time = texts.seconds(at - since);
-  return (
-    <footer className="controls">
-      <Button aria-keyshortcuts="ArrowLeft" onClick={() => live.step(-1)}>
-        <StepBack aria-hidden /> {texts.stepBack}
-      </Button>
-      <Button
-        look="primary"
-        className="play"
-        aria-keyshortcuts="Space"
-        onClick={() => live.toggle()}
-      >
-        {isFollowing ? <Pause aria-hidden /> : <Play aria-hidden />}
-        {isFollowing ? texts.pause : isRecording ? texts.play : texts.live.follow}
-      </Button>
-      <Button aria-keyshortcuts="ArrowRight" onClick={() => live.step(1)}>
-        {texts.stepOn} <StepForward aria-hidden />
-      </Button>
-      <input
-        type="range"
-        className="time"
-        aria-label={texts.time}
-        aria-valuetext={time}
-        min={since}
-        max={Math.max(timeline.until, since + 1)}
-        step="any"
-        value={at}
-        onChange={(event) => live.go(event.target.valueAsNumber)}
-      />
-      <output>{time}</output>
-    </footer>
   );
 }

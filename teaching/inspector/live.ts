@@ -61,8 +61,9 @@ export class InspectorSession {
     this.store.setState({ version: timeline.version, since: first, at: now });
   };
 
-  /** Seeks to a time and stops following the present. */
+  /** Seeks to a time and stops following the present; `Infinity` returns to the present. */
   readonly go = (to: number): void => {
+    if (to === Infinity) return this.follow();
     const { timeline, since } = this.store.getState();
     const at = Math.min(Math.max(to, since), timeline.until);
     this.store.setState({ at, isFollowing: false, picked: null });
@@ -75,11 +76,11 @@ export class InspectorSession {
     this.store.setState({ at: timeline.until, isFollowing, picked: null });
   }
 
-  toggle(): void {
+  readonly toggle = (): void => {
     const { isFollowing } = this.store.getState();
     if (isFollowing || this.#isRecording) this.store.setState({ isFollowing: !isFollowing });
     else this.follow();
-  }
+  };
 
   /** Advances a recording's playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
@@ -89,16 +90,15 @@ export class InspectorSession {
     this.store.setState({ at: Math.min(next, timeline.until), isFollowing: !isOver, picked: null });
   };
 
-  /** Seeks to the previous or next event. */
-  step(by: -1 | 1): void {
+  readonly stepOn = (): void => {
+    const { timeline, at } = this.store.getState();
+    this.go(timeline.stops[partitionPoint(timeline.stops, (stop) => stop > at)] ?? timeline.until);
+  };
+
+  readonly stepBack = (): void => {
     const { timeline, at, since } = this.store.getState();
-    const { stops } = timeline;
-    const next =
-      by === 1
-        ? partitionPoint(stops, (stop) => stop > at)
-        : partitionPoint(stops, (stop) => stop >= at) - 1;
-    this.go(stops[next] ?? (by === 1 ? timeline.until : since));
-  }
+    this.go(timeline.stops[partitionPoint(timeline.stops, (stop) => stop >= at) - 1] ?? since);
+  };
 
   readonly choose = (message: MessageId): void => {
     this.store.setState({ message });

@@ -54,22 +54,16 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
   const choice = useDiagram();
   const { since } = run;
   const nameOf: NameOf = useCallback((id) => timeline.lane(id)?.name ?? String(id), [timeline]);
-  const onPick = useCallback((frame: number) => session.pick(frame), [session]);
-  const onDrag = useCallback((frame: number) => session.lose(frame), [session]);
-  const onGo = useCallback((at: number) => session.go(at), [session]);
+  const { pick: onPick, lose: onDrag } = session;
   const snapshots = usePeerSnapshots(timeline, at);
   const actions = useMemo(() => simulatedPeerActions(session), [session]);
   usePlaybackLoop(isPlaying, session.tick);
   usePlaybackKeys({
-    toggle: () => session.toggle(),
-    stepOn: () => session.stepOn(),
-    stepBack: () => session.stepBack(),
-    go: onGo,
-    pick: onPick,
+    player: session,
     zoom: choice.zoomBy,
     seen: () => ({ timeline, since, at, explained, filter: choice.filter }),
     lose: isRecorded ? null : onDrag,
-    undo: () => session.undo(),
+    undo: session.undo,
   });
   const seen = { timeline, since, at, nameOf };
   const isPhone = useMediaQuery(PHONE);
@@ -79,15 +73,7 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
   useReadingSpeed(isPhone || isPeople);
   const touched = { choice, snapshots, actions: isRecorded ? null : actions, onPick, onDrag };
   if (isPhone) {
-    return (
-      <PhonePage
-        {...touched}
-        explained={explained}
-        nameOf={nameOf}
-        onGo={onGo}
-        onLanguage={onLanguage}
-      />
-    );
+    return <PhonePage {...touched} explained={explained} nameOf={nameOf} onLanguage={onLanguage} />;
   }
   const viewChoice = <ViewPicker isPeople={isPeople} onChoose={setWanted} />;
   const below = (
@@ -116,7 +102,7 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
           </section>
         )}
         {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
-        <SideTabs {...seen} onGo={onGo} />
+        <SideTabs {...seen} onGo={session.go} />
       </aside>
       <PlaybackControls />
     </div>

@@ -14,14 +14,19 @@ const TAKEN =
 /** Elements that handle Space themselves. */
 const PRESSED = 'button, summary, input';
 
-/** The callbacks behind the shortcuts. */
-export interface PlaybackKeyHandlers {
+/** The commands that the playground's and the inspector's sessions share. */
+export interface Player {
   readonly toggle: () => void;
   readonly stepOn: () => void;
   readonly stepBack: () => void;
   /** Seeks to this time, clamped to the timeline. */
   readonly go: (at: number) => void;
   readonly pick: (frame: number) => void;
+}
+
+/** The callbacks behind the shortcuts. */
+interface PlaybackKeyHandlers {
+  readonly player: Player;
   readonly zoom: (by: 1 | -1) => void;
   readonly seen: () => Seen;
   /** Null for real peers, whose frames cannot be dropped. */
@@ -64,15 +69,15 @@ function leaveButton({ detail }: MouseEvent): void {
 function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (() => void) | null {
   switch (key) {
     case ' ':
-      return isPressed ? null : moves.toggle;
+      return isPressed ? null : moves.player.toggle;
     case 'ArrowRight':
-      return moves.stepOn;
+      return moves.player.stepOn;
     case 'ArrowLeft':
-      return moves.stepBack;
+      return moves.player.stepBack;
     case 'Home':
-      return () => moves.go(-Infinity);
+      return () => moves.player.go(-Infinity);
     case 'End':
-      return () => moves.go(Infinity);
+      return () => moves.player.go(Infinity);
     case 'ArrowDown':
       return () => pickNext(moves, 1);
     case 'ArrowUp':
@@ -93,7 +98,7 @@ function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (()
 }
 
 /** Selects the frame after or before the explained one. */
-function pickNext({ pick, seen }: PlaybackKeyHandlers, by: 1 | -1): void {
+function pickNext({ player, seen }: PlaybackKeyHandlers, by: 1 | -1): void {
   const { at, explained, filter, timeline, since } = seen();
   const { frames } = timeline;
   const end = partitionPoint(frames, ({ sentAt }) => sentAt > at);
@@ -101,6 +106,6 @@ function pickNext({ pick, seen }: PlaybackKeyHandlers, by: 1 | -1): void {
   for (let i = start + by; i >= 0 && i < end; i += by) {
     const frame = frames[i];
     if (frame === undefined || frame.sentAt < since) return;
-    if (isFrameShown(frame, filter)) return pick(frame.number);
+    if (isFrameShown(frame, filter)) return player.pick(frame.number);
   }
 }

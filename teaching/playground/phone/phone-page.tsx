@@ -22,7 +22,7 @@ import { StepButtons } from '../controls.tsx';
 import { FreePlayCard } from '../free-card.tsx';
 import { LessonCard, LessonSteps } from '../lesson-card.tsx';
 import { type NameOf, texts } from '../../i18n/index.ts';
-import { usePlaygroundState } from '../use-view.ts';
+import { usePlaygroundSession, usePlaygroundState } from '../use-view.ts';
 import { PeerCircle } from '../../views/circle.tsx';
 import type { PeerActions } from '../../views/diagram/lane-head.tsx';
 import { LogColumns } from '../../views/log-columns.tsx';
@@ -52,12 +52,12 @@ interface Props {
   readonly nameOf: NameOf;
   readonly onPick: (frame: number) => void;
   readonly onDrag: (frame: number) => void;
-  readonly onGo: (at: number) => void;
   readonly onLanguage: (language: Language) => void;
 }
 
 export function PhonePage(props: Props) {
-  const { actions, choice, explained, snapshots, nameOf, onDrag, onGo, onLanguage, onPick } = props;
+  const session = usePlaygroundSession();
+  const { actions, choice, explained, snapshots, nameOf, onDrag, onLanguage, onPick } = props;
   const view = usePlaygroundState((all) => all);
   const { at, isPlaying, isRecorded, picked, timeline, run, version } = view;
   const seen = { timeline, since: run.since, at, nameOf, picked, onPick };
@@ -110,7 +110,7 @@ export function PhonePage(props: Props) {
           <VerdictBadge judgement={verdictAt(timeline, at)} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
-          <SideTabs {...seen} onGo={onGo} />
+          <SideTabs {...seen} onGo={session.go} />
         </Tabs.Panel>
       </main>
       <footer className="phone-controls">

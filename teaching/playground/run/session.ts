@@ -140,13 +140,13 @@ export class PlaygroundSession {
   }
 
   /** Undoes the last action, including any branch that it created. */
-  undo(): void {
+  readonly undo = (): void => {
     const { undoable } = this.store.getState();
     const past = undoable.at(-1);
     if (past === undefined) return;
     this.show(past.run, past.at);
     this.store.setState({ undoable: undoable.slice(0, -1) });
-  }
+  };
 
   /** Starts a new peer that asks to join. */
   addPeer(): void {
@@ -180,25 +180,25 @@ export class PlaygroundSession {
   }
 
   /** Drops a frame. If it was already delivered, the run branches from before its delivery. */
-  lose(number: number): void {
+  readonly lose = (number: number): void => {
     const { timeline, at } = this.store.getState();
     const frame = timeline.frame(number);
     if (frame === undefined || frame.end?.fate === 'lost') return;
     const end = frame.end?.at ?? Infinity;
     if (end <= at) this.go((frame.sentAt + end) / 2);
     this.actAndPlay({ kind: 'lose', frame: number });
-  }
+  };
 
   /** Seeks within the simulated part of the run. */
-  go(at: number): void {
+  readonly go = (at: number): void => {
     const { run, end } = this.store.getState();
     const to = Math.min(Math.max(at, run.since), end);
     this.#playedFrom = 0;
     this.store.setState({ ...STILL, at: to });
-  }
+  };
 
   /** Advances to the next delivered frame or narrated event. */
-  stepOn(): void {
+  readonly stepOn = (): void => {
     const { timeline, at } = this.store.getState();
     const limit = at + CALM_MS;
     const play = this.#play;
@@ -208,27 +208,27 @@ export class PlaygroundSession {
     const next = timeline.stops[partitionPoint(timeline.stops, (stop) => stop > at)];
     const isCalm = next === undefined;
     this.#update(next ?? limit, { ...STILL, isHeld: !isCalm, isCalm });
-  }
+  };
 
-  stepBack(): void {
+  readonly stepBack = (): void => {
     const { timeline, at, run } = this.store.getState();
     this.go(timeline.stops[partitionPoint(timeline.stops, (stop) => stop >= at) - 1] ?? run.since);
     this.store.setState({ isHeld: true });
-  }
+  };
 
-  toggle(): void {
+  readonly toggle = (): void => {
     const { isPlaying, at } = this.store.getState();
     this.#playedFrom = at;
     this.store.setState({ ...STILL, isPlaying: !isPlaying, isHeld: isPlaying });
-  }
+  };
 
   setSpeed(speed: number): void {
     this.store.setState({ speed });
   }
 
-  pick(picked: number | null): void {
+  readonly pick = (picked: number | null): void => {
     this.store.setState({ picked, isPlaying: false });
-  }
+  };
 
   /** Advances playback by the elapsed wall-clock time. */
   readonly tick = (elapsedMs: number): void => {
