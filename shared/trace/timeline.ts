@@ -1,7 +1,6 @@
 /**
  * The timeline built from a trace: a lane of snapshots per peer, the frames between lanes, and the narrative. Views can
- * render any instant from it. It is mutated in place and only grows, so a view may hold a reference and re-render when
- * `version` changes.
+ * render any instant from it. It is mutated in place and only grows, so a view may hold a reference.
  */
 import type { PeerId } from '../model.ts';
 import type {
@@ -53,7 +52,6 @@ export class TraceTimeline implements DiagramData {
   readonly stops: readonly number[] = [];
   /** Time of the newest event. */
   until = 0;
-  version = 0;
   readonly #frames = new Map<number, OpenFrame>();
   /** The information already sent, keyed by sender and receiver; used to detect repetitions. */
   readonly #alreadySent = new Map<string, Map<string, number>>();
@@ -65,7 +63,6 @@ export class TraceTimeline implements DiagramData {
   }
 
   readonly see = (event: TraceEvent): void => {
-    this.version += 1;
     this.until = event.at;
     if (event.kind === 'begins' || event.kind === 'seems') this.#addLane(event);
     const before = 'peer' in event ? this.lane(event.peer)?.snapshots.at(-1) : undefined;

@@ -29,7 +29,7 @@ interface Props {
 }
 
 export function InspectorApp({ bridge, live, view }: Props) {
-  const { timeline, version, since, at, picked, message, isFollowing } = useStore(live.store);
+  const { timeline, since, at, picked, message, isFollowing } = useStore(live.store);
   // The selected frame, or else the last one delivered.
   const explained = picked === null ? lastArrived(timeline, since, at) : timeline.frame(picked);
   const choice = useDiagram();
@@ -82,7 +82,6 @@ export function InspectorApp({ bridge, live, view }: Props) {
       </header>
       <DiagramPane
         {...seen}
-        version={version}
         picked={picked}
         choice={choice}
         snapshots={snapshots}

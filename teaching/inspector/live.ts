@@ -8,8 +8,6 @@ import { TraceTimeline, partitionPoint } from '../../shared/trace/timeline.ts';
 
 export interface InspectorState {
   readonly timeline: TraceTimeline;
-  /** Changes whenever the timeline, which is mutated in place, grows. */
-  readonly version: number;
   /** Time of the first event that is shown. */
   readonly since: number;
   readonly at: number;
@@ -27,6 +25,7 @@ export class InspectorSession {
   readonly #isRecording: boolean;
   /** A lab's diagram restarts at the first message, without the founding and the joins, unless the user has acted before. */
   #skipsSetUp: boolean;
+  #isEmpty = true;
 
   constructor(kind: InspectorView['kind']) {
     const isRecording = kind === 'recording';
@@ -35,7 +34,6 @@ export class InspectorSession {
     const timeline = new TraceTimeline();
     this.store = createStore<InspectorState>(() => ({
       timeline,
-      version: 0,
       since: 0,
       at: 0,
       isFollowing: !isRecording,
@@ -45,20 +43,22 @@ export class InspectorSession {
   }
 
   readonly see = (facts: Iterable<TraceEvent>): void => {
-    const { timeline, at, isFollowing, since, version } = this.store.getState();
+    const { timeline, at, isFollowing, since } = this.store.getState();
     // A playhead at the end of a recording stays at the end while more is loaded.
     const isAtEnd = this.#isRecording ? at > since && at === timeline.until : isFollowing;
+    const wasEmpty = this.#isEmpty;
     let first = since;
     for (const fact of facts) {
-      if (timeline.version === 0) first = fact.at;
+      if (this.#isEmpty) first = fact.at;
+      this.#isEmpty = false;
       if (this.#skipsSetUp && isUserMessage(fact)) {
         this.#skipsSetUp = false;
         if (isFollowing) first = fact.at;
       }
       timeline.see(fact);
     }
-    const now = isAtEnd ? timeline.until : version === 0 ? first : at;
-    this.store.setState({ version: timeline.version, since: first, at: now });
+    const now = isAtEnd ? timeline.until : wasEmpty ? first : at;
+    this.store.setState({ since: first, at: now });
   };
 
   /** Seeks to a time and stops following the present; `Infinity` returns to the present. */

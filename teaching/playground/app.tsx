@@ -49,7 +49,7 @@ export function PlaygroundApp({ session }: { readonly session: PlaygroundSession
 function Page({ onLanguage }: { readonly onLanguage: (language: Language) => void }) {
   const session = usePlaygroundSession();
   const view = usePlaygroundState((all) => all);
-  const { timeline, version, at, run, picked, isPlaying, isRecorded } = view;
+  const { timeline, at, run, picked, isPlaying, isRecorded } = view;
   const explained = explainedFrame(view);
   const choice = useDiagram();
   const { since } = run;
@@ -90,7 +90,7 @@ function Page({ onLanguage }: { readonly onLanguage: (language: Language) => voi
           {below}
         </CirclePane>
       ) : (
-        <DiagramPane {...seen} {...touched} before={viewChoice} version={version} picked={picked}>
+        <DiagramPane {...seen} {...touched} before={viewChoice} picked={picked}>
           {below}
         </DiagramPane>
       )}

@@ -15,7 +15,6 @@ import { framesBetween } from './frames-between.ts';
 const ROWS = 200;
 
 interface Props extends TimelineProps {
-  readonly version: number;
   readonly filter: FrameFilter;
 }
 

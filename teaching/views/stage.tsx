@@ -10,7 +10,6 @@ import type { DiagramOptions } from './diagram/use-diagram.ts';
 import type { DiagramProps } from './diagram/scene.ts';
 
 interface Props extends Omit<DiagramProps, 'filter' | 'zoom'> {
-  readonly version: number;
   readonly choice: DiagramOptions;
   /** The peers' snapshots at the playhead. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];

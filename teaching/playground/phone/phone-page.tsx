@@ -59,7 +59,7 @@ export function PhonePage(props: Props) {
   const session = usePlaygroundSession();
   const { actions, choice, explained, snapshots, nameOf, onDrag, onLanguage, onPick } = props;
   const view = usePlaygroundState((all) => all);
-  const { at, isPlaying, isRecorded, picked, timeline, run, version } = view;
+  const { at, isPlaying, isRecorded, picked, timeline, run } = view;
   const seen = { timeline, since: run.since, at, nameOf, picked, onPick };
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
@@ -92,7 +92,6 @@ export function PhonePage(props: Props) {
         <Tabs.Panel className="phone-part" value="diagram">
           <SpaceTimeDiagram
             {...seen}
-            version={version}
             filter={choice.filter}
             zoom={choice.zoom}
             isPhone

@@ -30,8 +30,6 @@ export interface PlaygroundRun {
 export interface PlaygroundState {
   readonly run: PlaygroundRun;
   readonly timeline: TraceTimeline;
-  /** Changes whenever the timeline, which is mutated in place, grows. */
-  readonly version: number;
   /** The playhead. */
   readonly at: number;
   /** How far the run has been simulated. */
@@ -99,13 +97,11 @@ export class PlaygroundSession {
   showRecording(timeline: TraceTimeline): void {
     this.#play = null;
     const since = timeline.moments[0] ?? 0;
-    const { until: end, version } = timeline;
     this.store.setState({
       run: { peers: timeline.lanes.length, seed: 0, since, acts: [], lesson: null },
       timeline,
-      version,
       at: since,
-      end,
+      end: timeline.until,
       ...STILL,
       isRecorded: true,
       undoable: [],
@@ -248,8 +244,7 @@ export class PlaygroundSession {
       return;
     }
     this.#play.runTo(at);
-    const { version } = this.store.getState().timeline;
-    this.store.setState({ at, end: this.#play.now, version, ...changes });
+    this.store.setState({ at, end: this.#play.now, ...changes });
   }
 
   /** Discards everything after the playhead. Null for a recording, which cannot branch. */
@@ -287,9 +282,9 @@ function shown(
   run: PlaygroundRun,
   play: InteractiveRun,
   timeline: TraceTimeline,
-): Pick<PlaygroundState, 'run' | 'timeline' | 'version' | 'at' | 'end' | 'isRecorded'> {
+): Pick<PlaygroundState, 'run' | 'timeline' | 'at' | 'end' | 'isRecorded'> {
   const { now } = play;
-  return { run, timeline, version: timeline.version, at: now, end: now, isRecorded: false };
+  return { run, timeline, at: now, end: now, isRecorded: false };
 }
 
 /** Simulates a run from its start. */

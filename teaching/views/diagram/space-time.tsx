@@ -34,7 +34,6 @@ const PHONE_ZOOM = 1.6;
 const LETTER = { usual: 6.2, phone: 7.2 } as const;
 
 interface Props extends DiagramProps {
-  readonly version: number;
   readonly isPhone?: boolean;
   /** Renders a lane's head; `room` is the lane's width. */
   readonly head: (lane: Lane, index: number, room: number) => ReactNode;
