@@ -16,7 +16,7 @@ import { nodeModules, nodePackage, projectNode, root } from '../lib/paths.mjs';
 import { runNpm, tail } from '../lib/processes.mjs';
 import { Complaint, step } from '../lib/terminal.mjs';
 
-/** @typedef {{ version?: string, optional?: boolean, devOptional?: boolean, link?: boolean }} Locked */
+/** @typedef {{ version?: string, optional?: boolean }} Locked */
 
 /** Whether every locked package is installed in its locked version, and the bundled Node is complete. */
 export function dependenciesArePresent() {

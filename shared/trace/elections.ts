@@ -52,7 +52,7 @@ export function electionsIn(
     const cause = causeOf(open.causes);
     const { at } = item;
     const from = Math.min(cause?.at ?? at, open.stoodAt ?? at);
-    const waited = journeys.filter((journey) => hasWaited(journey, { from, at }));
+    const waited = journeys.filter((journey) => hasWaited(journey, at));
     const [stood, heldBack] = [[...open.stood], [...open.heldBack]];
     elections.push({ from, at, cause, stood, heldBack, ...end, waited });
     open = begin();
@@ -129,8 +129,8 @@ function endOf(item: NarrativeItem, before: PeerId | null): End | null {
   }
 }
 
-function hasWaited({ steps }: Journey, { from, at }: { from: number; at: number }): boolean {
+function hasWaited({ steps }: Journey, at: number): boolean {
   const written = steps[0]?.at ?? Infinity;
   const final = steps.find(({ kind }) => kind === 'final')?.at ?? Infinity;
-  return written < at && final > at && final > from;
+  return written < at && final > at;
 }

@@ -26,7 +26,9 @@ function eventfulRun(): PlaygroundSession {
 test('a link reproduces the run to the last frame', () => {
   const told = eventfulRun().store.getState();
   const { run, at } = runFromHash(`#${runToHash(told)}`) as SharedRun;
-  const again = new PlaygroundSession(run, at).store.getState();
+  const session = new PlaygroundSession(freeRun(3));
+  session.show(run, at);
+  const again = session.store.getState();
   expect(again.at).toBe(told.at);
   expect(again.timeline.frames).toEqual(told.timeline.frames);
   expect(again.timeline.narrative).toEqual(told.timeline.narrative);

@@ -74,8 +74,8 @@ export class PlaygroundSession {
   /** When Play was last pressed. Playback continues for a while after that, even if the group is idle. */
   #playedFrom = 0;
 
-  constructor(run: PlaygroundRun, at = run.since) {
-    const { play, timeline } = playTo(run, Math.max(at, run.since));
+  constructor(run: PlaygroundRun) {
+    const { play, timeline } = playTo(run, run.since);
     this.#play = play;
     this.store = createStore<PlaygroundState>(() => ({
       ...shown(run, play, timeline),

@@ -30,7 +30,7 @@ export class TimeAxis {
   #seen = 0;
 
   /** With heartbeats shown, events are dense, so they get less space each. */
-  constructor(timeline: TraceTimeline, since: number, withSignsOfLife: boolean, zoom = 1) {
+  constructor(timeline: TraceTimeline, since: number, withSignsOfLife: boolean, zoom: number) {
     this.#moments = withSignsOfLife ? timeline.beats : timeline.moments;
     this.#gapMin = zoom * (withSignsOfLife ? GAP_MIN / 3 : GAP_MIN);
     this.#gapMax = zoom * GAP_MAX;
