@@ -24,24 +24,29 @@ runScript(async () => {
   let changed = false;
   /** @type {NodeJS.Timeout | undefined} */
   let quiet;
+  /** Ends the wait after a failed build. @type {((value?: unknown) => void) | undefined} */
+  let wake;
   const watchers = ['main', 'preload', 'renderer', 'shared', 'teaching'].map((folder) =>
     watch(join(root, folder), { recursive: true }, () => {
       clearTimeout(quiet);
       quiet = setTimeout(() => {
         changed = true;
         app.kill('SIGTERM');
+        wake?.();
       }, quietMs);
     }),
   );
   for (;;) {
     await new Promise((ended) => app.once('exit', ended));
     if (!changed) break;
-    changed = false;
-    await buildIfStale().catch(async (/** @type {unknown} */ error) => {
-      say(error instanceof Error ? error.message : String(error));
-      say('Waiting for the next change …');
-      await new Promise((saved) => watchers[0]?.once('change', saved));
-    });
+    while (changed) {
+      changed = false;
+      await buildIfStale().catch(async (/** @type {unknown} */ error) => {
+        say(error instanceof Error ? error.message : String(error));
+        say('Waiting for the next change …');
+        if (!changed) await new Promise((saved) => (wake = saved));
+      });
+    }
     app = open();
   }
   clearTimeout(quiet);
