@@ -2,8 +2,8 @@
 import { FEATURE, hasFeature } from './features.ts';
 import type { Capabilities } from './ipc/capabilities.ts';
 import {
+  isActiveMember,
   isAdmittedMember,
-  isCurrentMember,
   type MemberDevice,
   type PeerStatus,
   type PersonKey,
@@ -22,7 +22,7 @@ export function currentDevicesOf(
   person: PersonKey,
   { members }: Pick<PeerStatus, 'members'>,
 ): readonly MemberDevice[] {
-  return devicesOf(person, members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
+  return devicesOf(person, members).filter(isActiveMember);
 }
 
 /**

@@ -205,14 +205,19 @@ export function isAdmittedMember({ removed, uninvited }: MemberDevice): boolean 
   return removed !== true && uninvited !== true;
 }
 
-/** Whether a peer is connected, and the failure detector does not suspect it. */
-export function isLive(peer: Pick<PeerView, 'connected' | 'suspected'>): boolean {
-  return peer.connected && !peer.suspected;
-}
-
 /** Whether the member has neither left permanently nor been removed. */
 export function isCurrentMember({ departed, removed }: MemberDevice): boolean {
   return departed !== true && removed !== true;
+}
+
+/** Whether the member was admitted, and has neither left nor been removed. */
+export function isActiveMember(member: MemberDevice): boolean {
+  return isAdmittedMember(member) && isCurrentMember(member);
+}
+
+/** Whether a peer is connected, and the failure detector does not suspect it. */
+export function isLive(peer: Pick<PeerView, 'connected' | 'suspected'>): boolean {
+  return peer.connected && !peer.suspected;
 }
 
 /** One peer's protocol status. */

@@ -12,7 +12,7 @@ import {
   needsInvitation,
   type NewestMessage,
 } from '../../shared/ipc/contract.ts';
-import { isAdmittedMember, type MemberDevice, type PeerStatus } from '../../shared/model.ts';
+import { isActiveMember, type MemberDevice, type PeerStatus } from '../../shared/model.ts';
 import { isMutedForNow } from '../../shared/mute.ts';
 import { personsOf, personKeyOf } from '../../shared/persons.ts';
 import type { MessageSummary } from './reading/incoming-messages.ts';
@@ -115,8 +115,7 @@ export function groupTitleOf(
   if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
   if (groupName !== '') return groupName;
   const others = personsOf(members).filter(
-    (member) =>
-      member.key !== personKeyOf(status) && member.departed !== true && isAdmittedMember(member),
+    (member) => member.key !== personKeyOf(status) && isActiveMember(member),
   );
   if (others.length === 0) return null;
   const all = others.map(({ name }) => name);

@@ -1,6 +1,6 @@
 /** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. */
 import { hasMailRecipients } from '../../shared/mailbox/availability.ts';
-import { isAdmittedMember, type PeerStatus, type PendingMessage } from '../../shared/model.ts';
+import { isActiveMember, type PeerStatus, type PendingMessage } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { foldPending } from '../../shared/view/changes.ts';
 import type { OpenGroup } from './open-group/open-group.ts';
@@ -27,9 +27,7 @@ export interface ReplicationState {
 
 /** Whether any other member could still receive the user's messages. */
 export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
-  const isAwaited = members.some(
-    (one) => one.key !== self && !one.departed && isAdmittedMember(one),
-  );
+  const isAwaited = members.some((one) => one.key !== self && isActiveMember(one));
   const isOut = diverged || members.some((one) => one.key === self && one.removed === true);
   return isAwaited && !isOut;
 }

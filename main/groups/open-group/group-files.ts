@@ -96,7 +96,7 @@ export class GroupFiles implements FileHandlers {
   }
 
   async evictFile({ evenLast, message }: GroupArgs<'evictFile'>): Promise<boolean> {
-    return (await this.#files()).free(message, evenLast);
+    return (await this.#files()).evict(message, evenLast);
   }
 
   /** Asks the other peers whether they have a message's file. Replies reach the renderer as events. */

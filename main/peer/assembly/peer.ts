@@ -12,7 +12,6 @@ import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
-import type { Greetings } from '../replica-host/commands/greetings.ts';
 import { effectiveId, metadataFor } from '../replica-host/folder-metadata.ts';
 import { forkGroup } from '../replica-host/membership/fork.ts';
 import { checkOptions, type PeerOptions } from '../replica-host/peer-options.ts';
@@ -80,11 +79,68 @@ function forkRejected(why: string): PeerError {
 
 export type Peer = Readonly<ReturnType<typeof publicApiOf>>;
 
+type Only<Part extends keyof AssembledPeer, Members extends keyof AssembledPeer[Part]> = Pick<
+  AssembledPeer[Part],
+  Members
+>;
+
+/** The commands, and of the other parts what a host may call. */
+interface PublicParts extends Pick<
+  AssembledPeer,
+  'devices' | 'direct' | 'info' | 'lists' | 'membership' | 'messages' | 'topics'
+> {
+  readonly greetings: Only<'greetings', 'whenStored'>;
+  readonly history: Only<
+    'history',
+    | 'all'
+    | 'entries'
+    | 'find'
+    | 'hasValidSignature'
+    | 'hiderOf'
+    | 'mayStillArrive'
+    | 'packedEntries'
+    | 'pending'
+    | 'roots'
+  >;
+  readonly mailbox: Only<
+    'mailbox',
+    | 'bootstrapRecords'
+    | 'deliveries'
+    | 'finishUploads'
+    | 'flush'
+    | 'isOn'
+    | 'postGreetings'
+    | 'probe'
+    | 'probeFileServers'
+    | 'servers'
+    | 'setHidden'
+    | 'setOptedOut'
+  >;
+  readonly push: Only<
+    'push',
+    'isJoinSubscriptionDue' | 'notifyDirect' | 'publish' | 'revokedInvites'
+  >;
+  readonly notes: AssembledPeer['notes'];
+  readonly files: Only<
+    'files',
+    | 'createTemporaryCopy'
+    | 'evict'
+    | 'findHolders'
+    | 'hasRoom'
+    | 'loaded'
+    | 'markPlayed'
+    | 'read'
+    | 'startImport'
+    | 'stateOf'
+    | 'undelivered'
+    | 'want'
+  >;
+}
+
 function publicApiOf(parts: AssembledPeer) {
-  const greetings: Pick<Greetings, 'whenStored'> = parts.greetings;
-  return {
+  const publicParts: PublicParts = {
     messages: parts.messages,
-    greetings,
+    greetings: parts.greetings,
     lists: parts.lists,
     topics: parts.topics,
     info: parts.info,
@@ -96,6 +152,9 @@ function publicApiOf(parts: AssembledPeer) {
     notes: parts.notes,
     direct: parts.direct,
     files: parts.files,
+  };
+  return {
+    ...publicParts,
 
     /** Sends a frame that is never stored, such as a typing indicator, to one connected peer or to all. */
     sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {

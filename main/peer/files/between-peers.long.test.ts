@@ -215,7 +215,7 @@ describe('a damaged file', () => {
     // Ben's copy stays damaged, because all PART frames are dropped.
     isLost = (_from, { kind }) => kind === 'part';
     harm(pathAt(2));
-    expect(await ada.free(id, false)).toBe(false);
+    expect(await ada.evict(id, false)).toBe(false);
     expect([isWhole(ada, id), isWhole(ben, id)]).toEqual([true, false]);
     expect(ada.stateOf(id)?.holders).toEqual([]);
   });
@@ -324,7 +324,7 @@ describe('holders of a file', () => {
     const { id } = await send(LEARNER, 1_000);
     await arrived(ada, id);
     expect(ada.stateOf(id)?.holders).toEqual([]);
-    expect(await ada.free(id, false)).toBe(false);
+    expect(await ada.evict(id, false)).toBe(false);
   });
 
   test('a file is delivered once another person’s browser has it, and not by the user’s other device', async () => {
@@ -341,7 +341,7 @@ describe('holders of a file', () => {
     const [ada, ben] = [await start(1), await start(2)];
     const { id } = await send(1, 1_000);
     await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toHaveLength(1), patient);
-    await ben.free(id, false);
+    await ben.evict(id, false);
     await vi.waitFor(() => expect(ada.stateOf(id)?.holders).toEqual([]), patient);
   });
 });

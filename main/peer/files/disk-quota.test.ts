@@ -11,7 +11,7 @@ function group(digests: string): QuotaTenant & { digests: string } {
     files() {
       return Promise.resolve(digests.split('').map((digest, i) => ({ digest, usedAt: i })));
     },
-    isKept: (digest) => Promise.resolve(digest === digest.toUpperCase()),
+    mayEvict: (digest) => Promise.resolve(digest === digest.toUpperCase()),
     drop(digest) {
       this.digests = this.digests.replace(digest, '');
       return Promise.resolve();

@@ -25,7 +25,7 @@ export interface QuotaTenant {
   readonly bytes: number;
   readonly files: () => Promise<readonly EvictionCandidate[]>;
   /** Whether enough other peers keep a file for it to be evicted here. */
-  readonly isKept: (digest: string) => Promise<boolean>;
+  readonly mayEvict: (digest: string) => Promise<boolean>;
   readonly drop: (digest: string) => Promise<void>;
 }
 
@@ -113,10 +113,12 @@ export class DiskQuota {
     for (let at = 0; at < old.length; at += ASKED_AT_ONCE) {
       if (size <= this.remainingBytes) return;
       const some = old.slice(at, at + ASKED_AT_ONCE);
-      const areKept = await Promise.all(some.map(({ digest, tenant }) => tenant.isKept(digest)));
+      const areEvictable = await Promise.all(
+        some.map(({ digest, tenant }) => tenant.mayEvict(digest)),
+      );
       for (const [i, { digest, tenant }] of some.entries()) {
         if (size <= this.remainingBytes) return;
-        if (areKept[i] === true) await tenant.drop(digest);
+        if (areEvictable[i] === true) await tenant.drop(digest);
       }
     }
     if (size > this.remainingBytes) this.#stuckUntil = monotonicNow() + STUCK_MS;

@@ -195,9 +195,9 @@ test.each([
   const photo = await photoIn(files);
   for (const author of authors) files.apply(sends(author, author, photo));
   const offered = (await files.files()).map(({ digest }) => digest);
-  const isKept = offered.includes(photo.digest) && (await files.isKept(photo.digest));
-  expect(isKept).toBe(mayGo);
-  expect(await files.free(idOf(1), false)).toBe(!areNewcomers);
+  const mayEvict = offered.includes(photo.digest) && (await files.mayEvict(photo.digest));
+  expect(mayEvict).toBe(mayGo);
+  expect(await files.evict(idOf(1), false)).toBe(!areNewcomers);
   await files.close();
 });
 

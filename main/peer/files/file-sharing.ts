@@ -65,7 +65,7 @@ export interface FileSharingDeps {
   readonly isLearner: (key: PeerKey) => boolean;
   /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. */
   readonly isOwnDevice: (key: PeerKey) => boolean;
-  /** Whether a peer has ever been a voter. Only such peers are trusted to hold a copy. */
+  /** Whether a peer has been a voter for at least `newVoterMs`. Only such peers are trusted to hold a copy. */
   readonly isTrusted: (key: PeerKey) => boolean;
   /** The picture of the group or of a member may have arrived or vanished. */
   readonly onPicture: () => void;
@@ -345,7 +345,7 @@ export class FileSharing implements QuotaTenant {
    * Whether the file may be evicted. A complete file needs enough replicas on other peers. An incomplete one needs none, but
    * must be an automatic download, not one that the user requested.
    */
-  async isKept(digest: string): Promise<boolean> {
+  async mayEvict(digest: string): Promise<boolean> {
     const known = this.#index.files.get(digest);
     if (known === undefined || !this.#isDownloaded(digest)) return known?.isAutoDownload === true;
     const keepers = precedingPeers(digest, known, this.#trusted, this.#deps.self);
@@ -365,7 +365,7 @@ export class FileSharing implements QuotaTenant {
    * Removes the local copy of a message's file until the user requests it again. Unless `evenLast` is set, it refuses
    * and returns false if no trusted, connected peer has the file.
    */
-  async free(message: MessageId, evenLast: boolean): Promise<boolean> {
+  async evict(message: MessageId, evenLast: boolean): Promise<boolean> {
     const digest = this.#index.digestOf(message);
     if (digest === undefined) return true;
     const others = this.#trusted.map(([id]) => id);

@@ -20,8 +20,7 @@ import {
   type PeerError,
   type Rejection,
   type SendOutcome,
-  isAdmittedMember,
-  isCurrentMember,
+  isActiveMember,
 } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
@@ -190,7 +189,7 @@ export class InfoCommands implements GroupInfoHandlers {
     if (established) return false;
     const connected = new Set(online.connected.values());
     return all
-      .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
+      .filter(isActiveMember)
       .filter(
         ({ features, key, learner }) =>
           features === undefined && !learner && directories.mail.deviceOf(key) === null,

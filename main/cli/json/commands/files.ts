@@ -28,7 +28,7 @@ export function jsonFileCommands(): Readonly<Record<string, JsonCommand>> {
       jsonCommand(
         v.object({ message, evenLast: v.optional(v.unknown()) }),
         async ({ evenLast, message }, { events, peer, correlationId }) => {
-          if (await peer.files.free(message, evenLast === true)) return;
+          if (await peer.files.evict(message, evenLast === true)) return;
           events.reject(
             'nobody else who is here has all of that file, or only newcomers',
             correlationId,

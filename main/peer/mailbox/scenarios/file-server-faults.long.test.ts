@@ -88,7 +88,7 @@ test('a recent file that came over a connection can be fetched again by mail', a
   await expectFile(peer, message, FORM);
   await expectMail(host, message, { kind: 'unneeded', receivedBy: { length: 1 } });
   await quit(host);
-  await peer.files.free(message, true);
+  await peer.files.evict(message, true);
   await until(() => expect(peer.files.stateOf(message)?.here).toBe(0));
   peer.files.want(message, true);
   await expectMail(peer, message, { kind: 'not-uploaded' });

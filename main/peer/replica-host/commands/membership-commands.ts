@@ -6,8 +6,8 @@ import {
   type SafetyNumber,
   type InviteTerms,
   type InviteView,
+  isActiveMember,
   isAdmittedMember,
-  isCurrentMember,
   type JoinCode,
   type MemberDevice,
   type PeerError,
@@ -158,7 +158,7 @@ export class MembershipCommands implements MembershipHandlers {
     if (group.isSelf(who)) {
       return badCommand('nobody can remove themselves: leave the group');
     }
-    if (!this.#isMember(who)) return badCommand('there is no such member');
+    if (!this.#hasPerson(who)) return badCommand('there is no such member');
     if (!this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
     const devices = group.roster.devicesOf(who);
     if (core.replica?.canDecideWithout(...devices) !== true) {
@@ -192,7 +192,7 @@ export class MembershipCommands implements MembershipHandlers {
   async setAdmin({ isAdmin, who }: GroupArgs<'setAdmin'>): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
-    if (!this.#isMember(who)) return badCommand('there is no such member');
+    if (!this.#hasPerson(who)) return badCommand('there is no such member');
     if (group.isSelf(who)) {
       return badCommand('only another admin can take that from you');
     }
@@ -220,7 +220,7 @@ export class MembershipCommands implements MembershipHandlers {
     return group.roster.mayRemoveOrDemote(identity.publicKey, who);
   }
 
-  #isMember(who: PersonKey): boolean {
+  #hasPerson(who: PersonKey): boolean {
     return this.#deps.group.roster.hasPersonOf(who);
   }
 
@@ -254,7 +254,7 @@ export class MembershipCommands implements MembershipHandlers {
 
 /** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */
 function peopleIn(members: readonly MemberDevice[], inviter: PersonKey): InvitePeople | null {
-  const persons = personsOf(members).filter((one) => isCurrentMember(one) && isAdmittedMember(one));
+  const persons = personsOf(members).filter(isActiveMember);
   const names = persons
     .filter(({ id, name }) => name !== defaultNameOf(id))
     .toSorted((a, b) => Number(b.key === inviter) - Number(a.key === inviter))

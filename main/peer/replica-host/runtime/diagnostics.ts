@@ -5,8 +5,8 @@
 import { network } from '#platform/network';
 import type { AddressProbeResult, Finding } from '../../../../shared/diagnostics/findings.ts';
 import {
+  isActiveMember,
   isAdmittedMember,
-  isCurrentMember,
   type PeerId,
   type PeerKey,
 } from '../../../../shared/model.ts';
@@ -137,7 +137,7 @@ export class Diagnostics {
     const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     return members
       .filter((member) => member.id !== id && !linked.has(member.id))
-      .filter((member) => isAdmittedMember(member) && isCurrentMember(member))
+      .filter(isActiveMember)
       .filter(({ address }) => address !== '')
       .map(({ address, name }) => ({ who: name, address }));
   }
