@@ -86,7 +86,6 @@ import { SuspendablePeers } from './groups/suspendable-peer.ts';
 import { WindowSession } from './groups/window/window-session.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
 import type { Logger } from './util/logger.ts';
-import { SharedTimer } from './peer/network/shared-timer.ts';
 import { openPeer } from './peer/assembly/peer.ts';
 import { ViewClient } from './peer/view/views.ts';
 import { withTimeout } from './util/with-timeout.ts';
@@ -109,8 +108,6 @@ const builtSite = app.isPackaged
   : process.env['LOCKSTEP_SITE'] || null;
 /** How long the window waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
-/** Polling interval of the status on screen. */
-const STATUS_POLL_MS = 1_000;
 
 let logger: Logger = createLogger({ level: 'info' });
 let logFile: string | null = null;
@@ -366,7 +363,6 @@ function openGroups(
     accountName,
     download: () => site() ?? releases,
     isTile: line.tile !== null,
-    statusPolls: new SharedTimer(STATUS_POLL_MS),
     send: window.emit,
   });
   discovery.applySettings();

@@ -999,34 +999,30 @@ describe('an open group', () => {
 
   test('polls its status while it is selected, since latencies have no event', async () => {
     const ref = await openGroup();
-    const polls = new Set<() => void>();
-    const add = (poll: () => void) => {
-      polls.add(poll);
-      return () => void polls.delete(poll);
-    };
-    windowSession.select(null);
-    windowSession = openSession(manager, store, {
-      user,
-      statusPolls: { add },
-      send: (event) => void sent.push(event),
-    });
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     windowSession.select(ref);
+    const polled = vi.spyOn(manager.get(ref), 'pollStatus');
+    const isPolling = (): boolean => {
+      polled.mockClear();
+      vi.advanceTimersByTime(1_500);
+      return polled.mock.calls.length > 0;
+    };
     const told = () => sent.filter(({ kind }) => kind === 'status-changed');
     await windowSession.getSnapshot({ group: ref });
     sent.length = 0;
-    for (const poll of polls) poll();
+    expect(isPolling()).toBe(true);
     await windowSession.getSnapshot({ group: ref });
     expect(told()).toEqual([]);
     fakePeer.finalEntries = [entryAt(1)];
-    for (const poll of polls) poll();
+    expect(isPolling()).toBe(true);
     expect((await windowSession.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
     expect(told()).toEqual([{ kind: 'status-changed', group: ref, payload: statusAt(1) }]);
     windowSession.setVisible(false);
-    expect(polls.size).toBe(0);
+    expect(isPolling()).toBe(false);
     windowSession.setVisible(true);
-    expect(polls.size).toBe(1);
+    expect(isPolling()).toBe(true);
     windowSession.select(null);
-    expect(polls.size).toBe(0);
+    expect(isPolling()).toBe(false);
   });
 
   test('a leave that times out is abandoned and blocks no other group', async () => {

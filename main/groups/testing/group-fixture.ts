@@ -80,7 +80,6 @@ export function openSession(
     accountName,
     update: () => null,
     prefill: {},
-    statusPolls: { add: () => nothing },
     send: nothing,
     ...given,
   });

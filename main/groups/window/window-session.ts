@@ -14,8 +14,7 @@ import type {
 } from '../../../shared/ipc/contract.ts';
 import type { Answer, Handlers, Args, WINDOW_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
-import { Alarm, wallNow } from '../../util/clock.ts';
-import type { SharedTimer } from '../../peer/network/shared-timer.ts';
+import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
 import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
@@ -30,7 +29,6 @@ import {
   type NearbyOptions,
 } from './nearby-requests.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
-import { StatusPoller } from './status-poller.ts';
 
 export interface WindowSessionDeps extends StartScreenDeps, NearbyOptions {
   /** The available update, if any. */
@@ -43,14 +41,18 @@ export interface WindowSessionDeps extends StartScreenDeps, NearbyOptions {
   readonly download?: () => string | null;
   /** See `AppView.isTile`. */
   readonly isTile?: boolean;
-  /** Ticks when the status panel's latency, phi and lag should be refreshed. */
-  readonly statusPolls: Pick<SharedTimer, 'add'>;
   /** Sends an event to the renderer, if there is one. */
   readonly send: (event: RendererEvent) => void;
 }
 
 /** Card updates are delayed by this long, so that the renderer can mark messages as read first. */
 const CARDS_MS = 100;
+
+/** Polling interval of the status on screen, whose latency, phi and lag change without an event. */
+const POLL_MS = 1_000;
+
+/** Delay between new entries and the next poll. */
+const POLL_SOON_MS = 50;
 
 /** A longer delay would overflow a timer. */
 const ALARM_MAX_MS = 2 ** 30;
@@ -69,7 +71,6 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   readonly startScreen: StartScreen;
   readonly #deps: WindowSessionDeps;
   readonly #events: EventBatcher;
-  readonly #poller: StatusPoller;
   /** Errors that came while their group was not on screen. */
   readonly #unseenErrors = new Map<GroupRef, PeerError>();
   #selected: GroupRef | null;
@@ -80,12 +81,12 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   #lastSent = '';
   #isVisible = true;
   readonly #cardsDue = new Alarm(() => this.#emitAppView());
+  readonly #pollDue = new Alarm(() => this.#pollStatus());
 
   constructor(deps: WindowSessionDeps) {
     const { store, manager, send } = deps;
     this.#deps = deps;
     this.#events = new EventBatcher(send);
-    this.#poller = new StatusPoller(deps.statusPolls, () => this.#pollStatus());
     this.composer = new ComposerState({
       manager,
       store,
@@ -220,7 +221,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     }
     this.#selected = ref;
     this.#invitation = invitation;
-    this.#updatePolling();
+    this.#pollStatus();
     if (ref === null) {
       void this.startScreen.propose();
     } else {
@@ -249,7 +250,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     this.#isVisible = isVisible;
     // Timers stand still in a frozen page, so a mute may have ended meanwhile.
     if (isVisible) this.onGroupsChanged();
-    this.#updatePolling();
+    this.#pollStatus();
   }
 
   /**
@@ -270,7 +271,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     if (group === null || group !== this.#selected) return;
     this.#events.push({ ...event, group });
     if (event.kind === 'phase-changed') this.#events.flush();
-    if (ENTRY_EVENTS.has(event.kind)) this.#poller.pollSoon();
+    if (ENTRY_EVENTS.has(event.kind) && this.#pollDue.isSet) this.#pollDue.within(POLL_SOON_MS);
   }
 
   #isSeen(ref: GroupRef, { code }: PeerError): boolean {
@@ -302,16 +303,18 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     this.#emitAppView();
   }
 
-  /** Polls the selected group's status while the window is visible. */
-  #updatePolling(): void {
-    if (this.#isVisible && this.#selected !== null) this.#poller.start();
-    else this.#poller.stop();
+  beforeShutdown(): undefined {
+    this.#pollDue.clear();
   }
 
+  /** Polls the selected group's status now, and then periodically while the window is visible. */
   #pollStatus(): void {
     const { manager } = this.#deps;
-    if (manager.hasEnded) this.#poller.stop();
-    else if (this.#selected !== null) manager.get(this.#selected)?.pollStatus();
+    this.#pollDue.clear();
+    if (!this.#isVisible || this.#selected === null || manager.hasEnded) return;
+    // On a whole second, to share a wake-up with the groups' timers. The half skips the second for which a timer has fired early.
+    this.#pollDue.set(Math.ceil(monotonicNow() / POLL_MS + 0.5) * POLL_MS);
+    manager.get(this.#selected)?.pollStatus();
   }
 
   /** Updates the cards when the next timed mute ends. Notifications don't depend on this: they read the clock. */

@@ -11,7 +11,6 @@ import {
   type WindowSessionDeps,
 } from '../../../main/groups/window/window-session.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
-import { SharedTimer } from '../../../main/peer/network/shared-timer.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
@@ -45,8 +44,6 @@ import { describeBrowser } from './browser-name.ts';
 const PATIENCE_MS = 1_000;
 /** The other groups open once the page has had its first snapshot, and after this time at the latest; milliseconds. */
 const FIRST_SCREEN_MS = 2_000;
-/** Polling interval of the status on screen. */
-const STATUS_POLL_MS = 1_000;
 
 /** Sending a file may go on, or even begin, while the page is hidden. */
 const FILE_STEPS: ReadonlySet<RequestName> = new Set([
@@ -153,7 +150,6 @@ export class BrowserHost {
       // The page offers updates itself.
       update: () => null,
       accountName: () => '',
-      statusPolls: new SharedTimer(STATUS_POLL_MS),
       send: (event) => {
         if (event.kind === 'app-changed') this.#lastScreen.invalidate();
         post({ kind: 'event', event });
