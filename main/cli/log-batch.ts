@@ -1,21 +1,17 @@
 /** Encodes a running peer's log for the control socket. `export` reads it there, because the peer locks its database. */
 import { deserialize, serialize } from 'node:v8';
 import type { PendingMessage, Seq } from '../../shared/model.ts';
-import { isVoice } from '../../shared/record/attachment.ts';
 import type { List } from '../../shared/record/list.ts';
 import type { Payload } from '../../shared/record/payload.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import type { ControlLogBatch, ControlMessage } from './control-socket.ts';
-
-const NO_PICTURE = new Uint8Array(0);
 
 /** Null while the group is not known. */
 export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch | null> {
   const roots = peer.history.roots();
   if (roots === null) return null;
   const { commit } = peer.status();
-  const pending =
-    from === 1 ? peer.history.pending().map(withoutThumbnail).map(toControlMessage) : [];
+  const pending = from === 1 ? peer.history.pending().map(toControlMessage) : [];
   const entries = await peer.history.packedEntries(from);
   return {
     roots: base64(roots),
@@ -46,21 +42,6 @@ function renamedInList(payload: Payload, from: string, to: string): Payload {
     value,
   ]);
   return { ...payload, list: Object.fromEntries(fields) as List };
-}
-
-/** Drops the thumbnail, which no export shows. A voice message keeps its waveform, because that identifies it as a voice message. */
-function withoutThumbnail(message: PendingMessage): PendingMessage {
-  const { payload } = message;
-  if (payload.kind === 'link-preview')
-    return {
-      ...message,
-      payload: { ...payload, preview: { ...payload.preview, picture: NO_PICTURE } },
-    };
-  if (payload.kind === 'reduced-picture')
-    return { ...message, payload: { ...payload, picture: NO_PICTURE } };
-  if (payload.kind !== 'text' || payload.file === undefined || isVoice(payload.file))
-    return message;
-  return { ...message, payload: { ...payload, file: { ...payload.file, thumbnail: NO_PICTURE } } };
 }
 
 function base64(bytes: Uint8Array): string {
