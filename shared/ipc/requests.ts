@@ -622,22 +622,6 @@ export type HandlersInGroup<Table> = {
   ) => Answer<Name> | Promise<Answer<Name>>;
 };
 
-export type ReachabilityHandlers = HandlersInGroup<typeof REACHABILITY_REQUESTS>;
-export type TurnedAwayHandlers = HandlersInGroup<typeof TURNED_AWAY_REQUESTS>;
-export type GroupHandlers = HandlersInGroup<typeof GROUP_REQUESTS>;
-export type ReadStateHandlers = HandlersInGroup<typeof READ_STATE_REQUESTS>;
-export type OverviewStateHandlers = HandlersInGroup<typeof OVERVIEW_STATE_REQUESTS>;
-export type MailboxHandlers = HandlersInGroup<typeof MAILBOX_REQUESTS>;
-export type MessageHandlers = HandlersInGroup<typeof MESSAGE_REQUESTS>;
-export type ListHandlers = HandlersInGroup<typeof LIST_REQUESTS>;
-export type TopicHandlers = HandlersInGroup<typeof TOPIC_REQUESTS>;
-export type GroupInfoHandlers = HandlersInGroup<typeof GROUP_INFO_REQUESTS>;
-export type MembershipHandlers = HandlersInGroup<typeof MEMBERSHIP_REQUESTS>;
-export type FileHandlers = HandlersInGroup<typeof FILE_REQUESTS>;
-export type InviteHandlers = HandlersInGroup<typeof INVITE_REQUESTS>;
-export type SafetyNumberHandlers = HandlersInGroup<typeof SAFETY_NUMBER_REQUESTS>;
-export type QueryHandlers = HandlersInGroup<typeof QUERY_REQUESTS>;
-
 /** What the preload exposes as `window.lockstep`: one function per request, and an event subscription. */
 export type LockstepBridge = {
   readonly [Name in RequestName]: (args: Args<Name>) => Promise<Answer<Name>>;

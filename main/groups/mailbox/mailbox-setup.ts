@@ -1,7 +1,7 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
 import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Answer, GroupArgs, MailboxHandlers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { RelayProbe, RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
@@ -26,7 +26,7 @@ export interface MailboxSetupDeps {
   readonly logger: Logger;
 }
 
-export class MailboxSetup implements MailboxHandlers {
+export class MailboxSetup {
   readonly #session: SessionContext;
   readonly #deps: MailboxSetupDeps;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */

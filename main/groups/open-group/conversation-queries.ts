@@ -1,6 +1,6 @@
 /** Reads an open group's conversation: rows, details, search results, and the whole of it for an export. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { Answer, GroupArgs, QueryHandlers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { displayNamesOf, windowNamesOf } from '../../../shared/names.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
@@ -22,7 +22,7 @@ export interface ConversationQueriesDeps {
   readonly origin: string;
 }
 
-export class ConversationQueries implements QueryHandlers {
+export class ConversationQueries {
   readonly #deps: ConversationQueriesDeps;
 
   constructor(deps: ConversationQueriesDeps) {

@@ -3,7 +3,7 @@
  * bytes of complete files. It never supplies a path.
  */
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
-import type { Answer, GroupArgs, FileHandlers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -14,7 +14,7 @@ import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.
 import { localised, notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle.ts';
 
-export class GroupFiles implements FileHandlers {
+export class GroupFiles {
   readonly #peer: PeerHandle;
   /** One import at a time: a reloaded renderer does not know about an earlier one. */
   #import: FileImport | null = null;

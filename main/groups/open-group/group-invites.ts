@@ -1,7 +1,7 @@
 /** Makes and lists the invites of an open group, with their links as the user shares them. */
 import { DAY_MS } from '../../../shared/durations.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
-import type { Answer, GroupArgs, InviteHandlers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
@@ -19,7 +19,7 @@ export interface GroupInvitesDeps {
   readonly site: () => string | null;
 }
 
-export class GroupInvites implements InviteHandlers {
+export class GroupInvites {
   readonly #deps: GroupInvitesDeps;
 
   constructor(deps: GroupInvitesDeps) {

@@ -1,5 +1,5 @@
 /** Verification of the members' keys by comparing the group's safety number. */
-import type { Answer, GroupArgs, SafetyNumberHandlers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isAdmittedMember, type PeerKey } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerHandle } from '../peer-handle.ts';
@@ -10,7 +10,7 @@ export interface KeyVerificationDeps {
   readonly saveVerifiedKeys: (keys: readonly PeerKey[]) => void;
 }
 
-export class KeyVerification implements SafetyNumberHandlers {
+export class KeyVerification {
   readonly #deps: KeyVerificationDeps;
 
   constructor(deps: KeyVerificationDeps) {

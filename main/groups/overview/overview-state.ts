@@ -3,7 +3,7 @@
  * store, and no other member learns of them.
  */
 import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
-import type { GroupArgs, OverviewStateHandlers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -11,7 +11,7 @@ import type { GroupSettings } from '../settings-schema.ts';
 import type { GroupChange } from '../settings-store.ts';
 import type { SessionContext } from '../session/session-context.ts';
 
-export class OverviewState implements OverviewStateHandlers {
+export class OverviewState {
   readonly #session: SessionContext;
   readonly #markAllRead: () => void;
 

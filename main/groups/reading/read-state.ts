@@ -2,7 +2,7 @@
  * The user's read state in one group: read positions, the selected topic and muted topics. It is persisted in the
  * settings store, and the conversation counts unread messages from it.
  */
-import type { GroupArgs, ReadStateHandlers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { GroupSettings } from '../settings-schema.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
@@ -24,7 +24,7 @@ function highest<Mark extends Seq | MessageId>(
   return { ...known, ...Object.fromEntries(Object.entries(others).filter(isHigher)) };
 }
 
-export class ReadState implements ReadStateHandlers {
+export class ReadState {
   readonly #session: SessionContext;
   readonly #onRead: () => void;
 

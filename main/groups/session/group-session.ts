@@ -7,7 +7,7 @@ import type {
   GroupSnapshot,
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
-import type { GroupArgs, GroupHandlers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, type PeerError, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -49,7 +49,7 @@ export interface GroupSessionDeps extends SessionContextDeps {
 }
 
 /** A stored group, or one that is being started or joined. */
-export class GroupSession extends SessionContext implements GroupHandlers {
+export class GroupSession extends SessionContext {
   readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
   readonly overview: OverviewState;

@@ -1,12 +1,12 @@
 /** Handles the requests that set from where a group's peer can be reached: the local network or the internet. */
-import type { Answer, GroupArgs, ReachabilityHandlers } from '../../../shared/ipc/requests.ts';
+import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { ok } from '../../../shared/result.ts';
 import { isLoopbackHost } from '../../util/addresses.ts';
 import type { GroupOpener } from '../opening/group-opener.ts';
 import { ALL_INTERFACES } from '../opening/onboarding-defaults.ts';
 import type { SessionContext } from './session-context.ts';
 
-export class ReachabilityRequests implements ReachabilityHandlers {
+export class ReachabilityRequests {
   readonly #session: SessionContext;
   readonly #opener: GroupOpener;
 

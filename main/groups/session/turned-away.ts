@@ -1,10 +1,10 @@
 /** Stores the joining peers that were refused for an expired or used-up invite, so that the group's card can list them. */
 import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
-import type { GroupArgs, TurnedAwayHandlers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import type { SessionContext } from './session-context.ts';
 
-export class TurnedAwayList implements TurnedAwayHandlers {
+export class TurnedAwayList {
   readonly #session: SessionContext;
 
   constructor(session: SessionContext) {

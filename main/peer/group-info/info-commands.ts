@@ -15,7 +15,7 @@ import {
   encodeInfoChange,
   encodePicture,
 } from '../../../shared/group-info/records.ts';
-import type { GroupArgs, GroupInfoHandlers } from '../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import {
   type PeerError,
   type Rejection,
@@ -62,7 +62,7 @@ interface Named {
   readonly name: string;
 }
 
-export class InfoCommands implements GroupInfoHandlers {
+export class InfoCommands {
   readonly #deps: InfoCommandsDeps;
   /**
    * The end of the command queue. Commands run one at a time, because each checks the state that the previous one has left, and

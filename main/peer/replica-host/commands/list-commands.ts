@@ -1,5 +1,4 @@
 /** Commands on existing lists (polls, tasks, queues). */
-import type { ListHandlers } from '../../../../shared/ipc/requests.ts';
 import type { MessageId, SendOutcome } from '../../../../shared/model.ts';
 import {
   type Closing,
@@ -34,7 +33,7 @@ export interface ListCommandsDeps extends Pick<ServiceParts, 'group' | 'history'
 export const NO_LIST = 'that message is no list';
 export const IS_CLOSED = { reason: 'list-closed', message: 'that list is closed' } as const;
 
-export class ListCommands implements ListHandlers {
+export class ListCommands {
   readonly #deps: ListCommandsDeps;
   /** The last option number that this process has assigned in each list. Its record may not be stored yet. */
   readonly #lastOptionNumbers = new Map<MessageId, number>();

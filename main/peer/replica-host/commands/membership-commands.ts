@@ -1,6 +1,6 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
-import type { GroupArgs, MembershipHandlers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../../shared/ipc/requests.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import {
   type SafetyNumber,
@@ -63,7 +63,7 @@ interface Removal {
 }
 
 /** Commands resolve when their record is durable or rejected. */
-export class MembershipCommands implements MembershipHandlers {
+export class MembershipCommands {
   readonly #deps: MembershipCommandsDeps;
 
   constructor(deps: MembershipCommandsDeps) {

@@ -5,7 +5,7 @@
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isFileName } from '../../../../shared/files/names.ts';
-import type { GroupArgs, MessageHandlers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../../shared/ipc/requests.ts';
 import {
   BODY_BYTES_MAX,
   type Hiding,
@@ -88,7 +88,7 @@ const IS_DELETED = { reason: 'message-deleted', message: 'that message is delete
 type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
 
 /** Commands resolve when their record is durable or rejected. */
-export class MessageCommands implements MessageHandlers {
+export class MessageCommands {
   readonly #deps: MessageCommandsDeps;
 
   constructor(deps: MessageCommandsDeps) {

@@ -1,5 +1,5 @@
 /** The user's topic commands: open, rename and close a topic, file a message under one, and move a message. */
-import type { GroupArgs, TopicHandlers } from '../../../../shared/ipc/requests.ts';
+import type { GroupArgs } from '../../../../shared/ipc/requests.ts';
 import type {
   MessageId,
   PeerError,
@@ -45,7 +45,7 @@ const NAME_TAKEN: Rejection = {
 };
 const CLOSED: Rejection = { message: 'that topic is closed', reason: 'topic-closed' };
 
-export class TopicCommands implements TopicHandlers {
+export class TopicCommands {
   readonly #deps: TopicCommandsDeps;
   /** Topics whose opening records are not durable yet. */
   readonly #opening = new Map<TopicId, Promise<SendOutcome>>();
