@@ -314,6 +314,7 @@ function openGroups(
     logger,
     isWanted: () => store.settings().nearby,
     startsLate: hasFirewallPrompt(),
+    nameOf: (group) => manager.get(group)?.card().name,
     inviteTo: async (group) =>
       (await manager.get(group)?.open?.invites.makeSingleUseLink()) ?? null,
     asked: (group, name) =>

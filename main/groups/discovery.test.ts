@@ -15,7 +15,7 @@ vi.mock('../platform/mdns/discovery.ts', () => ({
 function discovery(startsLate: boolean): AppDiscovery {
   opened.mockClear();
   const nothing = (): undefined => undefined;
-  const around = { asked: nothing, invited: nothing, changed: nothing };
+  const around = { nameOf: nothing, asked: nothing, invited: nothing, changed: nothing };
   const logger = createLogger({ level: 'silent' });
   const inviteTo = (): Promise<null> => Promise.resolve(null);
   const made = new AppDiscovery({ ...around, logger, startsLate, inviteTo, isWanted: () => true });
@@ -27,7 +27,7 @@ test('on systems with a firewall prompt, discovery starts only when it is needed
   const first = discovery(true);
   expect(first.view().search).toBe('possible');
   expect(opened).not.toHaveBeenCalled();
-  first.search();
+  first.searchNearby();
   expect(first.view().search).toBe('running');
   expect(opened).toHaveBeenCalledTimes(1);
 

@@ -5,6 +5,7 @@
 import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../shared/ipc/contract.ts';
+import type { Args } from '../../shared/ipc/requests.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { wallNow } from '../util/clock.ts';
 import type { Logger } from '../util/logger.ts';
@@ -34,6 +35,8 @@ interface AppDiscoveryDeps {
    * evident reason.
    */
   readonly startsLate: boolean;
+  /** A group's name; undefined if the user is not in it. */
+  readonly nameOf: (ref: GroupRef) => string | undefined;
   /** Creates a single-use invite link; null if that is not possible now. */
   readonly inviteTo: (ref: GroupRef) => Promise<string | null>;
   /** An invite request under this name has arrived. */
@@ -101,10 +104,11 @@ export class AppDiscovery {
   }
 
   /** Looks for visible groups from now on. */
-  search(): void {
+  searchNearby(): null {
     this.#isSearching = true;
     this.#begin();
     this.#deps.changed();
+    return null;
   }
 
   #begin(): void {
@@ -139,17 +143,24 @@ export class AppDiscovery {
     };
   }
 
+  async advertiseNearby({ group, isOn }: Args<'advertiseNearby'>): Promise<null> {
+    if (isOn) await this.#show(group);
+    else this.#hide(group);
+    return null;
+  }
+
   /** Announces the group's name for {@link VISIBLE_MS}, and takes invite requests meanwhile. */
-  async show(ref: GroupRef, name: string): Promise<void> {
+  async #show(ref: GroupRef): Promise<void> {
     const nearby = this.#nearby;
-    if (nearby === null || this.#visible.has(ref)) return;
+    const name = this.#deps.nameOf(ref);
+    if (nearby === null || name === undefined || this.#visible.has(ref)) return;
     const hide = await nearby.show(name, (asker) => this.#decide(ref, asker));
     // A double click, or discovery was turned off meanwhile.
     if (this.#nearby !== nearby || this.#visible.has(ref)) {
       hide();
       return;
     }
-    const timer = runtime.unref(setTimeout(() => this.hide(ref), VISIBLE_MS));
+    const timer = runtime.unref(setTimeout(() => this.#hide(ref), VISIBLE_MS));
     this.#visible.set(ref, {
       until: wallNow() + VISIBLE_MS,
       hide: () => {
@@ -160,7 +171,7 @@ export class AppDiscovery {
     this.#deps.changed();
   }
 
-  hide(ref: GroupRef): void {
+  #hide(ref: GroupRef): void {
     this.#visible.get(ref)?.hide();
     this.#visible.delete(ref);
     this.#deps.changed();
@@ -168,12 +179,13 @@ export class AppDiscovery {
 
   /** Called at shutdown, and when discovery is turned off. */
   hideAll(): void {
-    for (const ref of this.#visible.keys()) this.hide(ref);
+    for (const ref of this.#visible.keys()) this.#hide(ref);
   }
 
   /** Accepts or refuses a pending invite request. */
-  answer(id: number, isAccepted: boolean): void {
-    this.#inviteRequests.find((each) => each.id === id)?.answer(isAccepted);
+  answerInviteRequest({ asker, isAccepted }: Args<'answerInviteRequest'>): null {
+    this.#inviteRequests.find(({ id }) => id === asker)?.answer(isAccepted);
+    return null;
   }
 
   async #decide(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
@@ -195,9 +207,14 @@ export class AppDiscovery {
     return isAccepted ? this.#deps.inviteTo(ref) : null;
   }
 
-  /** Sends an invite request to a visible group. Its progress appears in {@link view}. */
-  async ask(id: string, name: string): Promise<void> {
-    this.cancelRequest();
+  /** Replaces this user's invite request with one to a visible group, or with none. Its progress appears in {@link view}. */
+  askToJoinNearby({ id, name }: Args<'askToJoinNearby'>): null {
+    this.#cancelRequest();
+    if (id !== null) void this.#ask(id, name);
+    return null;
+  }
+
+  async #ask(id: string, name: string): Promise<void> {
     const { signal } = this.#abort;
     const ref = this.#nearby?.groups().find((each) => each.id === id);
     if (ref === undefined) return;
@@ -211,7 +228,7 @@ export class AppDiscovery {
     const answer = await network.askToJoin(ref.place, name, { shown, signal });
     if (signal.aborted) return;
     if (answer.ok) {
-      this.cancelRequest();
+      this.#cancelRequest();
       this.#deps.invited(answer.value, name);
     } else {
       if (answer.error === 'no-answer') this.#nearby?.forget(id);
@@ -220,7 +237,7 @@ export class AppDiscovery {
   }
 
   /** Cancels this user's invite request. */
-  cancelRequest(): void {
+  #cancelRequest(): void {
     this.#abort.abort();
     this.#abort = new AbortController();
     this.#ownRequest = null;

@@ -484,7 +484,7 @@ export const START_SCREEN_REQUESTS = {
   readInvite: ask({ link }, formOutcome<InviteLinkInfo>),
 };
 
-/** Groups on the local network; handled by main/groups/window/nearby-requests.ts. */
+/** Groups on the local network; handled by main/groups/discovery.ts. */
 export const NEARBY_REQUESTS = {
   /** Starts or stops advertising the group on the local network for a limited time, so that others can ask to join. */
   advertiseNearby: inGroup({ isOn: v.boolean() }, done),

@@ -69,12 +69,16 @@ export function openSession(
   store: SettingsStore,
   given: Partial<WindowSessionDeps> & Pick<WindowSessionDeps, 'user'>,
 ): WindowSession {
-  const asking = { answer: nothing, ask: later, cancelRequest: nothing, search: nothing };
-  const discovery = { ...asking, hide: nothing, show: later };
   return new WindowSession({
     manager,
     store,
-    discovery: { ...discovery, view: () => NOBODY_NEARBY },
+    discovery: {
+      view: () => NOBODY_NEARBY,
+      advertiseNearby: () => null,
+      answerInviteRequest: () => null,
+      askToJoinNearby: () => null,
+      searchNearby: () => null,
+    },
     region: 'en-GB',
     version: '0.0.0',
     accountName,

@@ -12,9 +12,16 @@ import type {
   GroupSnapshot,
   RendererEvent,
 } from '../../../shared/ipc/contract.ts';
-import type { Answer, Handlers, Args, WINDOW_REQUESTS } from '../../../shared/ipc/requests.ts';
+import type {
+  Answer,
+  Handlers,
+  Args,
+  NEARBY_REQUESTS,
+  WINDOW_REQUESTS,
+} from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
+import type { AppDiscovery } from '../discovery.ts';
 import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
 import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
@@ -23,14 +30,10 @@ import { MessageListings } from '../overview/message-listings.ts';
 import { ComposerState } from './composer-state.ts';
 import { warningText } from '../error-text.ts';
 import { EventBatcher } from './event-batcher.ts';
-import {
-  createNearbyHandlers,
-  type NearbyHandlers,
-  type NearbyOptions,
-} from './nearby-requests.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 
-export interface WindowSessionDeps extends StartScreenDeps, NearbyOptions {
+export interface WindowSessionDeps extends StartScreenDeps {
+  readonly discovery: Handlers<typeof NEARBY_REQUESTS> & Pick<AppDiscovery, 'view'>;
   /** The available update, if any. */
   readonly update: () => AvailableUpdate | null;
   /** The locale of the system's regional settings. */
@@ -67,7 +70,7 @@ const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
 export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupListener {
   readonly composer: ComposerState;
   readonly listings: MessageListings;
-  readonly nearby: NearbyHandlers;
+  readonly nearby: Handlers<typeof NEARBY_REQUESTS>;
   readonly startScreen: StartScreen;
   readonly #deps: WindowSessionDeps;
   readonly #events: EventBatcher;
@@ -101,7 +104,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       store,
       onOutdated: () => this.onGroupsChanged(),
     });
-    this.nearby = createNearbyHandlers(deps);
+    this.nearby = deps.discovery;
     this.startScreen = new StartScreen(deps, this);
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     manager.subscribe(this);

@@ -59,12 +59,10 @@ const nothing = (): void => undefined;
 /** A page can neither send nor receive mDNS. */
 const NO_DISCOVERY = {
   view: () => NOBODY_NEARBY,
-  ask: () => Promise.resolve(),
-  show: () => Promise.resolve(),
-  answer: nothing,
-  cancelRequest: nothing,
-  hide: nothing,
-  search: nothing,
+  advertiseNearby: () => null,
+  answerInviteRequest: () => null,
+  askToJoinNearby: () => null,
+  searchNearby: () => null,
 };
 
 export class BrowserHost {
