@@ -178,7 +178,7 @@ export class GroupManager {
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
     const isFor = ({ group, ref }: GroupSettings): boolean =>
-      group === id || this.get(ref)?.groupId === id;
+      group === id || this.get(ref)?.lastStatus?.groupId === id;
     const known = this.#deps.store
       .groups()
       .filter(isFor)

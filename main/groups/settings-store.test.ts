@@ -88,7 +88,7 @@ test('updates to a group survive a restart, and a crash loses only the newest', 
   groups.updateGroupLater('a', { readTo: 7, title: 'Ben and Cleo' });
   expect(openSettingsStore(root, logger).group('a')).toEqual(record('a', 1));
   groups.updateGroupNow('a', { diverged: true });
-  groups.setMute('a', { notificationLevel: 'off' });
+  groups.updateGroupNow('a', { notificationLevel: 'off' });
   const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, notificationLevel: 'off' };
   expect(openSettingsStore(root, logger).group('a')).toEqual({ ...record('a', 1), ...known });
 });

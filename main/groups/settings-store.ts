@@ -4,10 +4,9 @@
  */
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
-import type { DraftTarget, GroupRef, Settings, InviteReach } from '../../shared/ipc/contract.ts';
+import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
 import type { TopicId } from '../../shared/model.ts';
-import type { StoredMute } from '../../shared/mute.ts';
 import { isDeepEqual } from '../util/deep-equal.ts';
 import type { Logger } from '../util/logger.ts';
 import { Alarm } from '../util/clock.ts';
@@ -165,11 +164,6 @@ export class SettingsStore {
     if (known !== null) this.rememberGroup({ ...known, ...change });
   }
 
-  /** Replaces a group's level and its timed mute. Writes synchronously. */
-  setMute(ref: GroupRef, { notificationLevel, mutedUntil }: StoredMute): void {
-    this.updateGroupNow(ref, { notificationLevel, mutedUntil });
-  }
-
   /** The saved messages of all groups, in the order of saving. */
   bookmarks(): readonly Bookmark[] {
     return this.#content.bookmarks ?? [];
@@ -183,11 +177,6 @@ export class SettingsStore {
   muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
     const others = this.group(ref)?.muted?.filter((id) => id !== topic) ?? [];
     this.updateGroupNow(ref, { muted: isMuted ? [...others, topic] : others });
-  }
-
-  /** Stores where a group's invitees are. */
-  setInviteReach(ref: GroupRef, reach: InviteReach): void {
-    this.updateGroupNow(ref, { inviteReach: reach });
   }
 
   saveSettings(settings: Settings): void {

@@ -3,9 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { desktopEntry, loginItem, renewStartAtLogin } from './start-at-login.ts';
+import { desktopEntry, renewStartAtLogin } from './start-at-login.ts';
 
-vi.mock('electron', () => ({ app: { isPackaged: true } }));
+const app = vi.hoisted(() => ({
+  isPackaged: true,
+  getLoginItemSettings: () => ({ executableWillLaunchAtLogin: true }),
+  setLoginItemSettings: vi.fn<(settings: object) => void>(),
+}));
+
+vi.mock('electron', () => ({ app }));
 
 test.each([
   ['/usr/bin/lockstep', '"/usr/bin/lockstep"'],
@@ -17,9 +23,10 @@ test.each([
 });
 
 test('the Windows login item uses the same data folder', () => {
-  const command = ['C:\\Lockstep.exe', '--data', 'D:\\', '--hidden'];
-  expect(loginItem(command)).toEqual({
-    path: 'C:\\Lockstep.exe',
+  renewStartAtLogin(['--data', 'D:\\'], createLogger({ level: 'silent' }), 'win32');
+  expect(app.setLoginItemSettings).toHaveBeenCalledWith({
+    openAtLogin: true,
+    path: process.execPath,
     args: ['--data', 'D:\\', '--hidden'],
   });
 });

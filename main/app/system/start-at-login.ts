@@ -17,7 +17,9 @@ const withoutWindow = '--hidden';
 export function startAtLogin(isOn: boolean, extraArgs: readonly string[], logger: Logger): void {
   const command = commandWith(extraArgs);
   if (process.platform !== 'linux') {
-    app.setLoginItemSettings({ openAtLogin: isOn, ...loginItem(command) });
+    // On Windows, Electron quotes each argument. macOS starts the app without arguments.
+    const [path = '', ...args] = command;
+    app.setLoginItemSettings({ openAtLogin: isOn, path, args });
     return;
   }
   changeEntry(logger, (file) => {
@@ -41,7 +43,8 @@ export function renewStartAtLogin(
 ): void {
   const command = commandWith(extraArgs);
   if (platform === 'win32' && app.getLoginItemSettings().executableWillLaunchAtLogin) {
-    app.setLoginItemSettings({ openAtLogin: true, ...loginItem(command) });
+    const [path = '', ...args] = command;
+    app.setLoginItemSettings({ openAtLogin: true, path, args });
   }
   if (platform !== 'linux') return;
   changeEntry(logger, (file) => {
@@ -73,14 +76,6 @@ function changeEntry(logger: Logger, change: (file: string) => void): void {
 export function isStartedAtLogin({ hidden }: Pick<AppCommandLine, 'hidden'>): boolean {
   if (process.platform !== 'darwin') return hidden;
   return hidden || app.getLoginItemSettings().wasOpenedAtLogin;
-}
-
-/** A Windows login item; Electron quotes each argument. macOS starts the app without arguments. */
-export function loginItem([path = '', ...args]: readonly string[]): {
-  readonly path: string;
-  readonly args: string[];
-} {
-  return { path, args };
 }
 
 /** The content of the autostart `.desktop` file for this command. */

@@ -53,7 +53,7 @@ const stateSchema = v.object({
   retired: v.array(v.string()),
   /** By `GroupRef`. */
   groups: v.record(v.string(), groupStateSchema),
-  /** See {@link DeviceStore.groupsToJoin}. */
+  /** The offers of groups that this device has yet to join, by group id. */
   arrivals: v.record(v.string(), groupOfferSchema),
   /** The keys of the newest invites that were used or declined. A redelivered note must not cause a second join. */
   spent: v.array(v.string()),
@@ -109,11 +109,6 @@ export class DeviceStore extends JsonDocument<DeviceState> {
 
   get state(): DeviceState {
     return this.data;
-  }
-
-  /** The offers of groups that this device has yet to join, by group id. */
-  get groupsToJoin(): DeviceState['arrivals'] {
-    return this.data.arrivals;
   }
 
   /** Replaces the state in place, and returns the previous one. */

@@ -15,11 +15,11 @@ const SPENT_MAX = 1_000;
 
 /** A newer offer replaces an older one, and is used if a join with the older one is refused. */
 export function addOffers(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
-  const { groupsToJoin, state } = deps.deviceStore;
+  const { state } = deps.deviceStore;
   for (const offer of offers) {
     const link = parseDeviceLink(offer.invite);
     if (link.ok && !state.spent.includes(link.value.ticket.invite.key))
-      groupsToJoin[offer.group] = offer;
+      state.arrivals[offer.group] = offer;
   }
 }
 
@@ -35,13 +35,13 @@ export function addOffersAllowingReuse(deps: DeviceDeps, offers: readonly GroupO
 /** Takes each offer one step further. */
 export async function advanceOffers(deps: DeviceDeps, all: readonly Membership[]): Promise<void> {
   const { deviceStore } = deps;
-  for (const offer of Object.values(deviceStore.groupsToJoin)) {
+  for (const offer of Object.values(deviceStore.state.arrivals)) {
     const link = parseDeviceLink(offer.invite);
     const here = all.filter(({ stored }) => stored.group === offer.group);
     if (link.ok && !(await advance(deps, offer, link.value, here))) continue;
     if (link.ok) spend(deps, link.value);
-    if (deviceStore.groupsToJoin[offer.group] === offer)
-      delete deviceStore.groupsToJoin[offer.group];
+    if (deviceStore.state.arrivals[offer.group] === offer)
+      delete deviceStore.state.arrivals[offer.group];
     deviceStore.save();
   }
 }

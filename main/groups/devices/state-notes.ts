@@ -131,7 +131,7 @@ export function adoptMarksAndChoices(
   state.choices = mergeChoices(before, choices);
   state.told.choices = mergeChoices(state.told.choices, choices);
   const { mute, topics } = state.choices;
-  if (mute !== undefined && mute !== before.mute) store.setMute(ref, storedMuteOf(mute));
+  if (mute !== undefined && mute !== before.mute) store.updateGroupNow(ref, storedMuteOf(mute));
   for (const [topic, { isMuted }] of Object.entries(topics)) {
     if (isMuted !== (before.topics[topic]?.isMuted ?? false)) store.muteTopic(ref, topic, isMuted);
   }

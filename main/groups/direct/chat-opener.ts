@@ -44,7 +44,7 @@ export async function createDirectChat(
     return notReady(t.errors.notOpen);
   }
   const inviteReach = settings.group(via.session.ref)?.inviteReach;
-  if (inviteReach !== undefined) settings.setInviteReach(ref, inviteReach);
+  if (inviteReach !== undefined) settings.updateGroupNow(ref, { inviteReach });
   // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
   settings.updateGroupLater(ref, { isMailboxDecided: true });
   return ok(chat);

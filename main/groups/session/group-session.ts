@@ -168,11 +168,6 @@ export class GroupSession extends SessionContext {
     };
   }
 
-  /** The group's id in its invites, hex; null while it is not known. */
-  get groupId(): string | null {
-    return this.lastStatus?.groupId ?? null;
-  }
-
   forkGroup({ how }: GroupArgs<'forkGroup'>): Promise<Result<null, FormError>> {
     return this.opener.fork(how);
   }
@@ -182,7 +177,7 @@ export class GroupSession extends SessionContext {
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.store.setMute(this.ref, { notificationLevel, mutedUntil });
+    this.store.updateGroupNow(this.ref, { notificationLevel, mutedUntil });
     this.onCardChanged();
     return null;
   }

@@ -25,7 +25,7 @@ export class ReachabilityRequests {
       opened = await this.listenOnAllInterfaces();
     }
     if (opened.ok) {
-      store.setInviteReach(ref, reach);
+      store.updateGroupNow(ref, { inviteReach: reach });
       onCardChanged();
     }
     return opened;
