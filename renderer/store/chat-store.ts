@@ -23,7 +23,7 @@ import { messageById, rowIndexOf } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
-import { DraftAttachments } from './files/draft-attachments.ts';
+import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
 import { reportReadPosition, reportReadUpTo } from './read-position.ts';
 import { applyEvent, type ChatEvent, INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
@@ -61,7 +61,7 @@ export function createChatStore(
   const stopReadReports = reportReadPosition(requests, store);
   const draft = createDraftSaver(requests, store);
   const files = new DraftAttachments({ requests, store, apply });
-  const fileActions = files.actions;
+  const fileActions: DraftAttachmentActions = files;
   const changes = createActions(requests, store, apply);
   const actions: Omit<ChatActions, 'run'> = {
     ...requests,

@@ -60,33 +60,8 @@ interface Caption {
   readonly topic?: TopicId;
 }
 
-export interface DraftAttachmentActions {
-  /**
-   * Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isConfirmed`.
-   */
-  readonly attachFiles: (files: readonly File[], group?: GroupRef, isConfirmed?: boolean) => void;
-  /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
-  readonly keepUnchanged: (isUnchanged: boolean) => void;
-  /** Attaches a recording to its group's draft, for playback and sending. */
-  readonly keepRecording: (recorded: VoiceRecording) => void;
-  /** Sets the discarded recording that can be restored; null clears it. */
-  readonly setDiscardedRecording: (recorded: VoiceRecording | null) => void;
-  /** Resolves when all draft attachments are persisted. */
-  readonly untilFilesStored: () => Promise<void>;
-  /** Sends a recording as a message of its own. */
-  readonly sendRecording: (recorded: VoiceRecording & Pick<Caption, 'replyTo'>) => Promise<void>;
-  /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
-  readonly sendAlone: (file: File) => Promise<void>;
-  /** Removes an attachment, even during its upload. */
-  readonly detachFile: (id: number) => void;
-  /**
-   * Sends all of the draft's attachments, the first with the text. Returns the text if it was not sent, else an empty
-   * string.
-   */
-  readonly sendFiles: (words: Caption) => Promise<string>;
-  /** Shows a notice above the conversation. */
-  readonly report: (message: string) => void;
-}
+/** The arrow members, which the store spreads into its actions. */
+export type DraftAttachmentActions = Omit<DraftAttachments, 'start'>;
 
 export interface DraftAttachmentsOptions {
   readonly requests: IpcRequests;
@@ -132,27 +107,19 @@ export class DraftAttachments {
     };
   }
 
-  get actions(): DraftAttachmentActions {
-    return {
-      attachFiles: (files, group, isConfirmed = false) =>
-        this.#attachAll(files, group, isConfirmed),
-      keepUnchanged: (isUnchanged) => this.#keepUnchanged(isUnchanged),
-      keepRecording: (recorded) => void this.#keepRecording(recorded),
-      setDiscardedRecording: (recorded) => this.#apply({ kind: 'fields-set', discarded: recorded }),
-      untilFilesStored: () => this.#stored.untilStored(),
-      sendRecording: (recorded) => this.#sendRecording(recorded),
-      sendAlone: (file) => this.#sendAlone(file),
-      detachFile: (id) => this.#discard(id),
-      sendFiles: (words) => this.#send(words),
-      report: (message) => this.#report(message),
-    };
-  }
+  /** Resolves when all draft attachments are persisted. */
+  readonly untilFilesStored = (): Promise<void> => this.#stored.untilStored();
 
-  #attachAll(all: readonly File[], wanted: GroupRef | undefined, isConfirmed: boolean): void {
+  /** Sets the discarded recording that can be restored; null clears it. */
+  readonly setDiscardedRecording = (discarded: VoiceRecording | null): void =>
+    this.#apply({ kind: 'fields-set', discarded });
+
+  /** Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isConfirmed`. */
+  readonly attachFiles = (all: readonly File[], wanted?: GroupRef, isConfirmed = false): void => {
     const group = wanted ?? this.#store.getState().app.selected;
     if (group === null) return;
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
-    if (files.length < all.length) this.#report(t.files.tooLarge);
+    if (files.length < all.length) this.report(t.files.tooLarge);
     if (files.length > MANY_ATTACHMENTS && !isConfirmed) {
       this.#apply({ kind: 'fields-set', dialog: { kind: 'many-files', files, to: group } });
       return;
@@ -162,7 +129,7 @@ export class DraftAttachments {
     this.#reducing = Promise.all([this.#reducing, this.#probeQueue]).then(() =>
       this.#reduceAhead(scope),
     );
-  }
+  };
 
   /** Makes the reduced pictures while the user writes the caption, as they are the slowest part of sending. */
   async #reduceAhead(scope: DraftScope): Promise<void> {
@@ -215,49 +182,55 @@ export class DraftAttachments {
     return { ...this.#attach(scope, file, Promise.resolve(facts)), facts, isRecording: true };
   }
 
-  #keepRecording(sound: VoiceRecording): DraftAttachment {
+  /** Attaches a recording to its group's draft, for playback and sending. */
+  readonly keepRecording = (sound: VoiceRecording): DraftAttachment => {
     const recorded = this.#recording(sound);
     this.#add([recorded]);
     return recorded;
-  }
+  };
 
-  async #sendRecording({
+  /** Sends a recording as a message of its own. */
+  readonly sendRecording = async ({
     replyTo,
     ...recorded
-  }: VoiceRecording & Pick<Caption, 'replyTo'>): Promise<void> {
-    await this.#enqueueUpload(recorded, [this.#keepRecording(recorded)], { text: '', replyTo });
-  }
+  }: VoiceRecording & Pick<Caption, 'replyTo'>): Promise<void> => {
+    await this.#enqueueUpload(recorded, [this.keepRecording(recorded)], { text: '', replyTo });
+  };
 
-  async #sendAlone(file: File): Promise<void> {
+  /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
+  readonly sendAlone = async (file: File): Promise<void> => {
     const state = this.#store.getState();
     if (state.app.selected === null) return;
     const scope = draftScopeIn(state, state.app.selected);
     const attached = this.#attach(scope, file, this.#probe(file));
     this.#add([attached]);
     await this.#enqueueUpload(scope, [attached], { text: '', replyTo: null });
-  }
+  };
 
-  #keepUnchanged(isUnchanged: boolean): void {
+  /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
+  readonly keepUnchanged = (isUnchanged: boolean): void => {
     const state = this.#store.getState();
     this.#change((file) =>
       isDraftShown(state, file) && file.taken === null ? { ...file, isUnchanged } : file,
     );
-  }
+  };
 
-  #discard(id: number): void {
+  /** Removes an attachment, even during its upload. */
+  readonly detachFile = (id: number): void => {
     const own = this.#store.getState().draftAttachments.find((file) => file.id === id);
     this.#detach(id);
     if (own?.isRecording !== true || own.facts === null) return;
     const { facts, file, group, topic } = own;
     this.#apply({ kind: 'fields-set', discarded: { facts, file, group, topic } });
-  }
+  };
 
   #detach(id: number): void {
     this.#facts.delete(id);
     this.#change((file) => (file.id === id ? null : file));
   }
 
-  #send(words: Caption): Promise<string> {
+  /** Sends all of the draft's attachments, the first with the text. Returns the text if it was not sent, else an empty string. */
+  readonly sendFiles = (words: Caption): Promise<string> => {
     const state = this.#store.getState();
     const group = state.app.selected;
     if (group === null) return Promise.resolve(words.text);
@@ -265,7 +238,7 @@ export class DraftAttachments {
       (file) => isDraftShown(state, file) && file.taken === null,
     );
     return this.#enqueueUpload(draftScopeIn(state, group), files, words);
-  }
+  };
 
   #enqueueUpload(
     scope: DraftScope,
@@ -291,9 +264,10 @@ export class DraftAttachments {
     return sent.finally(stop);
   }
 
-  #report(message: string): void {
+  /** Shows a notice above the conversation. */
+  readonly report = (message: string): void => {
     this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
-  }
+  };
 
   #attach(scope: DraftScope, file: File, facts: Promise<AttachmentMetadata>): DraftAttachment {
     this.#last += 1;
@@ -334,7 +308,7 @@ export class DraftAttachments {
       });
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
-        this.#report(typeof sent === 'string' ? sent : sent.error.message);
+        this.report(typeof sent === 'string' ? sent : sent.error.message);
         for (const { id } of files) this.#put(id, { taken: null, caption: '' });
         return left.text;
       }
@@ -344,7 +318,7 @@ export class DraftAttachments {
     }
     if (left.text === '') return '';
     const outcome = await this.#requests.sendText({ group, ...left });
-    if (!outcome.ok) this.#report(outcome.error.message);
+    if (!outcome.ok) this.report(outcome.error.message);
     return outcome.ok ? '' : left.text;
   }
 
