@@ -68,7 +68,7 @@ export function createChatStore(
     ...changes,
     forwardMessage: createForwarding(requests, store, changes.openDialog),
     ...createNavigation(bridge, store, apply),
-    ...createSelectionActions(requests, store, apply, fileActions.report),
+    ...createSelectionActions(store, apply, fileActions.report),
     ...fileActions,
     ...createAttachmentActions(requests, store, fileActions.report),
     pinMessage: async (args) => {

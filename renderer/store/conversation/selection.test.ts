@@ -66,7 +66,7 @@ test('a range includes all messages in between, but no system notes', async () =
   expect(chosen()).toEqual(['m17', 'm18', 'm19', 'm21', 'm22']);
 });
 
-test('a range over unloaded rows loads them', async () => {
+test('a range is refused if it exceeds the limit or has unloaded rows', async () => {
   chat.actions.showRange(1, 100);
   await settled();
   chat.actions.beginSelection('m95');
@@ -76,7 +76,10 @@ test('a range over unloaded rows loads them', async () => {
   // The range exceeds the limit: the user gets a notice, and the selection is unchanged.
   expect(chosen()).toEqual(['m95']);
   expect(chat.store.getState().notice?.message).toContain(String(SELECTION_MAX));
-  chat.actions.showRange(201, 300);
+  chat.actions.showRange(101, 300);
+  await settled();
+  await choose(301, true);
+  expect(chosen()).toEqual(['m95']);
   await choose(201, true);
   expect(chosen()).toHaveLength(96);
 });

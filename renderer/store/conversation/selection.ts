@@ -6,17 +6,12 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatEvent } from '../reducer.ts';
-import type { IpcRequests } from '../requests.ts';
 import type { ChatState, MessageSelection } from '../chat-state.ts';
-import { topicFilterOf } from './conversation.ts';
 import { messageById, rowIndexOf } from './references.ts';
 import { isText, rowsBetween, type TextRow } from './rows.ts';
 
 /** Selection limit, since each message is forwarded or deleted with its own request. */
 export const SELECTION_MAX = 100;
-
-/** Maximum number of rows per request. */
-const ROWS_MAX = 500;
 
 export interface SelectionActions {
   /** Enters selection mode, with this message selected unless it is null. */
@@ -41,7 +36,6 @@ export function selectedMessages(state: ChatState): readonly TextRow[] {
 
 /** `report` shows an error to the user. */
 export function createSelectionActions(
-  { loadRows }: Pick<IpcRequests, 'loadRows'>,
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
   report: (message: string) => void,
@@ -57,9 +51,8 @@ export function createSelectionActions(
     else change({ messages: all, last });
   }
 
-  /** Evicted rows in the range are loaded first. */
-  async function addRange(first: MessageId, last: MessageId): Promise<void> {
-    const { selection, conversation, referenced } = store.getState();
+  function addRange(first: MessageId, last: MessageId): void {
+    const { conversation, referenced } = store.getState();
     const rowIndexes = [first, last].map(
       (id) => rowIndexOf(conversation, id) ?? referenced.get(id)?.rowIndex ?? 0,
     );
@@ -68,22 +61,12 @@ export function createSelectionActions(
       add([last], last);
       return;
     }
-    if (to - from >= ROWS_MAX) {
-      reportLimit();
-      return;
-    }
-    if (rowsBetween(conversation, { from, to }) === null) {
-      apply({
-        kind: 'rows-loaded',
-        rows: await loadRows({ from, limit: to - from + 1, ...topicFilterOf(conversation) }),
-      });
-      if (store.getState().selection !== selection) return;
-    }
-    const rows = rowsBetween(store.getState().conversation, { from, to }) ?? [];
-    add(
-      rows.filter(isText).map(({ id }) => id),
-      last,
-    );
+    const ids = rowsBetween(conversation, { from, to })
+      ?.filter(isText)
+      .map(({ id }) => id);
+    // The list loads the rows around both ends, so a range with unloaded rows is nearly always too long.
+    if (ids === undefined) reportLimit();
+    else add(ids, last);
   }
 
   return {
@@ -93,7 +76,7 @@ export function createSelectionActions(
       const { selection } = store.getState();
       if (selection === null) return;
       const { last, messages } = selection;
-      if (isRange && last !== null) void addRange(last, message);
+      if (isRange && last !== null) addRange(last, message);
       else if (messages.has(message)) {
         change({ messages: new Set([...messages].filter((id) => id !== message)), last: message });
       } else add([message], message);
