@@ -1,17 +1,14 @@
 /** A code block, with syntax highlighting if its language is given and supported. */
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import type { ReactNode } from 'react';
-import type { CodePart, partsOf } from './grammars.ts';
+import { useAsyncValue } from '../hooks/use-async-value.ts';
+import type { CodePart } from './grammars.ts';
 
 /** Longer code is not highlighted: it is untrusted input and must not block the UI. UTF-16 units. */
 const HIGHLIGHT_LENGTH_MAX = 20_000;
 
-interface Highlighter {
-  readonly partsOf: typeof partsOf;
-}
-
-/** The lazily loaded highlighter, cached so that later blocks are highlighted on their first render. */
-let cachedHighlighter: Highlighter | null = null;
+const loadHighlighter = () => import('./grammars.ts');
+const loadNothing = async (): Promise<null> => null;
 
 export function Code(props: {
   readonly text: string;
@@ -20,7 +17,7 @@ export function Code(props: {
 }) {
   const { language, text } = props;
   const name = /^[\w+#-]+/.exec(language ?? '')?.[0] ?? null;
-  const highlighter = useHighlighter(name !== null);
+  const highlighter = useAsyncValue(name === null ? loadNothing : loadHighlighter);
   const parts = useMemo(
     () =>
       highlighter === null || name === null || text.length > HIGHLIGHT_LENGTH_MAX
@@ -29,18 +26,6 @@ export function Code(props: {
     [highlighter, name, text],
   );
   return <code>{parts === null ? text : parts.map(render)}</code>;
-}
-
-function useHighlighter(isWanted: boolean): Highlighter | null {
-  const [highlighter, setHighlighter] = useState(cachedHighlighter);
-  useEffect(() => {
-    if (!isWanted || highlighter !== null) return;
-    void import('./grammars.ts').then((loaded) => {
-      cachedHighlighter = loaded;
-      setHighlighter(loaded);
-    });
-  }, [highlighter, isWanted]);
-  return highlighter;
 }
 
 function render(part: CodePart, key: number): ReactNode {
