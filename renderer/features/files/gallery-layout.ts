@@ -1,8 +1,5 @@
 /** Layout of a group's gallery: files grouped by month and split into grid rows. Pure. */
 import type { Attachment, Media } from '../../../shared/record/attachment.ts';
-import { isErasedOrHidden } from '../../../shared/view/row.ts';
-import type { ConversationState } from '../../store/conversation/conversation.ts';
-import { finalRowAt } from '../../store/conversation/conversation.ts';
 import type { AnyHit } from '../search/new-hits.ts';
 
 /** A message with a file. */
@@ -17,21 +14,7 @@ export function galleryQuery(kinds: readonly Media[]): string {
   return kinds.map((kind) => `has:${kind}`).join(' ');
 }
 
-/** The files among search hits, except those deleted or hidden since the search. */
-export function filesInHits(
-  conversation: ConversationState,
-  hits: readonly AnyHit[],
-): readonly SentFile[] {
-  return hits
-    .map(({ row }) => row)
-    .filter(hasFile)
-    .filter(
-      (row) =>
-        !('rowIndex' in row && isErasedOrHidden(finalRowAt(conversation, row.rowIndex) ?? row)),
-    );
-}
-
-function hasFile(row: AnyHit['row']): row is SentFile {
+export function hasFile(row: AnyHit['row']): row is SentFile {
   return row.kind === 'text' && row.file !== undefined;
 }
 

@@ -11,7 +11,7 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { Media } from '../../../shared/record/attachment.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { filesInHits, galleryLinesOf, galleryQuery, type SentFile } from './gallery-layout.ts';
+import { galleryLinesOf, galleryQuery, hasFile, type SentFile } from './gallery-layout.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatMonth, formatShortDay } from '../../text/dates.ts';
@@ -142,8 +142,7 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
 /** Splits the files into rows that fill the width, and virtualises them. */
 function useLines({ isGrid, kinds }: FilesProps) {
   const { findOlder, hits, result } = useHits(galleryQuery(kinds), FILES_AT_ONCE);
-  const conversation = useChat((state) => state.conversation);
-  const files = useMemo(() => filesInHits(conversation, hits), [conversation, hits]);
+  const files = useMemo(() => hits.map(({ row }) => row).filter(hasFile), [hits]);
   const scroller = useRef<HTMLDivElement>(null);
   const width = useWidth(scroller);
   const columns = isGrid ? Math.max(2, Math.floor((width + GAP) / (TILE_MIN + GAP))) : 1;

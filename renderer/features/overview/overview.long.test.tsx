@@ -136,6 +136,25 @@ test('the tab for links has each web address once, and none from code or a spoil
   ]);
 });
 
+test('in a topic view, the gallery lists a file although a deleted message has its position', async () => {
+  const file = {
+    digest: '07'.repeat(32),
+    size: 9,
+    media: 'file',
+    width: 0,
+    height: 0,
+    name: 'plan.pdf',
+    thumbnail: new Uint8Array(0),
+  } as const;
+  // A hit has its position in the whole conversation, and a loaded row its position in the topic.
+  show({}, [{ ...textRow(1, { id: 'other' }), seq: 5, kind: 'erased' }]);
+  fake.answers.found = { hits: [{ row: textRow(1, { file }), marks: [] }], isComplete: true };
+  await button(/^Choir/);
+  await userEvent.keyboard('{Control>}g{/Control}');
+  await userEvent.click(await screen.findByRole('tab', { name: t.gallery.files }));
+  await within(screen.getByRole('tabpanel', { name: t.gallery.files })).findByTitle(t.message.show);
+});
+
 test('the address of the download does not hide the link in a pasted invitation', () => {
   const { link } = inviteView();
   expect(seedsIn(link)).not.toEqual([]);
