@@ -70,8 +70,6 @@ export interface Person {
   readonly key: PersonKey;
   readonly id: PeerId;
   readonly name: string;
-  /** Avatar colour. */
-  readonly colour: number;
   readonly isSelf: boolean;
   readonly isLeader: boolean;
   readonly isOnline: boolean;
@@ -229,7 +227,6 @@ export function peopleOf(status: PeerStatus): {
       key: personKeyOf(member),
       id,
       name: authorName(status, key),
-      colour: avatarColourOf(status, key),
       isSelf: personKeyOf(member) === personKeyOf(status),
       isLeader,
       // The leader may be reachable only through another peer.
@@ -264,7 +261,6 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
           key,
           id,
           name: authorName(status, key),
-          colour: avatarColourOf(status, key),
           isSelf: isSelf(status, key),
           isLeader: false,
           isOnline: false,

@@ -94,7 +94,7 @@ function Act(props: {
   return (
     <Button title={hint ?? label} disabled={!isPossible} onClick={onClick}>
       <Icon size={16} aria-hidden />
-      <span className="choice-words">{label}</span>
+      <span>{label}</span>
     </Button>
   );
 }

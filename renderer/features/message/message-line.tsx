@@ -87,10 +87,8 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-seq={seq ?? undefined}
       data-state={state}
       data-message={id}
-      data-author={author}
       data-own={author === self}
       data-first={first}
-      data-late={isLate}
       data-delivery={props.delivery?.kind}
       data-tile={columns > 1}
       data-album={columns > 1 ? props.part : undefined}
