@@ -6,7 +6,6 @@ import { must } from '../../../shared/assert.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
-import type { MailTask } from '../../../shared/mailbox/pacing.ts';
 import type { Job, RelayView } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
@@ -19,21 +18,9 @@ import type { MailIdentity } from './mail-identity.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
-import type { OutgoingItem, PostPriority, Relays } from '../network/nostr-relays.ts';
+import type { OutgoingItem, Relays } from '../network/nostr-relays.ts';
 import type { Ringing } from './ringing.ts';
 import { postStamped } from './stamped-post.ts';
-
-const PRIORITIES: Readonly<Record<MailTask, PostPriority>> = {
-  entries: 'text',
-  messages: 'text',
-  copy: 'text',
-  ring: 'text',
-  subscriptions: 'welcome',
-  blobs: 'welcome',
-  welcome: 'welcome',
-  repair: 'welcome',
-  receipt: 'receipt',
-};
 
 export interface MailPosterDeps {
   readonly blobs: Pick<BlobService, 'addSection' | 'isSectionDue' | 'onPosted'>;
@@ -204,7 +191,7 @@ export class MailPoster {
         relays,
         // The letter is planned again when it is built, so a chat message that has become due meanwhile may use this post, at `text`
         // priority.
-        priority: () => (this.#isWoken ? 'text' : PRIORITIES[task]),
+        priority: () => (task === 'receipt' && !this.#isWoken ? 'receipt' : 'text'),
         signal: abort.signal,
         onFirstCopy: () => {
           if (built.outgoing?.fragments.length === events.length + 1) built.outgoing.ring();

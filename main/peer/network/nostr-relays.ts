@@ -48,7 +48,7 @@ export interface RelaySubscription {
 }
 
 /** Posts get a relay's rate-limit tokens in this order, FIFO within one priority. WebRTC answers and offers are ephemeral events. */
-export type PostPriority = 'answer' | 'text' | 'welcome' | 'offer' | 'receipt';
+export type PostPriority = 'answer' | 'text' | 'offer' | 'receipt';
 
 export interface OutgoingItem {
   /** The secp256k1 private key that signs the event. It also answers a relay's AUTH challenge. */

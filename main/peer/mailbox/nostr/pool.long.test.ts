@@ -117,12 +117,12 @@ describe('posting', () => {
       build: async () => textItem('raised'),
       signal: new AbortController().signal,
     });
-    for (const priority of ['receipt', 'welcome', 'text', 'answer'])
+    for (const priority of ['receipt', 'text', 'answer'])
       void post(pool, urls, priority, { priority, tag: TAG });
     await pass(SECOND);
     late = 'text';
     await pass(2 * MINUTE);
-    expect(heard.texts.slice(10)).toEqual(['answer', 'raised', 'text', 'welcome', 'receipt']);
+    expect(heard.texts.slice(10)).toEqual(['answer', 'raised', 'text', 'receipt']);
     const kinds = relays[0].sent
       .filter(({ message }) => message[0] === 'EVENT')
       .map(({ message }) => message[1].kind);

@@ -8,13 +8,7 @@ import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.t
 import type { RelayConnection } from './relay-connection.ts';
 import { relayRefusalOf } from './reply.ts';
 
-const RANKS: Readonly<Record<PostPriority, number>> = {
-  answer: 0,
-  text: 1,
-  welcome: 2,
-  offer: 3,
-  receipt: 4,
-};
+const RANKS: Readonly<Record<PostPriority, number>> = { answer: 0, text: 1, offer: 2, receipt: 3 };
 
 /**
  * WebRTC offers leave this many rate-limit tokens for chat messages: a browser peer repeats its offers in each of its groups, even when no
