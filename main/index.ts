@@ -356,7 +356,7 @@ function openGroups(
     version: app.getVersion(),
     capabilities: {
       ...DESKTOP_CAPABILITIES,
-      hasFileServers: relayProvider?.fileServers.hasCandidates === true,
+      hasFileServers: relayProvider !== null && relayProvider.fileServers.candidates.length > 0,
     },
     prefill: prefillFrom(line),
     update: () => updates.found,

@@ -24,7 +24,7 @@ function setUp({ failing = '', isAdmin = true } = {}) {
     fileServers: { allowed: [], candidates: 'pqrst'.split('').map(server) },
   });
   // File servers are slow: they answer only when the timers run.
-  provider.fileServers.probe = async (one) => {
+  provider.probeFileServer = async (one) => {
     probed.push(one);
     await new Promise((resolve) => setTimeout(resolve, 5_000));
     return { url: one, result: failing.split('').map(server).includes(one) ? 'refusing' : 'keeps' };

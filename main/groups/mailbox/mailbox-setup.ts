@@ -18,11 +18,9 @@ import type { SessionContext } from '../session/session-context.ts';
 /** The least time between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
-type Provider = Pick<RelayProvider, 'fileServers' | 'findWorking' | 'isCandidate' | 'probe'>;
-
 export interface MailboxSetupDeps {
   /** Null if this app uses no mailbox in any group. */
-  readonly provider: Provider | null;
+  readonly provider: RelayProvider | null;
   readonly logger: Logger;
 }
 
@@ -42,8 +40,7 @@ export class MailboxSetup {
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
     // Choosing the app's default relays implies consent to its default file servers only when that choice switches the mailbox on.
-    const search =
-      own === null && this.#status === undefined ? provider.fileServers.findWorking() : null;
+    const search = own === null && this.#status === undefined ? provider.findFileServers() : null;
     if (search !== null || own !== null) this.#search = search;
     const relays =
       own === null
@@ -68,13 +65,16 @@ export class MailboxSetup {
   }: GroupArgs<'chooseFileServers'>): Promise<Answer<'chooseFileServers'>> {
     const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
-    const provider = permitted.value.fileServers;
+    const provider = permitted.value;
     if (this.#status === undefined) return notReady(t.fileServerErrors.needsMailbox);
-    if (own === null && !provider.hasCandidates) return notReady(t.fileServerErrors.noCandidates);
+    if (own === null && provider.fileServers.candidates.length === 0)
+      return notReady(t.fileServerErrors.noCandidates);
     const servers =
       own === null
-        ? ok(await provider.findWorking())
-        : await probeOwnServers(own, FILE_SERVER_RULES, provider);
+        ? ok(await provider.findFileServers())
+        : await probeOwnServers(own, FILE_SERVER_RULES, {
+            probe: (url) => provider.probeFileServer(url),
+          });
     if (!servers.ok) return notReady(servers.error);
     if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
     return this.#setFileServers(servers.value);
@@ -157,7 +157,7 @@ export class MailboxSetup {
   }
 
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
-  #providerForAdmin(): Result<Provider, PeerError> {
+  #providerForAdmin(): Result<RelayProvider, PeerError> {
     const { provider } = this.#deps;
     const status = this.#session.peer?.status();
     if (status === undefined) return notReady(t.errors.notOpen);

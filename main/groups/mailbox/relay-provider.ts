@@ -1,11 +1,17 @@
-/** The process's one relay pool, created on first use, and the relays that an admin's app picks from. */
+/** The process's one relay pool, created on first use, and the relays and file servers that an admin's app picks from. */
 import { lazy } from '../../../shared/lazy.ts';
 import type { RelayProbe } from '../../../shared/mailbox/status.ts';
 import type { Logger } from '../../util/logger.ts';
 import { chooseWorkingRelays } from '../../peer/mailbox/choose-relays.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
-import type { MailboxOptions } from '../../peer/replica-host/peer-options.ts';
-import { FileServerProvider, type FileServerProviderOptions } from './file-server-provider.ts';
+import type { FileServerOptions, MailboxOptions } from '../../peer/replica-host/peer-options.ts';
+
+const FILE_SERVERS_KEPT = 3;
+
+interface FileServers extends Omit<FileServerOptions, 'choose'> {
+  /** Best first. */
+  readonly candidates: readonly string[];
+}
 
 export interface RelayProviderOptions {
   /** Best first. */
@@ -15,18 +21,18 @@ export interface RelayProviderOptions {
   readonly logger: Logger;
   /** For what the pool remembers across restarts. */
   readonly folder?: string;
-  readonly fileServers?: FileServerProviderOptions;
+  readonly fileServers?: FileServers;
 }
 
 export class RelayProvider implements MailboxOptions {
   readonly relays: () => Promise<Relays>;
-  readonly fileServers: FileServerProvider;
+  readonly fileServers: FileServers;
   readonly #candidates: readonly string[];
   #pool: Relays | null = null;
 
   constructor({ candidates, fileServers, ...poolOptions }: RelayProviderOptions) {
     this.#candidates = candidates;
-    this.fileServers = new FileServerProvider(fileServers ?? { allowed: [], candidates: [] });
+    this.fileServers = fileServers ?? { allowed: [], candidates: [] };
     this.relays = lazy(async () => {
       const { createRelayPool } = await import('../../peer/mailbox/nostr/pool.ts');
       this.#pool = createRelayPool(poolOptions);
@@ -51,5 +57,15 @@ export class RelayProvider implements MailboxOptions {
   findWorking(except: readonly string[]): Promise<readonly string[]> {
     const candidates = this.#candidates.filter((url) => !except.includes(url));
     return chooseWorkingRelays(this, candidates);
+  }
+
+  async probeFileServer(url: string): Promise<RelayProbe> {
+    const { probeFileServer } = await import('../../peer/mailbox/file-servers/blossom-client.ts');
+    return probeFileServer(url, this.fileServers.allowed);
+  }
+
+  findFileServers(): Promise<readonly string[]> {
+    const probe = (url: string): Promise<RelayProbe> => this.probeFileServer(url);
+    return chooseWorkingRelays({ probe }, this.fileServers.candidates, FILE_SERVERS_KEPT);
   }
 }

@@ -143,7 +143,7 @@ export class BrowserHost {
         // first the founder has the only copy of the log.
         startsGroups: facts.relays.length > 0 && storage.retention === 'everything',
         notifies: facts.notifies,
-        hasFileServers: this.#mailbox.fileServers.hasCandidates,
+        hasFileServers: this.#mailbox.fileServers.candidates.length > 0,
       },
       // The page offers updates itself.
       update: () => null,
