@@ -74,7 +74,6 @@ test.each([
   'e0eb7a7c3b41b8ae1656e3faf19fc46ada098deb9c32b1fd866205165f49b800',
 ])('nothing is sealed for the key of low order %s', (box) => {
   const sealer = new Sealer(ada);
-  expect(sealer.canSealFor(box)).toBe(false);
   expect(sealer.seal(text, [box, ben.box])[57]).toBe(1);
 });
 

@@ -66,12 +66,7 @@ export class Sealer {
     this.#own = own;
   }
 
-  /** False for a key of low order, whose shared secret any eavesdropper knows. */
-  canSealFor(box: string): boolean {
-    return this.#sharedKey(box) !== null;
-  }
-
-  /** `crypto_box_beforenm`. */
+  /** `crypto_box_beforenm`. Null for a key of low order, whose shared secret any eavesdropper knows. */
   #sharedKey(box: string): Uint8Array | null {
     const cached = this.#shared.get(box);
     if (cached !== undefined) return cached;
@@ -89,7 +84,7 @@ export class Sealer {
     return key;
   }
 
-  /** `content` must fit {@link envelopeCapacity}. Recipients that fail {@link canSealFor} are left out. */
+  /** `content` must fit {@link envelopeCapacity}. Recipients with a key of low order are left out. */
   seal(
     content: Uint8Array,
     recipients: readonly string[],

@@ -59,14 +59,12 @@ export interface RelayCounters {
   openConnections: number;
   /** EVENT messages, whatever became of them. */
   received: number;
-  accepted: number;
   refused: number;
   requests: number;
   /** Frames beyond `framesPerMinute`. */
   excessFrames: number;
   /** The most subscriptions that one connection had at a time. */
   subscriptionsPeak: number;
-  logins: number;
 }
 
 type Filter = Readonly<Record<string, unknown>>;
@@ -86,12 +84,10 @@ export class RelayCore {
     connections: 0,
     openConnections: 0,
     received: 0,
-    accepted: 0,
     refused: 0,
     requests: 0,
     excessFrames: 0,
     subscriptionsPeak: 0,
-    logins: 0,
   };
   readonly #clients = new Set<Client>();
   #ephemeral: NostrEvent[] = [];
@@ -176,10 +172,7 @@ export class RelayCore {
       tagValue(event, 'relay') !== undefined &&
       hasValidSignature(event);
     const isTimely = Math.abs(event.created_at - this.#nowS) <= 600;
-    if (isValid && isTimely) {
-      client.keys.add(event.pubkey);
-      this.counters.logins++;
-    }
+    if (isValid && isTimely) client.keys.add(event.pubkey);
     const reason = isValid ? 'invalid: created_at is too far off' : 'invalid: bad auth event';
     client.send('OK', event.id, isValid && isTimely, isValid && isTimely ? '' : reason);
   }
@@ -188,7 +181,7 @@ export class RelayCore {
     this.counters.received++;
     const refusal =
       this.#policyRefusal(client, event) ?? this.#invalidity(event) ?? this.#rateRefusal();
-    this.counters[refusal === null ? 'accepted' : 'refused']++;
+    if (refusal !== null) this.counters.refused++;
     const isKnown = this.events.some(({ id }) => id === event.id);
     client.send(
       'OK',

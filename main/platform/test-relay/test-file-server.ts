@@ -34,8 +34,6 @@ interface FileServerHabits {
   drops?: boolean;
   /** Answers uploads with 401. */
   refuses?: boolean;
-  /** Acknowledges a deletion, and keeps the blob. */
-  keepsDeleted?: boolean;
   /** Added to the server's clock, also in its `Date` header. */
   clockOffsetMs?: number;
   /** Counts down. At zero, the server destroys the connection of each request. */
@@ -182,7 +180,6 @@ class FileServerCore {
     return this.#authorize(request, { verb: 'delete', hash }, (key) => {
       const owners = this.#owners.get(hash);
       if (owners?.delete(key) !== true) return refusal(403, 'This key did not upload the blob');
-      if (this.habits.keepsDeleted === true) return { status: 200 };
       if (owners.size === 0) this.blobs.delete(hash);
       return { status: 204 };
     });

@@ -1,4 +1,5 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
+import { isLowOrderKey } from '../../../../shared/mailbox/low-order.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
@@ -9,7 +10,6 @@ import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/memb
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../../replica-host/group-parts.ts';
-import type { Sealer } from '../envelope.ts';
 import {
   isAuthenticRequest,
   type JoinRequest,
@@ -35,7 +35,6 @@ export interface MailAdmitterDeps extends Pick<
   'core' | 'directories' | 'group' | 'online' | 'outbox'
 > {
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'view'>;
-  readonly sealer: Pick<Sealer, 'canSealFor'>;
   readonly state: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
@@ -119,7 +118,7 @@ export class MailAdmitter {
     if (request === null) return true;
     const { admission, keys } = request;
     const isValid = isAuthenticRequest(request, rendezvous.invite, author);
-    if (!isValid || !this.#deps.sealer.canSealFor(keys.box)) return true;
+    if (!isValid || isLowOrderKey(keys.box)) return true;
     const isLive = this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_MS;
     const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.view) : 0);
     const received = { ...request, createdAt, dueAt };
