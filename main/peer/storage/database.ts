@@ -5,6 +5,7 @@
 import { type LogFile, sql, type SqlDatabase } from '#platform/sql';
 import { assert } from '../../../shared/assert.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
@@ -35,12 +36,16 @@ import {
   bodyAt,
   crcOfKnown,
   type EntrySpan,
+  ERASE,
   type MessageSpan,
-  type OpSink,
+  OP,
   packIds,
   packRow,
+  readEntrySpan,
+  readKnownPeer,
+  readMessageSpan,
+  readSpans,
   unpackMessage,
-  unpackOps,
 } from './write-codec.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
@@ -67,7 +72,6 @@ export class LogDatabase {
   /** Public keys of the known peers, hex. */
   readonly #known: Set<string>;
   readonly #writer = new ByteWriter();
-  readonly #sink: OpSink;
   readonly #state: StateRow;
   #lastSeq: number;
   /** Null until the group is known. */
@@ -91,24 +95,6 @@ export class LogDatabase {
     this.#known = new Set(
       db.prepare('SELECT lower(hex(key)) FROM known').pluck().all() as string[],
     );
-    this.#sink = {
-      cut: (after) => this.#cut(after),
-      append: (packed, entries) => this.#append(packed, entries),
-      addPending: (packed, messages, at) => this.#addPending(packed, messages, at),
-      erase: (packed, deletion) => this.#delete(packed, deletion),
-      promise: (number, leader) => {
-        this.#state.promised_number = number;
-        this.#state.promised_leader = leader;
-      },
-      commit: (seq) => {
-        this.#state.mark = seq;
-      },
-      lastOwn: (id) => {
-        // A copy, so that the memory of the packed write can be freed.
-        this.#state.last_own = new Uint8Array(id);
-      },
-      knownPeer: (peer) => this.#saveKnownPeer(peer),
-    };
   }
 
   /**
@@ -232,7 +218,39 @@ export class LogDatabase {
 
   /** Applies packed operations; inside {@link transaction} only. */
   apply(packed: Uint8Array): void {
-    unpackOps(packed, this.#sink);
+    const r = new ByteReader(packed);
+    while (r.remaining > 0) this.#applyNext(r, packed);
+    if (r.error !== null) throw new RangeError(`packed write: ${r.error}`);
+  }
+
+  #applyNext(r: ByteReader, packed: Uint8Array): void {
+    switch (r.u8()) {
+      case OP.cut:
+        return this.#cut(r.u53());
+      case OP.append:
+        return this.#append(packed, readSpans(r, readEntrySpan));
+      case OP['add-pending']: {
+        const at = r.u8() === 1 ? 'front' : 'back';
+        return this.#addPending(packed, readSpans(r, readMessageSpan), at);
+      }
+      case ERASE:
+        return this.#delete(packed, readMessageSpan(r));
+      case OP.promise:
+        this.#state.promised_number = r.u53();
+        this.#state.promised_leader = r.u32();
+        return;
+      case OP.commit:
+        this.#state.mark = r.u53();
+        return;
+      case OP['last-own']:
+        // A copy of the id alone, so that the memory of the packed write can be freed.
+        this.#state.last_own = new Uint8Array(packed.subarray(r.at, r.at + UUID_BYTES));
+        return r.skip(UUID_BYTES);
+      case OP['known-peer']:
+        return this.#saveKnownPeer(readKnownPeer(r));
+      default:
+        return r.fail('unknown operation');
+    }
   }
 
   /** Records why the folder may lack acknowledged writes; null clears it. Inside {@link transaction} only. */

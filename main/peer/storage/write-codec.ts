@@ -17,7 +17,7 @@ import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { ENTRY_KINDS, withoutSeqSuffix, type LogRow } from './log-row.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
-const OP = {
+export const OP = {
   cut: 1,
   append: 2,
   'add-pending': 3,
@@ -27,7 +27,7 @@ const OP = {
   'known-peer': 7,
 } as const satisfies Record<WriteOp['kind'], number>;
 /** For `LogStore.erase`, which is no operation of the core. */
-const ERASE = 8;
+export const ERASE = 8;
 
 /**
  * Locates a packed message. Layout in bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body.
@@ -58,22 +58,6 @@ export function endOf(span: PackedSpan): number {
 
 export function unpackMessage(packed: Uint8Array, span: PackedSpan): Message {
   return readContent(new ByteReader(packed.subarray(span[0], endOf(span))));
-}
-
-/** Receives unpacked operations in order. */
-export interface OpSink {
-  readonly cut: (after: number) => void;
-  readonly append: (packed: Uint8Array, places: readonly EntrySpan[]) => void;
-  readonly addPending: (
-    packed: Uint8Array,
-    places: readonly MessageSpan[],
-    at: 'front' | 'back',
-  ) => void;
-  readonly erase: (packed: Uint8Array, deletion: MessageSpan) => void;
-  readonly promise: (number: number, leader: number) => void;
-  readonly commit: (seq: number) => void;
-  readonly lastOwn: (id: Uint8Array) => void;
-  readonly knownPeer: (peer: KnownPeer) => void;
 }
 
 /** Appends one operation to the writer. */
@@ -159,107 +143,36 @@ function packJson(w: ByteWriter, peer: KnownPeer): void {
   w.bytes(text);
 }
 
-/** Hands every packed operation to the sink, in order. */
-export function unpackOps(bytes: Uint8Array, sink: OpSink): void {
-  const cursor = new Cursor(bytes);
-  while (cursor.at < bytes.length) unpackOp(cursor, sink);
+export function readKnownPeer(r: ByteReader): KnownPeer {
+  return JSON.parse(decodeUtf8(r.bytes(r.u32())) ?? '') as KnownPeer;
 }
 
-function unpackOp(c: Cursor, sink: OpSink): void {
-  switch (c.u8()) {
-    case OP.cut:
-      return sink.cut(c.u53());
-    case OP.append:
-      return sink.append(
-        c.packed,
-        c.list(() => c.entry()),
-      );
-    case OP['add-pending']: {
-      const at = c.u8() === 1 ? 'front' : 'back';
-      return sink.addPending(
-        c.packed,
-        c.list(() => c.message()),
-        at,
-      );
-    }
-    case ERASE:
-      return sink.erase(c.packed, c.message());
-    case OP.promise:
-      return sink.promise(c.u53(), c.u32());
-    case OP.commit:
-      return sink.commit(c.u53());
-    case OP['last-own']:
-      return sink.lastOwn(c.bytes(UUID_BYTES));
-    case OP['known-peer']:
-      return sink.knownPeer(c.known());
-    default:
-      throw new RangeError('unknown operation in a packed write');
-  }
+/** Reads a count, and locates that many entries or messages without copying them. */
+export function readSpans<Span>(r: ByteReader, read: (r: ByteReader) => Span): Span[] {
+  const spans: Span[] = [];
+  for (let left = r.count(r.u32(), FIXED_BYTES); left > 0; left--) spans.push(read(r));
+  return spans;
 }
 
-/** A zero-copy reader: its results refer to the packed bytes. */
-class Cursor {
-  readonly packed: Uint8Array;
-  at = 0;
-  readonly #view: DataView;
+export function readEntrySpan(r: ByteReader): EntrySpan {
+  const seq = r.u53();
+  const epochNumber = r.u53();
+  const epochLeader = r.u32();
+  const kind = r.u8();
+  r.skip(HASH_BYTES);
+  const message = readMessageSpan(r);
+  return [message[0], message[1], message[2], message[3], seq, epochNumber, epochLeader, kind];
+}
 
-  constructor(bytes: Uint8Array) {
-    this.packed = bytes;
-    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  }
-
-  u8(): number {
-    return this.packed[this.at++] as number;
-  }
-
-  u32(): number {
-    const value = this.#view.getUint32(this.at);
-    this.at += 4;
-    return value;
-  }
-
-  u53(): number {
-    const value = this.#view.getUint32(this.at) * 0x1_0000_0000;
-    this.at += 8;
-    return value + this.#view.getUint32(this.at - 4);
-  }
-
-  bytes(length: number): Uint8Array {
-    this.at += length;
-    return this.packed.subarray(this.at - length, this.at);
-  }
-
-  list<T>(item: () => T): T[] {
-    const count = this.u32();
-    const items: T[] = [];
-    for (let i = 0; i < count; i++) items.push(item());
-    return items;
-  }
-
-  entry(): EntrySpan {
-    const seq = this.u53();
-    const epochNumber = this.u53();
-    const epochLeader = this.u32();
-    const kind = this.u8();
-    this.at += HASH_BYTES;
-    const message = this.message();
-    return [message[0], message[1], message[2], message[3], seq, epochNumber, epochLeader, kind];
-  }
-
-  message(): MessageSpan {
-    const { at } = this;
-    this.at += UUID_BYTES;
-    const afterBytes = this.u8() * UUID_BYTES;
-    this.at += afterBytes + KEY_BYTES;
-    const sentAt = this.u53();
-    const bodyBytes = this.u32();
-    this.at += bodyBytes;
-    return [at, afterBytes, sentAt, bodyBytes];
-  }
-
-  known(): KnownPeer {
-    return JSON.parse(decodeUtf8(this.bytes(this.u32())) ?? '') as KnownPeer;
-  }
+export function readMessageSpan(r: ByteReader): MessageSpan {
+  const { at } = r;
+  r.skip(UUID_BYTES);
+  const afterBytes = r.u8() * UUID_BYTES;
+  r.skip(afterBytes + KEY_BYTES);
+  const sentAt = r.u53();
+  const bodyBytes = r.u32();
+  r.skip(bodyBytes);
+  return [at, afterBytes, sentAt, bodyBytes];
 }
 
 /** Entries as {@link unpackEntries} reads them. */

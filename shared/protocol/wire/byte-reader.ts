@@ -38,6 +38,11 @@ export class ByteReader {
     return this.#error;
   }
 
+  /** The offset of the next byte. */
+  get at(): number {
+    return this.#at;
+  }
+
   /** Bytes not read yet; 0 after an error. */
   get remaining(): number {
     return this.#error === null ? this.#bytes.length - this.#at : 0;
@@ -56,6 +61,10 @@ export class ByteReader {
   /** The next byte, which stays unread. */
   peek(): number {
     return this.#has(1) ? (this.#bytes[this.#at] as number) : 0;
+  }
+
+  skip(length: number): void {
+    if (this.#has(length)) this.#at += length;
   }
 
   u8(): number {
