@@ -9,7 +9,7 @@ import { messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import type { Random } from '../../../shared/random.ts';
-import { BackgroundCheck } from '../../../main/peer/storage/integrity-check.ts';
+import { CHECKED_AT_OPENING, checkInSteps } from '../../../main/peer/storage/integrity-check.ts';
 import { LogDatabase } from '../../../main/peer/storage/database.ts';
 import { storageError } from '../../../main/peer/storage/storage-errors.ts';
 import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
@@ -161,9 +161,8 @@ function contentOf(database: Uint8Array, wal: Uint8Array): Content | string {
   try {
     const stored = db.load(TAIL);
     if (!stored.ok) return stored.error.code;
-    const check = new BackgroundCheck(db);
-    for (let step = check.step(); step.kind !== 'done'; step = check.step()) {
-      if (step.kind === 'damaged') return 'CORRUPT';
+    for (const damage of checkInSteps(db, db.lastSeq - CHECKED_AT_OPENING)) {
+      if (damage !== null) return 'CORRUPT';
     }
     const entries = unpackEntries(db.readEntries({ from: 1, to: 1_000, bytesMax: 1_000_000 }));
     const found = db.findIds(Buffer.from(packIds(log.map(({ id }) => id))));

@@ -207,32 +207,21 @@ interface CheckedLog {
 }
 
 /**
- * Incrementally verifies the part of the log that was not checked at opening. It moves towards older entries and wraps
- * around once.
+ * Checks the entries from 1 to `end` in steps, and yields the result of each. It moves towards older entries and wraps around
+ * once. `start`: where it begins, as a fraction of that range, from 0 (the newest entry) to just below 1 (the oldest).
  */
-export class BackgroundCheck {
-  readonly #log: CheckedLog;
-  readonly #end: number;
-  #to: number;
-  #left: number;
-
-  /** `start`: where the check begins, as a fraction of its range, from 0 (the newest entry) to just below 1 (the oldest). */
-  constructor(log: CheckedLog, start = 0) {
-    this.#log = log;
-    this.#end = log.lastSeq - CHECKED_AT_OPENING;
-    this.#to = this.#end - Math.floor(start * this.#end);
-    this.#left = this.#end;
-  }
-
-  step(): { readonly kind: 'more' | 'done' } | { readonly kind: 'damaged'; readonly what: string } {
-    if (this.#left <= 0) return { kind: 'done' };
-    const count = Math.min(CHECKED_IN_A_STEP, this.#to, this.#left);
+export function* checkInSteps(
+  log: CheckedLog,
+  end: number,
+  start = 0,
+): Generator<string | null, void> {
+  let to = end - Math.floor(start * end);
+  for (let left = end; left > 0;) {
+    const count = Math.min(CHECKED_IN_A_STEP, to, left);
     // Provisional entries may have been truncated in the meantime.
-    const [from, to] = [this.#to - count + 1, Math.min(this.#to, this.#log.lastSeq)];
-    const what = from > to ? null : checkChain(this.#log.handle, from, to);
-    if (what !== null) return { kind: 'damaged', what };
-    this.#left -= count;
-    this.#to = this.#to > count ? this.#to - count : this.#end;
-    return { kind: this.#left > 0 ? 'more' : 'done' };
+    const [from, last] = [to - count + 1, Math.min(to, log.lastSeq)];
+    yield from > last ? null : checkChain(log.handle, from, last);
+    left -= count;
+    to = to > count ? to - count : end;
   }
 }

@@ -39,7 +39,7 @@ import {
   describeLogStoreContract,
   wideTail,
 } from './store.acceptance.ts';
-import { BackgroundCheck } from './integrity-check.ts';
+import { checkInSteps } from './integrity-check.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { packOp } from './write-codec.ts';
 
@@ -362,10 +362,8 @@ describe('corruption', () => {
       const opened = LogDatabase.open(folder);
       if (!opened.ok) throw new Error(opened.error.message);
       for (const place of [0, 0.3, 0.5, 0.999]) {
-        const check = new BackgroundCheck(opened.value, place);
-        let step = check.step();
-        while (step.kind === 'more') step = check.step();
-        expect(step).toEqual({ kind: 'damaged', what: `entry ${seq} does not match its hash` });
+        const found = [...checkInSteps(opened.value, 600, place)].find((step) => step !== null);
+        expect(found).toBe(`entry ${seq} does not match its hash`);
       }
       opened.value.close();
     },
@@ -375,7 +373,7 @@ describe('corruption', () => {
     const opened = LogDatabase.open(await folderWith(1_600));
     if (!opened.ok) throw new Error(opened.error.message);
     const db = opened.value;
-    const check = new BackgroundCheck(db);
+    const check = checkInSteps(db, 600);
     const cut = new ByteWriter();
     packOp(cut, { kind: 'cut', after: 100 });
     const work = (): void => {
@@ -383,11 +381,7 @@ describe('corruption', () => {
       db.apply(Buffer.from(cut.take()));
     };
     expect(db.transaction(work)).toBeNull();
-    expect([check.step(), check.step(), check.step()].map(({ kind }) => kind)).toEqual([
-      'more',
-      'more',
-      'done',
-    ]);
+    expect([...check]).toEqual([null, null, null]);
     db.close();
   });
 

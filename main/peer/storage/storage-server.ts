@@ -9,7 +9,7 @@ import { runtime, type Timer } from '#platform/runtime';
 import { Alarm } from '../../util/clock.ts';
 import type { WorkerPort } from '../platform/workers.ts';
 import { LogDatabase } from './database.ts';
-import { BackgroundCheck } from './integrity-check.ts';
+import { CHECKED_AT_OPENING, checkInSteps } from './integrity-check.ts';
 import type { TailLimits } from './log-store.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
@@ -152,22 +152,19 @@ export class StorageServer {
    * all entries over time.
    */
   checkInBackground(): void {
-    const check = new BackgroundCheck(this.#db, Math.random());
+    const check = checkInSteps(this.#db, this.#db.lastSeq - CHECKED_AT_OPENING, Math.random());
     let steps = 0;
     const step = (): void => {
-      let damage: string | null = null;
-      try {
-        const result = check.step();
-        if (result.kind === 'done') return;
-        if (result.kind === 'damaged') damage = result.what;
-      } catch (error) {
-        this.#fail(readingError(error, this.#folder));
-        return;
-      }
       steps += 1;
       const pauseMs = steps % CHECK_STEPS === 0 ? CHECK_REST_MS : CHECK_PAUSE_MS;
-      if (damage !== null) this.#fail(corrupt(this.#folder, damage));
-      else this.#checkTimer = setTimeout(step, pauseMs);
+      try {
+        const { done, value: damage } = check.next();
+        if (done === true) return;
+        if (damage === null) this.#checkTimer = setTimeout(step, pauseMs);
+        else this.#fail(corrupt(this.#folder, damage));
+      } catch (error) {
+        this.#fail(readingError(error, this.#folder));
+      }
     };
     this.#checkTimer = setTimeout(step, CHECK_AFTER_MS);
   }
