@@ -7,6 +7,7 @@ import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../shared/ipc/contract.ts';
 import type { Args } from '../../shared/ipc/requests.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { TokenBucket } from '../../shared/token-bucket.ts';
 import { wallNow } from '../util/clock.ts';
 import type { Logger } from '../util/logger.ts';
 import type {
@@ -14,7 +15,6 @@ import type {
   LocalDiscovery,
   DiscoveringPeer,
 } from '../peer/network/local-discovery.ts';
-import { FixedWindowLimiter } from '../util/fixed-window-limiter.ts';
 
 /** How long a group stays visible. */
 const VISIBLE_MS = 15 * 60_000;
@@ -24,7 +24,7 @@ const REQUESTS_MAX = 10;
  * Rate limit on invite requests. Without it, a man in the middle who keeps retrying would hit the right confirmation number after a few
  * thousand attempts.
  */
-const REQUESTS_A_MINUTE = 20;
+const REQUEST_LIMITS = { rate: 20 / 60, capacity: 20 };
 
 interface AppDiscoveryDeps {
   readonly logger: Logger;
@@ -66,7 +66,7 @@ export class AppDiscovery {
   /** The user is searching for visible groups. */
   #isSearching = false;
   #lastId = 0;
-  readonly #requestLimit = new FixedWindowLimiter(REQUESTS_A_MINUTE, 60_000);
+  readonly #requestLimit = new TokenBucket(REQUEST_LIMITS, performance.now());
 
   constructor(deps: AppDiscoveryDeps) {
     this.#deps = deps;
@@ -191,7 +191,7 @@ export class AppDiscovery {
   async #decide(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
     if (
       this.#inviteRequests.length >= REQUESTS_MAX ||
-      !this.#requestLimit.tryTake(performance.now())
+      !this.#requestLimit.tryTake(1, performance.now())
     )
       return null;
     this.#lastId += 1;

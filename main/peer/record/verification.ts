@@ -29,9 +29,9 @@ import {
   isExclusion,
   recordId,
 } from '../../../shared/record/record.ts';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
-import { FixedWindowLimiter } from '../../util/fixed-window-limiter.ts';
 
 /** Size of the cache of verified Merkle roots: messages that were signed together are usually read together. */
 const ROOTS_KEPT = 256;
@@ -108,7 +108,7 @@ export class RecordVerifier {
   readonly #origin: Uint8Array;
   /** Cached verdicts, by author, root and signature. */
   readonly #known = new Map<string, boolean>();
-  readonly #checkLimit = new FixedWindowLimiter(CHECKED_A_SECOND, 1_000);
+  readonly #checkLimit = TokenBucket.perSecond(CHECKED_A_SECOND, performance.now());
 
   constructor(origin: Uint8Array) {
     this.#origin = origin;
@@ -150,7 +150,7 @@ export class RecordVerifier {
     if (frame.kind === 'tentative') {
       const removals = frame.messages.filter(({ body }) => isExclusion(body));
       const areProven = removals.every(
-        (each) => this.#checkLimit.tryTake(performance.now()) && this.isSignedByAuthor(each),
+        (each) => this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(each),
       );
       return areProven ? frame : null;
     }
@@ -158,7 +158,7 @@ export class RecordVerifier {
     const messages = frame.messages.filter((message) => {
       const isOwn = message.author === from && !isErased(message.body);
       return (
-        isOwn || (this.#checkLimit.tryTake(performance.now()) && this.isSignedByAuthor(message))
+        isOwn || (this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(message))
       );
     });
     return messages.length === 0 ? null : { kind: 'submit', messages };

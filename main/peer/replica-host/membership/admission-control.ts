@@ -20,7 +20,8 @@ import { LEARNER } from '../../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
 import { compareBytes, concatBytes } from '../../../util/bytes.ts';
-import { wallNow } from '../../../util/clock.ts';
+import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { encodeRoots, type GroupIdentity, readRoots } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
@@ -32,7 +33,6 @@ import {
 } from '../../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
 import { withTimeout } from '../../../util/with-timeout.ts';
-import { FixedWindowLimiter } from '../../../util/fixed-window-limiter.ts';
 import { NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
 import { JoinCodeIssuer } from './join-code-issuer.ts';
 import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
@@ -53,7 +53,7 @@ const CONFIRMATION_MS = 5_000;
  * Rate limit on admissions by one member; further peers are told to retry. Without it an unlimited invite could flood
  * the log with names.
  */
-const ADMISSIONS_PER_MINUTE = 100;
+const ADMISSION_LIMITS = { rate: 100 / 60, capacity: 100 };
 
 /**
  * The longest chain of unknown admissions that is verified. Each costs two signature checks, 0.2 ms. A peer with a
@@ -84,7 +84,7 @@ export class AdmissionControl {
   readonly #deps: AdmissionDeps;
   readonly #group: GroupIdentity;
   readonly #roster: ReadonlyRoster;
-  readonly #rateLimit = new FixedWindowLimiter(ADMISSIONS_PER_MINUTE, 60_000);
+  readonly #rateLimit = new TokenBucket(ADMISSION_LIMITS, monotonicNow());
   readonly #inProgress = new Map<PeerKey, Promise<Refusal | null>>();
   /** Called when a peer's admission record is committed. */
   readonly #commitWaiters = new Map<PeerKey, () => void>();
@@ -247,7 +247,7 @@ export class AdmissionControl {
     const who = remote.peer.key;
     if (!this.#deps.hasQuorum()) {
       // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
-      if (!this.#unconfirmed.has(who) && !this.#rateLimit.tryTake(wallNow())) return WAIT;
+      if (!this.#unconfirmed.has(who) && !this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;
       this.#unconfirmed.add(who);
       return null;
     }
@@ -297,7 +297,7 @@ export class AdmissionControl {
     const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
     const isKnown = this.#roster.admittedDevices.has(admission.who);
     if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';
-    return this.#rateLimit.tryTake(wallNow()) ? { sentAt } : 'later';
+    return this.#rateLimit.tryTake(1, monotonicNow()) ? { sentAt } : 'later';
   }
 
   /** The refusal for a removed member; null for every other key. */
@@ -346,7 +346,7 @@ export class AdmissionControl {
       if (admission === null) return NOT_INVITED;
       const problem = this.#roster.problemWith(admission, wallNow());
       if (problem !== null) return refuse(problem, admission);
-      if (!this.#rateLimit.tryTake(wallNow())) return WAIT;
+      if (!this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;
       if (!(await this.#writeAdmission(remote, admission))) return WAIT;
     }
     if (!this.#deps.hasQuorum()) return null;
