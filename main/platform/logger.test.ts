@@ -14,7 +14,7 @@ function lines(level: LogLevel): { logger: ReturnType<typeof createLogger>; writ
 
 test('a line is one JSON object with its event and fields', () => {
   const { logger, written } = lines('debug');
-  logger.with({ peer: 3 }).warn('link-down', { why: 'a\nb', refused: true });
+  logger.warn('link-down', { peer: 3, why: 'a\nb', refused: true });
   expect(written).toEqual([
     '{"time":"1970-01-01T00:00:00.000Z","level":"warn","event":"link-down","peer":3,' +
       '"why":"a\\nb","refused":true}\n',
@@ -42,7 +42,7 @@ test('a flood of one event is rate-limited, and the suppressed lines are counted
   vi.useFakeTimers();
   const { logger, written } = lines('info');
   const flood = (): void => {
-    for (let i = 0; i < 2_940; i += 1) logger.with({ i }).info('refused');
+    for (let i = 0; i < 2_940; i += 1) logger.info('refused', { i });
     logger.warn('disk-full');
   };
   flood();

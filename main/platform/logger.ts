@@ -44,42 +44,23 @@ export function createLogger(options: LoggerOptions): Logger {
   const put: Put = (level, event, fields) => {
     write(lineOf({ time: new Date(now()).toISOString(), level, event, ...fields }));
   };
-  return loggerWith(
-    { least: LOG_LEVELS.indexOf(options.level), put, isSuppressed: rateLimiter(put) },
-    {},
-  );
-}
-
-type Put = (level: LogLevel, event: string, fields: LogFields) => void;
-
-/** The state that a logger shares with its children. */
-interface Shared {
-  readonly least: number;
-  readonly put: Put;
-  readonly isSuppressed: (event: string) => boolean;
-}
-
-function loggerWith(shared: Shared, base: LogFields): Logger {
+  const least = LOG_LEVELS.indexOf(options.level);
+  const isSuppressed = rateLimiter(put);
   const at =
     (level: LogLevel) =>
     (event: string, fields: LogFields = {}): void => {
-      if (LOG_LEVELS.indexOf(level) < shared.least || shared.isSuppressed(event)) return;
-      shared.put(level, event, { ...base, ...fields });
+      if (LOG_LEVELS.indexOf(level) >= least && !isSuppressed(event)) put(level, event, fields);
     };
-  return {
-    debug: at('debug'),
-    info: at('info'),
-    warn: at('warn'),
-    error: at('error'),
-    with: (fields) => loggerWith(shared, { ...base, ...fields }),
-  };
+  return { debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error') };
 }
+
+type Put = (level: LogLevel, event: string, fields: LogFields) => void;
 
 /**
  * Counts the lines of each event. A minute after the first line it logs how many were suppressed, and resets. Only a
  * minute with suppressed lines needs a timer.
  */
-function rateLimiter(put: Put): Shared['isSuppressed'] {
+function rateLimiter(put: Put): (event: string) => boolean {
   const asked = new Map<string, number>();
   let endsAt = 0;
   let isReportDue = false;

@@ -9,6 +9,4 @@ export interface Logger {
   readonly info: (event: string, fields?: LogFields) => void;
   readonly warn: (event: string, fields?: LogFields) => void;
   readonly error: (event: string, fields?: LogFields) => void;
-  /** A logger whose events carry these fields too. */
-  readonly with: (fields: LogFields) => Logger;
 }

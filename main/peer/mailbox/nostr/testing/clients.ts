@@ -15,7 +15,6 @@ export const silentLogger: Logger = {
   info: ignore,
   warn: ignore,
   error: ignore,
-  with: () => silentLogger,
 };
 
 export function authorOf(seed: number) {
