@@ -30,16 +30,11 @@ export interface RecordRequest {
   readonly salt?: Uint8Array;
 }
 
-/** Random salt is generated for this many records at a time. */
-const SALTS_PER_DRAW = 256;
-
 /** Each peer has one writer per group. */
 export class RecordWriter {
   readonly #origin: Uint8Array;
   readonly #identity: Identity;
   #last: MessageId | null;
-  #salts: Uint8Array = new Uint8Array(0);
-  #saltAt = 0;
 
   /** `last`: this peer's last record. */
   constructor(origin: Uint8Array, identity: Identity, last: MessageId | null) {
@@ -59,10 +54,11 @@ export class RecordWriter {
 
   #writeBatch(records: readonly RecordRequest[]): SignedSubmission[] {
     const author: PeerKey = this.#identity.publicKey;
-    const unsigned = records.map(({ type, content, salt }): UnsignedRecord => ({
+    const salts = secureRandomBytes(records.length * SALT_BYTES);
+    const unsigned = records.map(({ type, content, salt }, i): UnsignedRecord => ({
       type,
       content,
-      salt: salt ?? this.#salt(),
+      salt: salt ?? salts.subarray(i * SALT_BYTES, (i + 1) * SALT_BYTES),
     }));
     const before = this.#last;
     const ids: MessageId[] = [];
@@ -84,14 +80,5 @@ export class RecordWriter {
       const body = encodeRecord(record, proof, runtime.allocUnsafe);
       return { kind: 'submit', id, after: ids[leafIndex - 1] ?? before, sentAt, body };
     });
-  }
-
-  #salt(): Uint8Array {
-    if (this.#saltAt === this.#salts.length) {
-      this.#salts = secureRandomBytes(SALTS_PER_DRAW * SALT_BYTES);
-      this.#saltAt = 0;
-    }
-    this.#saltAt += SALT_BYTES;
-    return this.#salts.subarray(this.#saltAt - SALT_BYTES, this.#saltAt);
   }
 }
