@@ -14,12 +14,13 @@ import { Projector } from '../main/peer/view/projector.ts';
 import { must } from '../shared/assert.ts';
 import { parseText } from '../shared/markup/parse-text.ts';
 import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.ts';
-import { messageOf } from '../shared/protocol/testing/entries.ts';
+import { keyOf, messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { encodeEdit, encodeReaction } from '../shared/record/contents.ts';
 import { GroupProfile } from '../shared/record/group-profile.ts';
 import { DELETION, DEPARTURE, EDIT, REACTION, TEXT } from '../shared/record/record-types.ts';
 import { encodeDeletion } from '../shared/record/record.ts';
+import { Roster } from '../shared/record/roster.ts';
 import { unsigned } from '../shared/record/testing/unsigned.ts';
 import { contentAfterChanges } from '../shared/view/changes.ts';
 import { EMPTY_VIEW, foldEntries, NO_VERDICTS } from '../shared/view/fold.ts';
@@ -39,7 +40,11 @@ function times<Item>(count: number, make: (n: number) => Item): readonly Item[] 
 const departures: Case = (size) => {
   const body = unsigned(DEPARTURE, new Uint8Array(0));
   const entries = times(size, (n) => ({ ...messageOf(n, n), seq: n, body }));
-  const profile = new GroupProfile(() => true);
+  const roster = new Roster(keyOf(1), { hasValidSignature: () => true, verify: () => true });
+  const profile = new GroupProfile(
+    () => true,
+    () => roster,
+  );
   return () => entries.map((entry) => profile.applyFinal(entry));
 };
 

@@ -6,16 +6,21 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { encodeFeatures } from './contents.ts';
 import { GroupProfile } from './group-profile.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record-types.ts';
+import { Roster } from './roster.ts';
 import { unsigned } from './testing/unsigned.ts';
 
 const [ada, ben] = [keyOf(1), keyOf(2)];
+const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });
 
 function saying(n: number, author: number, type: number, text: string): Message & { seq: number } {
   return { ...messageOf(n, author), seq: n, body: unsigned(type, encodeUtf8(text)) };
 }
 
 test('the newest name applies, even while it is pending', () => {
-  const state = new GroupProfile(() => true);
+  const state = new GroupProfile(
+    () => true,
+    () => roster,
+  );
   expect([state.groupName, state.nameOf(ada)]).toEqual(['', null]);
   const [first, second] = [saying(1, 1, MEMBER_NAME, 'Ada'), saying(2, 1, MEMBER_NAME, 'Ada L.')];
   expect(state.applyPending(first)).toBe(true);
@@ -34,7 +39,10 @@ test('the newest name applies, even while it is pending', () => {
 });
 
 test('a name dates from the voter set or rename that introduced it; a member from the first of these', () => {
-  const state = new GroupProfile(() => true);
+  const state = new GroupProfile(
+    () => true,
+    () => roster,
+  );
   state.trackVoters(1, [{ key: ada }]);
   state.trackVoters(4, [{ key: ada }, { key: ben }]);
   state.trackVoters(5, [{ key: ben }]);
@@ -45,7 +53,10 @@ test('a name dates from the voter set or rename that introduced it; a member fro
 });
 
 test('a member has the same join seq whether names or voter sets are read first', () => {
-  const state = new GroupProfile(() => true);
+  const state = new GroupProfile(
+    () => true,
+    () => roster,
+  );
   state.applyFinal(saying(7, 1, MEMBER_NAME, 'Ada'));
   state.trackVoters(1, [{ key: ada }]);
   state.trackVoters(4, [{ key: ada }, { key: ben }]);
@@ -54,13 +65,19 @@ test('a member has the same join seq whether names or voter sets are read first'
 });
 
 test('a member cannot rename another member', () => {
-  const state = new GroupProfile(({ author }) => author === ben);
+  const state = new GroupProfile(
+    ({ author }) => author === ben,
+    () => roster,
+  );
   expect(state.applyFinal(saying(1, 1, MEMBER_NAME, 'Mallory'))).toBe(false);
   expect(state.nameOf(ada)).toBeNull();
 });
 
 test('a departure lasts until the member announces a name again', () => {
-  const state = new GroupProfile(() => true);
+  const state = new GroupProfile(
+    () => true,
+    () => roster,
+  );
   state.applyFinal(saying(1, 1, DEPARTURE, ''));
   state.applyFinal(saying(2, 2, DEPARTURE, 'with something that does not belong there'));
   expect([...state.departed]).toEqual([ada]);
@@ -69,7 +86,10 @@ test('a departure lasts until the member announces a name again', () => {
 });
 
 test("a member's features are the ones that member last announced, even while pending", () => {
-  const state = new GroupProfile(({ id }) => id !== messageOf(3, 2).id);
+  const state = new GroupProfile(
+    ({ id }) => id !== messageOf(3, 2).id,
+    () => roster,
+  );
   const says = (n: number, author: number, features: number): Message & { seq: number } => {
     const body = unsigned(FEATURES, encodeFeatures(features));
     return { ...messageOf(n, author), seq: n, body };

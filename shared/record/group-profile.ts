@@ -32,7 +32,7 @@ export class GroupProfile {
   readonly #pending = new Map<PeerKey | null, Naming>();
   /** The last final name that each device has announced. */
   readonly #announced = new Map<PeerKey, string>();
-  readonly #persons: () => Persons | undefined;
+  readonly #persons: () => Persons;
   readonly #departed = new Set<PeerKey>();
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
@@ -40,10 +40,7 @@ export class GroupProfile {
   readonly #joined = new Map<PeerKey, Seq>();
 
   /** `hasValidSignature` verifies a message's signature. Forged records are ignored. `persons` is the group's roster. */
-  constructor(
-    hasValidSignature: SignatureCheck,
-    persons: () => Persons | undefined = () => undefined,
-  ) {
+  constructor(hasValidSignature: SignatureCheck, persons: () => Persons) {
     this.#persons = persons;
     this.#hasValidSignature = hasValidSignature;
   }
@@ -57,8 +54,8 @@ export class GroupProfile {
     const { name, whom } = naming;
     if (this.#pending.get(whom)?.by === naming.by) this.#pending.delete(whom);
     if (whom === null) this.#final.set(null, naming);
-    if (whom === null || this.#persons()?.isRetirementFinal(whom) === true) return true;
-    const person = this.#persons()?.finalPersonOf(whom) ?? whom;
+    if (whom === null || this.#persons().isRetirementFinal(whom)) return true;
+    const person = this.#persons().finalPersonOf(whom);
     if (this.#final.get(person)?.name !== name) this.#since.set(person, message.seq);
     this.#trackJoined(whom, message.seq);
     this.#announced.set(whom, name);
@@ -100,8 +97,8 @@ export class GroupProfile {
     const persons = this.#persons();
     let newest = this.#final.get(person);
     for (const [device, naming] of this.#pending) {
-      if (device === null || (persons?.personOf(device) ?? device) !== person) continue;
-      if (persons?.isRetired(device) !== true) newest = naming;
+      if (device === null || persons.personOf(device) !== person) continue;
+      if (!persons.isRetired(device)) newest = naming;
     }
     return newest?.name ?? null;
   }
@@ -118,7 +115,7 @@ export class GroupProfile {
 
   /** The sort key among members with the same name. A learner may have neither vote nor name record, so its admission counts. */
   seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'since'> {
-    const { seq = null, voucher = null } = this.#persons()?.admittedDevices.get(person) ?? {};
+    const { seq = null, voucher = null } = this.#persons().admittedDevices.get(person) ?? {};
     const since = this.sinceOf(person) ?? seq;
     if (since !== null) return { since };
     return voucher === null ? {} : { admittedAt: voucher.sentAt };

@@ -33,7 +33,6 @@ import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } fr
 
 export type { AdmissionProblem } from './roster-state.ts';
 export type { Verdicts } from './verdicts.ts';
-export { type Verify, verifyAdmission } from './membership.ts';
 
 /** Signature checks that the caller provides. */
 export interface RosterChecks {

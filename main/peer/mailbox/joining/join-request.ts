@@ -32,11 +32,11 @@ import {
 import {
   type Admission,
   readAdmission,
+  verifyAdmission,
   writeAdmission,
 } from '../../../../shared/record/membership.ts';
 import { TEXT } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import { verifyAdmission } from '../../../../shared/record/roster.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, verifySignature } from '../../keys/identity.ts';
 import { openWithKey, sealWithKey } from '../envelope.ts';

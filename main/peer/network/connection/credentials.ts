@@ -11,9 +11,10 @@ import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import {
   type Admission,
   readAdmission,
+  type Verify,
+  verifyAdmission,
   writeAdmission,
 } from '../../../../shared/record/membership.ts';
-import { verifyAdmission, type Verify } from '../../../../shared/record/roster.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { encodeRoots, groupOf, readRoots, type GroupRoots } from '../../keys/group-id.ts';

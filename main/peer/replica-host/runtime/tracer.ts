@@ -6,8 +6,6 @@ import type { PeerStatus, ReplicaStatus } from '../../../../shared/model.ts';
 import type { Input, Ready } from '../../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../../shared/protocol/replica.ts';
 import type { Entry, Member, Message } from '../../../../shared/protocol/types.ts';
-import { decodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { textIn } from '../../../../shared/record/record.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import {
   CONTROL_RECORD_SYMBOLS,
@@ -120,9 +118,6 @@ function readText(body: Uint8Array): string {
 
 /** A record's label in a diagram. A record without a text gets a symbol, which needs no translation. */
 function labelOf(body: Uint8Array): string {
-  // Fast path: most records are plain texts.
-  const text = textIn(body);
-  if (text !== null) return decodeUtf8(text) ?? '…';
   const payload = payloadOf(body);
   switch (payload.kind) {
     case 'text':
