@@ -13,7 +13,7 @@ const SIGNS = {
   read: { Sign: CheckCheck, size: 15, strokeWidth: 3.25 },
 } satisfies Record<DeliveryTick, unknown>;
 
-export function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
+function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
   const { Sign, ...iconProps } = SIGNS[tick];
   return <Sign className="tick" data-tick={tick} {...iconProps} aria-hidden />;
 }

@@ -6,10 +6,8 @@ import { FEATURE } from '../../../shared/features.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
-  appView,
   changeTo,
   conversationOf,
-  groupCard,
   keyOf,
   snapshot,
   status,
@@ -82,17 +80,6 @@ test('only own pending messages have a tick, which shows whether others have the
   expect(await signsOf('Theirs')).toEqual([undefined, '']);
   expect(await signsOf('Mine')).toEqual(['delivered', '']);
   expect(await signsOf('Just typed')).toEqual(['sending', '']);
-});
-
-test('the legend is shown only on the user’s first day', async () => {
-  await lineOf('I do');
-  const newest = { author: 'Ann', isSelf: true, text: 'I do', sentAt: 1 };
-  const join = (joinedAt: number) =>
-    fake.change(appView({ groups: [groupCard({ newest, joinedAt })] }));
-  act(() => join(1));
-  expect(screen.queryByText(/A message has the same number for everybody/)).toBeNull();
-  act(() => join(Date.now()));
-  screen.getByText(/A message has the same number for everybody/);
 });
 
 test('a right click opens the menu with all message actions', async () => {

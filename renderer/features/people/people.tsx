@@ -21,7 +21,6 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
-import { DeliveryLegend } from '../conversation/legend.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { InviteReminder } from '../invite/invite-reminder.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
@@ -52,7 +51,6 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
       )}
       <Everybody key={group} status={status} isMissed={MISSED.has(health.kind)} />
       {!isTouch && <MailboxSection status={status} />}
-      <DeliveryLegend />
     </>
   );
 }

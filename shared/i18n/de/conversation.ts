@@ -107,13 +107,6 @@ export const conversation = {
     },
   },
 
-  signs: {
-    title: 'Was bedeuten die Zeichen?',
-    number: `Eine Nachricht hat für alle dieselbe Nummer. ${missingNumbers}`,
-    leads:
-      'Dieser Computer vergibt die Nummern und darf sonst nicht mehr als andere. Geht er, übernimmt ein anderer.',
-  },
-
   sharing: {
     title: 'Mit welcher Gruppe teilen?',
     notYet: 'Du siehst es dort, bevor du es sendest.',

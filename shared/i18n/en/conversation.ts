@@ -106,14 +106,6 @@ export const conversation = {
     },
   },
 
-  /** Explains the status icons beside messages to a new member. */
-  signs: {
-    title: 'What do the signs mean?',
-    number: `A message has the same number for everybody. ${missingNumbers}`,
-    leads:
-      'That computer gives out the numbers, and has no other rights. If it goes, another one takes over.',
-  },
-
   sharing: {
     title: 'Share with which group?',
     notYet: 'You see it there before you send it.',
