@@ -3,14 +3,14 @@
  * collapsed.
  */
 import { Check, Copy } from 'lucide-react';
-import { useId, useState, type ReactNode } from 'react';
+import { useEffect, useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase, PeerProfile, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { InviteTerms, PeerId } from '../../../shared/model.ts';
 import { personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
+import { invitationWith, isLanOnlyLink, isMailLink, seedsIn } from '../../text/invite-link.ts';
 import { isReachableFromInternet, addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -26,7 +26,6 @@ import { OpenInvites } from './open-invites.tsx';
 import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
 import { PreviewOffer, usePreviewPin } from './preview-offer.tsx';
 import { TrustLine } from './trust-line.tsx';
-import { useInvitationCopy } from './use-invitation-copy.ts';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
@@ -221,21 +220,27 @@ function CopyButton(props: {
   readonly onCopy: () => void;
 }) {
   const { worksRemotely, link, onCopy } = props;
-  const { copied, copy, done } = useInvitationCopy(link);
+  const { copyText } = useActions();
+  const download = useChat(({ app }) => app.download ?? null);
+  const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
+  useEffect(() => setCopied('no'), [link]);
+
+  async function copy(): Promise<void> {
+    onCopy();
+    setCopied((await copyText({ text: invitationWith(link, download) })) ? 'yes' : 'failed');
+  }
+
   return (
     <div className="invite-link invite-action">
       <Button
         look={worksRemotely && copied !== 'yes' ? 'primary' : 'plain'}
-        onClick={() => {
-          onCopy();
-          void copy();
-        }}
+        onClick={() => void copy()}
       >
         {copied === 'yes' ? <Check size={16} aria-hidden /> : <Copy size={16} aria-hidden />}
         {t.invite.copy}
       </Button>
       <p className="invite-copied" role="status">
-        {copied === 'yes' && done}
+        {copied === 'yes' && (isLanOnlyLink(link) ? t.invite.copiedNear : t.invite.copied)}
         {copied === 'failed' && t.invite.notCopied}
       </p>
       <TrustLine link={link} />

@@ -11,7 +11,6 @@ import {
   groupCard,
   inviteView,
   member,
-  snapshot,
   status,
 } from '../../testing/samples.ts';
 
@@ -90,18 +89,18 @@ test('an invite request appears inside the open dialog, which then reports the j
   await within(dialog).findByText('Edda has joined');
 });
 
-test('a group’s only member is reminded of the open invite, and can copy it again', async () => {
-  const alone = status({ members: [{ ...member(1), voter: true }], peers: [] });
-  const invite = inviteView({ until: Date.UTC(2099, 11, 31, 12) });
-  const fake = show({ snapshot: snapshot({ status: alone }), invites: [invite] });
-  await screen.findByText(/^Your invitation is open until .*2099. Nobody has used it yet/);
-  await press('Copy it again');
+test('a copied invitation says that it works only in this Wi-Fi', async () => {
+  const invite = inviteView({ uses: 50, until: Date.UTC(2099, 11, 31, 12) });
+  const fake = show({
+    app: appView({ groups: [groupCard({ reach: 'here' })] }),
+    invites: [invite],
+  });
+  await press('Invite');
+  await press('Copy invitation');
   await screen.findByText(/^Copied. It works only on your Wi-Fi/);
   const [copied] = asked(fake, 'copyText') as readonly { readonly text: string }[];
   expect(copied?.text).toContain(invite.link);
   expect(copied?.text).toContain('in my Wi-Fi');
-  act(() => fake.emit('status-changed', status()));
-  expect(screen.queryByText(/^Your invitation is open/)).toBeNull();
 });
 
 test('diagnostics name each problem and offer its remedy', async () => {

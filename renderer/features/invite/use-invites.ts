@@ -14,9 +14,8 @@ const DEFAULT_LIFETIME_MS = 7 * DAY_MS;
 /** An invite whose link this peer knows. */
 export type OwnInvite = InviteView & { readonly link: string };
 
-/** All members' open invites, and the user's newest. */
-export function useOpenInvites() {
-  const { getInvites } = useActions();
+export function useInvites() {
+  const { getInvites, makeInvite, revokeInvite } = useActions();
   // Reload on each status change, which includes joins and new invites.
   const status = useChat((state) => state.status);
   // The links begin with the site's address.
@@ -27,17 +26,6 @@ export function useOpenInvites() {
     if (found !== null) setInvites(found);
   }, [getInvites]);
   useEffect(() => void load(), [load, site, status]);
-  return {
-    /** Null while loading. */
-    invites,
-    own: invites?.findLast(isOwn) ?? null,
-    load,
-  };
-}
-
-export function useInvites() {
-  const { makeInvite, revokeInvite } = useActions();
-  const { invites, load } = useOpenInvites();
   const [madeKey, setMadeKey] = useState<InviteKey | null>(null);
   const fits = ({ key, uses }: InviteView): boolean =>
     madeKey === null ? covers(uses, DEFAULT_USES) : key === madeKey;
@@ -80,6 +68,7 @@ export function useInvites() {
   }, [isMissing, make]);
 
   return {
+    /** All members' open invites; null while loading. */
     invites,
     own,
     /** An invite is being created or loaded. */

@@ -13,7 +13,6 @@ import {
   describeNamesake,
   isLearner,
   lostVoters,
-  otherMembersPresence,
   peopleOf,
   type Person,
 } from '../../store/selectors.ts';
@@ -22,7 +21,6 @@ import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
-import { InviteReminder } from '../invite/invite-reminder.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { useActiveByMail } from './use-active-by-mail.ts';
 
@@ -46,9 +44,6 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   return (
     <>
       {!repeatsHeader && <SituationBox health={health} />}
-      {otherMembersPresence(status) === 'none' && status.direct === undefined && (
-        <InviteReminder status={status} />
-      )}
       <Everybody key={group} status={status} isMissed={MISSED.has(health.kind)} />
       {!isTouch && <MailboxSection status={status} />}
     </>

@@ -75,11 +75,6 @@ export const invite = {
         one: `${and(people)} ist beigetreten`,
         other: `${and(people)} sind beigetreten`,
       }),
-    yours: 'Deine Einladung',
-    isOpen: (time: string) => `Deine Einladung gilt ${time}. Noch niemand hat sie benutzt.`,
-    copyAgain: 'Noch einmal kopieren',
-    notCopiedHere:
-      'Das Kopieren hat nicht geklappt. Klick auf „Einladen“, dann siehst du den Link.',
     takeBack: 'Zurücknehmen',
     turnedAway: {
       who: (names, others) => and(others === 0 ? names : [...names, `${count(others)} weitere`]),

@@ -78,11 +78,6 @@ export const invite = {
         one: `${and(people)} has joined`,
         other: `${and(people)} have joined`,
       }),
-    yours: 'Your invitation',
-    /** Shown to a group's only member. `time`: “until 25 December”, or “for ever”. */
-    isOpen: (time: string) => `Your invitation is open ${time}. Nobody has used it yet.`,
-    copyAgain: 'Copy it again',
-    notCopiedHere: 'It could not be copied. Press “Invite” to see the link.',
     takeBack: 'Take back',
     turnedAway: {
       who: (names: readonly string[], others: number) =>
