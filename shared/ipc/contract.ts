@@ -335,6 +335,8 @@ export type GroupPhase =
        * `notice` then.
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
+      /** This is a browser, and an admin has forbidden browsers. */
+      readonly isForbidden?: true;
       readonly preview?: InvitePreview;
       readonly notified?: readonly string[];
       readonly otherGreetings?: readonly GuestGreeting[];

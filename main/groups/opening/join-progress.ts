@@ -11,7 +11,7 @@ import { inviteSummary, type OpenParams } from './opening.ts';
 /** Null if the join does not use the mailbox. */
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 
-type Obstacle = Pick<JoiningPhase, 'notice' | 'joinFailure' | 'isLocalProblem'>;
+type Obstacle = Pick<JoiningPhase, 'notice' | 'joinFailure' | 'isLocalProblem' | 'isForbidden'>;
 
 export class JoinProgress {
   readonly #params: OpenParams;
@@ -60,7 +60,7 @@ export class JoinProgress {
     if (error.code === 'UNREACHABLE') return this.#applyUnreachable(error);
     if (!['BROWSERS_FORBIDDEN', 'BLOCKED', 'INCOMPLETE'].includes(error.code)) return false;
     const obstacle: Obstacle = { notice: warningText(error), isLocalProblem: true };
-    if (error.code === 'BROWSERS_FORBIDDEN') this.#ban = obstacle;
+    if (error.code === 'BROWSERS_FORBIDDEN') this.#ban = { ...obstacle, isForbidden: true };
     else this.#obstacle = obstacle;
     return true;
   }

@@ -43,6 +43,14 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
   },
 );
 
+test('a forbidden browser is told so, also after a change of language', async () => {
+  const notice = 'The notice in the earlier language.';
+  const phase = { kind: 'joining', target: '', notice, isLocalProblem: true, isForbidden: true };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  await screen.findByRole('heading', { name: t.browser.forbiddenTitle });
+  expect(screen.queryByText(t.browser.keepOpen.title)).toBeNull();
+});
+
 test('a waiting guest sees who is in the group, who has been notified, and other guests as such', async () => {
   const invited = { by: 'Ada', to: 'Hut', people: { names: ['Ada', 'Ben'], count: 5 } };
   const phase = {

@@ -40,7 +40,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   const group = useChat(({ app }) => selectedGroup(app));
   const isTouch = useIsTouch();
   const hostNote = use(HostHint);
-  const isByMail = phase.mail !== undefined && phase.mail !== 'refused' && !isForbidden(phase);
+  const isByMail = phase.mail !== undefined && phase.mail !== 'refused';
   return (
     <div className="window">
       <div className="window-centre">
@@ -93,10 +93,6 @@ function stateOf(phase: JoiningPhase): string {
   // The user may have opened a push notification that already announced the admission.
   if (phase.mail === 'checking') return t.joining.title;
   return needsInvitation(phase) ? t.joining.tooFar.inList : t.joining.inList;
-}
-
-function isForbidden({ notice }: JoiningPhase): boolean {
-  return notice === t.browser.forbidden;
 }
 
 function inviterIn({ invited }: JoiningPhase): string {
@@ -197,7 +193,7 @@ function Until({ until }: { readonly until: number }) {
 }
 
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
-  if (isForbidden(phase)) {
+  if (phase.isForbidden === true) {
     return (
       <Head sign={<DoorClosed size={24} />} title={t.browser.forbiddenTitle}>
         {t.browser.forbidden}
