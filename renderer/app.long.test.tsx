@@ -195,13 +195,13 @@ test.each([
   ['no-peer', /leads to another program\. Ask whoever invited you/],
   ['joining', /Somebody else is waiting there, too/],
   ['itself', /^This one works only on the same Wi-Fi.*Ask for a new one/],
-  ['others', /^You need another invitation/],
+  ['others', /^Needs a new invitation/],
 ] as const)('joining suggests a remedy for an unusable address: %s', async (joinFailure, words) => {
   const invited = { by: 'Ada', to: '' };
   const target = '10.0.0.2:6001';
   const phase = { kind: 'joining', target, notice: 'words', joinFailure, invited } as const;
   show({ snapshot: snapshot({ phase }) });
-  expect(await screen.findByText(words)).toBeDefined();
+  expect(await screen.findByText(words, { selector: '.joining-card *' })).toBeDefined();
 });
 
 test('joining by address reports on the address and mentions no invite', async () => {
@@ -224,7 +224,7 @@ test('joining names the inviter, and offers a reminder to copy', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
   const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
-  await screen.findByRole('heading', { name: 'Waiting for Ada' });
+  await screen.findByRole('heading', { name: 'Waiting to join' });
   screen.getByText(/Your invitation works until .*2099/);
   screen.getByText('You join automatically when Ada or another member is online, too.');
   await userEvent.click(screen.getByRole('button', { name: 'Copy a reminder for Ada' }));

@@ -147,7 +147,7 @@ test('a link that was taken back says so, and the next one brings her in with he
   await phone.say('Hello');
   await page.getByText(t.delivery.sent, { exact: true }).waitFor();
   const back = await restart();
-  await page.getByRole('heading', { name: t.mailbox.joining.ended.title }).waitFor();
+  await page.getByRole('heading', { name: t.joining.needsInvitation }).waitFor();
   await phone.app.saveScreenshots('phone-invitation-ended');
   expect(await finalTexts(back)).toEqual([]);
 

@@ -91,7 +91,7 @@ test('an unresponsive seed is named, and joined automatically once it is up', as
   const nobody = `127.0.0.1:${port}`;
   const app = await launcher.open();
   await app.joinGroup({ id: 2, name: 'Ben', port: await freePort() }, nobody);
-  await app.page.getByRole('heading', { name: t.joining.noAnswer }).waitFor();
+  await app.page.getByRole('heading', { name: t.joining.waiting }).waitFor();
   await app.page.getByText(t.errors.joinFailures.silent(nobody)).waitFor();
   await app.saveScreenshots('joining');
   // No tray would bring a closed window back here.

@@ -36,7 +36,7 @@ test('a joining user is warned of another group at the invite address, and joins
   const neighbour = await cluster.startPeer(2, ['--name', 'Eve', ...at], { env, joinBy: [] });
   const bill = await openAt('Bill', await freePort());
   await bill.joinByLink(link);
-  await bill.page.getByRole('heading', { name: t.joining.tooFar.title }).waitFor();
+  await bill.page.getByRole('heading', { name: t.joining.needsInvitation }).waitFor();
   await bill.saveScreenshots('apart-strangers');
   await neighbour.quit();
   await bill.page.getByText(t.common.details).click();

@@ -134,8 +134,8 @@ export function groupProblemOf(
   if (self?.retired === true) return t.situation.retired.label;
   if (self?.removed === true) return t.groups.removed;
   if (diverged) return t.groups.differs;
-  if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.tooFar.inList;
-  if (phase.kind === 'joining') return isStuck(phase) ? t.groups.noAnswer : null;
+  if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.needsInvitation;
+  if (phase.kind === 'joining') return isStuck(phase) ? t.joining.waiting : null;
   if (phase.kind !== 'ended') return null;
   return groupEndingText(phase.error).short;
 }

@@ -289,7 +289,7 @@ function GroupWords({ group }: { readonly group: GroupCard }) {
 
 function stateOf(state: GroupCard['state']): string {
   if (state === 'opening') return t.cards.opening;
-  return state === 'joining' ? t.joining.inList : t.groups.noMessages;
+  return state === 'joining' ? t.joining.waiting : t.groups.noMessages;
 }
 
 /**

@@ -13,8 +13,8 @@ afterEach(cleanup);
 
 test.each([
   ['checking', t.joining.title],
-  ['posted', t.joining.inList],
-  ['refused', t.joining.tooFar.inList],
+  ['posted', t.joining.waiting],
+  ['refused', t.joining.needsInvitation],
 ] as const)('while the request is %s, the header says “%s”', async (mail, words) => {
   const phase = { kind: 'joining', target: '', notice: null, mail } as const;
   const app = appView({ groups: [groupCard({ name: 'Hut', state: 'joining' })] });
@@ -36,9 +36,8 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
     const reminder = { name: t.mailbox.joining.tell('Ben') };
     within(main).getByRole('button', reminder);
 
-    await userEvent.click(screen.getByRole('button', { name: t.common.details }));
-    const details = within(screen.getByRole('dialog'));
-    await userEvent.click(details.getByRole('button', { name: t.joining.cancel }));
+    await userEvent.click(within(main).getByText(t.common.details));
+    await userEvent.click(within(main).getByRole('button', { name: t.joining.cancel }));
     expect(fake.requests.map(({ name }) => name)).toContain('cancelJoin');
   },
 );

@@ -2,8 +2,8 @@
  * The screen of a group that has not admitted the user yet. It resembles the conversation that will replace it, says
  * which member must come online, and already accepts messages.
  */
-import { Bell, Clock, DoorClosed, Info, Laptop, LoaderCircle, type LucideIcon } from 'lucide-react';
-import { type ReactNode, use, useState } from 'react';
+import { Bell, Clock, DoorClosed, LoaderCircle } from 'lucide-react';
+import { type ReactNode, use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   isForOtherNetwork,
@@ -19,8 +19,6 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
@@ -53,18 +51,24 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             </h1>
             <p className="header-words joining-state">{stateOf(phase)}</p>
           </div>
-          {!lacksOnlyMember(phase) && <CancelButton className="quiet-button joining-cancel" />}
-          {isByMail && <MailDetails phase={phase} />}
         </header>
         <main className="window-main">
           <div className="joining">
             <div className="joining-column">
-              {isByMail ? <GroupIntro phase={phase} /> : <Explanation phase={phase} />}
+              {isByMail ? (
+                <GroupIntro phase={phase} />
+              ) : (
+                <div className="plain-card joining-card">
+                  <Advice phase={phase} />
+                  <Details phase={phase} />
+                </div>
+              )}
               {phase.preview && phase.mail !== 'refused' && (
                 <InvitePreviewList preview={phase.preview} />
               )}
               <EarlyMessages />
               {isByMail && <NextStep phase={phase} />}
+              {isByMail && <Details phase={phase} />}
             </div>
           </div>
           {isByMail && phase.mail !== 'checking' && hostNote}
@@ -92,33 +96,11 @@ function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
 function stateOf(phase: JoiningPhase): string {
   // The user may have opened a push notification that already announced the admission.
   if (phase.mail === 'checking') return t.joining.title;
-  return needsInvitation(phase) ? t.joining.tooFar.inList : t.joining.inList;
+  return needsInvitation(phase) ? t.joining.needsInvitation : t.joining.waiting;
 }
 
 function inviterIn({ invited }: JoiningPhase): string {
   return sanitizeLine(invited?.by ?? '');
-}
-
-function CancelButton({ className }: { readonly className: string }) {
-  const { cancelJoin } = useActions();
-  // Cancelling deletes queued messages, but not greetings (messages sent inside the join request), which come first in the list.
-  const deletesAll = useChat((state) => selectEarlyMessages(state)?.[0]?.kind === 'queued');
-  return (
-    <button type="button" className={className} onClick={() => void cancelJoin()}>
-      {deletesAll ? t.joining.cancelAndDelete : t.joining.cancel}
-    </button>
-  );
-}
-
-/**
- * Whether the join request goes through the mailbox, or the only obstacle is that no member is online. With a LAN or loopback
- * address, the address itself may be the cause.
- */
-function lacksOnlyMember(phase: JoiningPhase): boolean {
-  if (phase.mail !== undefined) return true;
-  return (
-    phase.notice !== null && !isStuck(phase) && addressScopeOf([phase.target]) === 'everywhere'
-  );
 }
 
 /** Says what happens next to a join request that goes through the mailbox, and offers to remind the inviter. */
@@ -142,54 +124,28 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   );
 }
 
-/** The header's details button, with rarely needed information and actions for a join request that goes through the mailbox. */
-function MailDetails({ phase }: { readonly phase: JoiningPhase }) {
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <>
-      <IconButton Icon={Info} label={t.common.details} onClick={() => setOpen(true)} />
-      {isOpen && (
-        <Dialog title={t.common.details} onClose={() => setOpen(false)}>
-          <p>
-            {t.mailbox.explained} {t.mailbox.joining.comeBack}
-          </p>
-          <Until until={phase.invited?.until ?? 0} />
-          <div className="dialog-actions">
-            <DiagnosticsButton />
-            <CancelButton className="button" />
-          </div>
-        </Dialog>
-      )}
-    </>
-  );
-}
-
-function Explanation({ phase }: { readonly phase: JoiningPhase }) {
-  const { invited, isLocalProblem, notice, target } = phase;
-  return (
-    <div className="plain-card joining-card">
-      <Advice phase={phase} />
-      {/* Open from the start if the user has typed the address. */}
-      {isLocalProblem !== true && (
-        <details className="plain-card-small" open={invited === undefined}>
-          <summary>{t.common.details}</summary>
-          <p>{phase.mail === undefined ? (notice ?? target) : t.mailbox.explained}</p>
-          <Until until={invited?.until ?? 0} />
-          {lacksOnlyMember(phase) && (
-            <div className="joining-buttons">
-              <DiagnosticsButton />
-              <CancelButton className="button" />
-            </div>
-          )}
-        </details>
-      )}
-    </div>
-  );
-}
-
-function Until({ until }: { readonly until: number }) {
+/** Rarely needed information and actions. Open from the start if the user has typed the address, or the obstacle is on this device. */
+function Details({ phase }: { readonly phase: JoiningPhase }) {
+  const { invited, isLocalProblem = false, mail, notice, target } = phase;
+  const { cancelJoin } = useActions();
   const today = useToday();
-  return until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>;
+  // Cancelling deletes queued messages, but not greetings (messages sent inside the join request), which come first in the list.
+  const deletesAll = useChat((state) => selectEarlyMessages(state)?.[0]?.kind === 'queued');
+  const until = invited?.until ?? 0;
+  return (
+    <details className="joining-details" open={invited === undefined || isLocalProblem}>
+      <summary>{t.common.details}</summary>
+      {!isLocalProblem && <p>{mail === undefined ? (notice ?? target) : t.mailbox.explained}</p>}
+      {mail === 'posted' && <p>{t.mailbox.joining.comeBack}</p>}
+      {until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>}
+      <div className="joining-buttons">
+        {mail !== undefined && <DiagnosticsButton />}
+        <Button onClick={() => void cancelJoin()}>
+          {deletesAll ? t.joining.cancelAndDelete : t.joining.cancel}
+        </Button>
+      </div>
+    </details>
+  );
 }
 
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
@@ -213,18 +169,17 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
     return (
       <NeedsNewInvite by={inviterIn(phase)} {...t.joining.tooFar} ask={t.joining.tooFar.copy} />
     );
-  return lacksOnlyMember(phase) ? <AlmostIn phase={phase} /> : <NoAnswer phase={phase} />;
+  return <NoAnswer phase={phase} />;
 }
 
 function Head(props: {
   readonly sign: ReactNode;
-  readonly isGood?: boolean;
   readonly title: string;
   readonly children: string;
 }) {
   return (
     <>
-      <span className="joining-sign" data-good={props.isGood} aria-hidden>
+      <span className="joining-sign" aria-hidden>
         {props.sign}
       </span>
       <div className="plain-card-words" role="status">
@@ -235,30 +190,10 @@ function Head(props: {
   );
 }
 
-/** Explains what happens next, once the user has nothing more to do. */
-function AlmostIn({ phase }: { readonly phase: JoiningPhase }) {
-  const by = inviterIn(phase);
-  return (
-    <>
-      <Head sign={<Clock size={24} />} isGood title={t.joining.almostIn}>
-        {t.joining.byItself(by)}
-      </Head>
-      <ul className="joining-next">
-        <Next Icon={Laptop} title={t.joining.waitsFor(by)}>
-          <p>{t.joining.whyWait}</p>
-          <Reminder phase={phase} />
-        </Next>
-        <Meanwhile />
-      </ul>
-    </>
-  );
-}
-
-/** Shown when the cause may be something other than offline members. */
 function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
   return (
     <>
-      <Head sign={<DoorClosed size={24} />} title={t.joining.noAnswer}>
+      <Head sign={<Clock size={24} />} title={t.joining.waiting}>
         {adviceFor(phase)}
       </Head>
       <div className="joining-buttons">
@@ -266,42 +201,21 @@ function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
         <DiagnosticsButton />
       </div>
       {/* Waiting does not help if the address is wrong. */}
-      {(!isStuck(phase) || phase.isLocalProblem === true) && (
-        <ul className="joining-next">
-          <Meanwhile />
-        </ul>
-      )}
+      {(!isStuck(phase) || phase.isLocalProblem === true) && <Meanwhile />}
     </>
   );
 }
 
 /** Says why the invite cannot work, and offers a text that asks the inviter for another. */
 function NeedsNewInvite(props: typeof t.mailbox.joining.ended & { readonly by: string }) {
-  const { ask, by, title, toSend, body } = props;
+  const { ask, by, toSend, body } = props;
   return (
     <>
-      <Head sign={<DoorClosed size={24} />} title={title}>
+      <Head sign={<DoorClosed size={24} />} title={t.joining.needsInvitation}>
         {body(by)}
       </Head>
       <ShareTextButton recipientName={by} label={ask} text={toSend} />
     </>
-  );
-}
-
-function Next(props: {
-  readonly Icon: LucideIcon;
-  readonly title: string;
-  readonly children: ReactNode;
-}) {
-  const { Icon } = props;
-  return (
-    <li>
-      <Icon size={20} aria-hidden />
-      <div>
-        <h3>{props.title}</h3>
-        {props.children}
-      </div>
-    </li>
   );
 }
 
@@ -319,10 +233,14 @@ function Meanwhile() {
   const onDesktop = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
   const { title, body } = runsInBackground ? onDesktop : t.browser.keepOpen;
   return (
-    <Next Icon={Bell} title={title}>
-      <p>{body}</p>
-      <StartAtLoginToggle label={t.joining.afterRestart} hint={t.joining.elseByHand} />
-    </Next>
+    <div className="joining-next">
+      <Bell size={20} aria-hidden />
+      <div>
+        <h3>{title}</h3>
+        <p>{body}</p>
+        <StartAtLoginToggle label={t.joining.afterRestart} hint={t.joining.elseByHand} />
+      </div>
+    </div>
   );
 }
 
@@ -332,8 +250,7 @@ function adviceFor(phase: JoiningPhase): string {
   if (isLocalProblem === true) return notice ?? '';
   if (leadsToWrongHost(joinFailure)) return t.joining.leads.astray;
   if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
-  const reach = addressScopeOf([target]) === 'computer' ? 'computer' : 'network';
-  return t.joining.needed[reach](inviterIn(phase));
+  return t.joining.needed[addressScopeOf([target])](inviterIn(phase));
 }
 
 /** Offers a reminder that asks a member to come online. */

@@ -20,7 +20,6 @@ export const group = {
     says: (name: string) => `${name}: `,
     noMessages: 'Noch keine Nachrichten',
     differs: 'Der Verlauf weicht ab',
-    noAnswer: 'Noch antwortet niemand',
     removed: 'Du wurdest entfernt',
     ofPeople: (names: readonly string[], others: number) =>
       and(others === 0 ? names : [...names, others === 1 ? 'noch jemand' : `${others} andere`]),

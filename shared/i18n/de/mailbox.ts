@@ -129,7 +129,6 @@ export const mailbox = {
       toSend: (group: string) =>
         `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,
       ended: {
-        title: 'Diese Einladung gilt nicht mehr',
         body: (by: string) =>
           `Sie ist abgelaufen oder wurde zurückgenommen. Bitte ${by || 'die Person, von der sie kommt,'} um eine neue.`,
         ask: 'Um eine neue bitten',

@@ -196,19 +196,15 @@ export const onboarding = {
   joining: {
     title: 'Du trittst bei …',
     body: 'Lockstep sucht jemanden aus der Gruppe.',
-    noAnswer: 'Noch antwortet niemand aus der Gruppe',
-    inList: 'Wartet auf den Beitritt',
-    almostIn: 'Fast geschafft',
-    byItself: (by: string) =>
-      `Du trittst automatisch bei, sobald auch ${by === '' ? 'jemand aus der Gruppe' : `${by} oder ein anderes Mitglied`} online ist.`,
-    waitsFor: (by: string) => `Warten auf ${by || 'die Gruppe'}`,
-    whyWait:
-      'Die Unterhaltung liegt nur auf den Computern der Gruppe. Einer davon muss also laufen.',
+    waiting: 'Wartet auf den Beitritt',
+    needsInvitation: 'Braucht eine neue Einladung',
     needed: {
       computer: (by: string) =>
         `Du trittst automatisch bei, sobald ${by || 'jemand aus der Gruppe'} auf diesem Computer online ist. Für eine Gruppe auf einem anderen brauchst du eine neue Einladung.`,
       network: (by: string) =>
         `Du trittst automatisch bei, sobald ${by || 'jemand aus der Gruppe'} online ist, im selben WLAN oder Netz wie du.`,
+      everywhere: (by: string) =>
+        `Du trittst automatisch bei, sobald auch ${by === '' ? 'jemand aus der Gruppe' : `${by} oder ein anderes Mitglied`} online ist.`,
     },
     until: (day: string) => `Deine Einladung gilt bis ${day}.`,
     copyNote: (by: string) => `Erinnerung${by === '' ? '' : ` für ${by}`} kopieren`,
@@ -216,8 +212,6 @@ export const onboarding = {
     toSend: (group: string, isNear: boolean) =>
       `Ich möchte ${group === '' ? 'deiner Gruppe' : `„${group}“`} beitreten. Kannst du Lockstep öffnen und eine Weile offen lassen?${isNear ? ' Falls ich nicht in deinem WLAN bin, brauche ich eine neue Einladung: Klick auf „Einladen“, und wähl „Woanders“.' : ''}`,
     tooFar: {
-      title: 'Du brauchst eine andere Einladung',
-      inList: 'Braucht eine neue Einladung',
       paste: 'Füge hier die neue Einladung ein',
       body: (by: string) =>
         `Diese gilt nur im selben WLAN oder Netz wie ${by || 'die Person, von der sie kommt'}. Bitte um eine neue, und füge sie unten ein.`,

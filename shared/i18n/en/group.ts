@@ -21,7 +21,6 @@ export const group = {
     says: (name: string) => `${name}: `,
     noMessages: 'No messages yet',
     differs: 'Its history differs',
-    noAnswer: 'Nobody answers yet',
     removed: 'You were removed',
     /** An unnamed group is named after its members. */
     ofPeople: (names: readonly string[], others: number) =>

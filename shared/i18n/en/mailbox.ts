@@ -129,7 +129,6 @@ export const mailbox = {
       toSend: (group: string) =>
         `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,
       ended: {
-        title: 'This invitation no longer works',
         body: (by: string) =>
           `It has run out, or was taken back. Ask ${by || 'the person who sent it'} for a new one.`,
         ask: 'Ask for a new one',

@@ -184,21 +184,17 @@ export const onboarding = {
   joining: {
     title: 'Joining…',
     body: 'Looking for somebody from the group.',
-    noAnswer: 'Nobody from the group answers yet',
-    /** Shown below the group's name, in the group list and in the header. */
-    inList: 'Waiting to join',
-    /** Admission lacks only an online member. `by`: the inviter; empty if the invitation names none. */
-    almostIn: 'Almost in',
-    byItself: (by: string) =>
-      `You join automatically when ${by === '' ? 'somebody from the group' : `${by} or another member`} is online, too.`,
-    waitsFor: (by: string) => `Waiting for ${by || 'the group'}`,
-    whyWait: 'The conversation is only on the group’s own computers, so one of them has to be on.',
-    /** For an address that works only on this computer, or only in one network. */
+    /** Shown in the group list, in the header and on the joining card. */
+    waiting: 'Waiting to join',
+    needsInvitation: 'Needs a new invitation',
+    /** By the scope of the address. `by`: the inviter; empty if the invitation names none. */
     needed: {
       computer: (by: string) =>
         `You join automatically when ${by || 'somebody from the group'} is online on this same computer. To join a group on another one, ask for a new invitation.`,
       network: (by: string) =>
         `You join automatically when ${by || 'somebody from the group'} is online, on the same Wi-Fi or network as you.`,
+      everywhere: (by: string) =>
+        `You join automatically when ${by === '' ? 'somebody from the group' : `${by} or another member`} is online, too.`,
     },
     until: (day: string) => `Your invitation works until ${day}.`,
     copyNote: (by: string) => `Copy a reminder${by === '' ? '' : ` for ${by}`}`,
@@ -208,8 +204,6 @@ export const onboarding = {
       `I’d like to join ${group === '' ? 'your group' : `“${group}”`}. Could you open Lockstep, and leave it open for a while?${isNear ? ' If I am not on your Wi-Fi, I need a new invitation: press “Invite” and choose “Somewhere else”.' : ''}`,
     /** Here the invitation's address reaches a different host, so the inviter is in another network. */
     tooFar: {
-      title: 'You need another invitation',
-      inList: 'Needs a new invitation',
       paste: 'Paste the new invitation here',
       body: (by: string) =>
         `This one works only on the same Wi-Fi or network as ${by || 'the person who sent it'}. Ask for a new one, and paste it below.`,
