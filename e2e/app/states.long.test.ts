@@ -28,7 +28,7 @@ afterEach(async () => {
   proxy = null;
 });
 
-const { alone, catchingUp, diverged, established, few, members, synchronising } = t.situation;
+const { alone, catchingUp, diverged, electing, established, few, goOn, members } = t.situation;
 const ALONE = `${members(3, 1)} ${alone(t.or(['Ben', 'peer_2']))}`;
 
 /** Headless peers with these ids, the first of them the founder. */
@@ -233,9 +233,7 @@ test('a joining member can write at once, and the window explains why others hav
   await cluster.startPeer(3, [...elsewhere, ...slowly]);
   await expect
     .poll(async () => (await shown()).map(({ words }) => words))
-    .toContainEqual(
-      expect.stringMatching(like(synchronising.somebody + ANY + synchronising.detail)),
-    );
+    .toContainEqual(expect.stringMatching(like(electing + ANY + goOn)));
   await app.saveScreenshots('synchronising');
   await expect
     .poll(() => app.statusLine(), { timeout: LONG_MS })

@@ -7,6 +7,7 @@ import { describeGroupHealth, healthDisplayDelay } from './group-health.ts';
 const gone = { connected: false } as const;
 const silent = { suspected: true } as const;
 const unled = { established: false, leader: null } as const;
+const choosing = 'The group is choosing a leader. You can go on writing.';
 
 const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, sentence: string])[] = [
   [{}, 'established', 'Chiara’s computer leads: it numbers the messages.'],
@@ -129,32 +130,12 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
     'established',
     'Ben Okafor’s computer leads: it numbers the messages.',
   ],
-  [
-    { role: 'candidate', ...unled },
-    'electing',
-    'The group is choosing a leader. You can go on writing.',
-  ],
-  [{ established: false }, 'taking-over', 'Chiara is taking the lead. You can go on writing.'],
-  [
-    { established: false, leader: 1, role: 'leader' },
-    'taking-over',
-    'You are taking the lead. You can go on writing.',
-  ],
-  [
-    { synchronising: true, established: false },
-    'synchronising',
-    'Chiara is about to lead. First the missing messages have to arrive. You can go on writing.',
-  ],
-  [
-    { synchronising: true, established: false, leader: 1 },
-    'synchronising',
-    'You are about to lead. First the missing messages have to arrive. You can go on writing.',
-  ],
-  [
-    { synchronising: true, ...unled },
-    'synchronising',
-    'Somebody is about to lead. First the missing messages have to arrive. You can go on writing.',
-  ],
+  [{ role: 'candidate', ...unled }, 'electing', choosing],
+  [{ established: false }, 'electing', choosing],
+  [{ established: false, leader: 1, role: 'leader' }, 'electing', choosing],
+  [{ synchronising: true, established: false }, 'electing', choosing],
+  [{ synchronising: true, established: false, leader: 1 }, 'electing', choosing],
+  [{ synchronising: true, ...unled }, 'electing', choosing],
   [
     { progress: { at: 12_400, target: 80_000 } },
     'catching-up',
@@ -234,7 +215,7 @@ describe('the delay before a state is shown', () => {
   ])[] = [
     ['an election', electing, calm, passing],
     ['an election that goes on', electing, electing, 0],
-    ['what follows it', status({ established: false }), electing, passing],
+    ['its winner taking over', status({ established: false }), electing, 0],
     ['a new leader', status({ leader: 2 }), electing, 0],
     ['no quorum', status({ ...unled, voters: [1, 2, 3, 4, 5] }), calm, passing],
     ['a diverged history', status({ diverged: true }), calm, 0],

@@ -23,9 +23,7 @@ export interface GroupHealth {
     | 'alone'
     | 'few'
     | 'catching-up'
-    | 'synchronising'
     | 'established'
-    | 'taking-over'
     | 'electing';
   readonly tone: HealthTone;
   /** A few words for the header. */
@@ -113,9 +111,7 @@ function describeConnections(
     return alone(label, offline);
   if (status.established) return established(status, label, others);
   if (status.voters.length === 0) return opening(label);
-  if (status.synchronising) return synchronising(status, label);
-  if (!quorum.isQuorum) return few(label);
-  return status.leader === null ? electing(label) : takingOver(status, label);
+  return status.synchronising || quorum.isQuorum ? electing(label) : few(label);
 }
 
 function diverged(): HealthCase {
@@ -184,24 +180,6 @@ function catchingUp(progress: Progress): HealthCase {
   };
 }
 
-function synchronising(status: PeerStatus, label: string): HealthCase {
-  const who = status.leader;
-  const texts = t.situation.synchronising;
-  const headline =
-    who === null
-      ? texts.somebody
-      : who === status.id
-        ? texts.you
-        : texts.other(nameOf(status, who));
-  return {
-    kind: 'synchronising',
-    tone: 'busy',
-    label,
-    headline,
-    detail: texts.detail,
-  };
-}
-
 function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {
   const isOnlyMember = others.length === 0;
   const { id, leader } = status;
@@ -218,18 +196,7 @@ function established(status: PeerStatus, label: string, others: readonly Person[
   };
 }
 
-function takingOver(status: PeerStatus, label: string): HealthCase {
-  const { leader } = status;
-  const { other, you } = t.situation.takingOver;
-  return {
-    kind: 'taking-over',
-    tone: 'busy',
-    label,
-    headline: leader === null || leader === status.id ? you : other(nameOf(status, leader)),
-    detail: t.situation.goOn,
-  };
-}
-
+/** From the start of an election until its winner is established. */
 function electing(label: string): HealthCase {
   return {
     kind: 'electing',

@@ -198,21 +198,11 @@ export const group = {
         `${count(at)} von ${count(target)} sind da. Du kannst schon schreiben.`,
       progress: 'Verpasstes wird nachgeholt',
     },
-    synchronising: {
-      somebody: 'Gleich leitet jemand.',
-      you: 'Gleich leitest du.',
-      other: (name: string) => `Gleich leitet ${name}.`,
-      detail: 'Vorher wird geholt, was noch fehlt. Schreib einfach weiter.',
-    },
     established: {
       nobody: 'Niemand leitet.',
       you: 'Dein Computer leitet: Er nummeriert die Nachrichten.',
       other: (name: string) => `Der Computer von ${name} leitet: Er nummeriert die Nachrichten.`,
       onlyYou: 'Wer später beitritt, kann lesen, was du jetzt schreibst.',
-    },
-    takingOver: {
-      you: 'Du übernimmst die Leitung.',
-      other: (name: string) => `${name} übernimmt die Leitung.`,
     },
     electing: 'Die Gruppe bestimmt, wer leitet.',
   },

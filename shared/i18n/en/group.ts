@@ -208,21 +208,11 @@ export const group = {
         `${count(at)} of ${count(target)} are here. You can write already.`,
       progress: 'Catching up',
     },
-    synchronising: {
-      somebody: 'Somebody is about to lead.',
-      you: 'You are about to lead.',
-      other: (name: string) => `${name} is about to lead.`,
-      detail: 'First the missing messages have to arrive. You can go on writing.',
-    },
     established: {
       nobody: 'Nobody leads.',
       you: 'Your computer leads: it numbers the messages.',
       other: (name: string) => `${name}’s computer leads: it numbers the messages.`,
       onlyYou: 'People who join later can read what you write now.',
-    },
-    takingOver: {
-      you: 'You are taking the lead.',
-      other: (name: string) => `${name} is taking the lead.`,
     },
     electing: 'The group is choosing a leader.',
   },
