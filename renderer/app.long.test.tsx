@@ -667,7 +667,7 @@ describe('the details panel', () => {
 
   test('catching up shows its progress', async () => {
     show({ snapshot: conversation({ progress: { at: 12_400, target: 80_000 } }) });
-    const bar = await screen.findByRole('progressbar', { name: 'Catching up' });
+    const bar = await screen.findByRole('progressbar', { name: 'Loading earlier messages…' });
     expect([bar.getAttribute('value'), bar.getAttribute('max')]).toEqual(['12400', '80000']);
   });
 

@@ -28,7 +28,7 @@ afterEach(async () => {
   proxy = null;
 });
 
-const { alone, catchingUp, diverged, electing, established, few, goOn, members } = t.situation;
+const { alone, diverged, electing, established, few, goOn, members } = t.situation;
 const ALONE = `${members(3, 1)} ${alone(t.or(['Ben', 'peer_2']))}`;
 
 /** Headless peers with these ids, the first of them the founder. */
@@ -135,7 +135,7 @@ async function recordStates({ page }: AppDriver): Promise<() => Promise<readonly
       noted.push({ words, bar: bar && { value: bar.value, max: bar.max } });
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
     return noted;
-  }, catchingUp.progress);
+  }, t.conversation.earlierLoading(0));
   return () => states.jsonValue();
 }
 
@@ -164,21 +164,21 @@ test('catching up on a long history shows its progress', async () => {
   const app = await launcher.open({ args: ['--id', '1', '--name', 'Ada', ...listen] });
   const shown = await recordStates(app);
   await app.joinByLink((await peer.invite()).replace(/seed=[^&]*/, `seed=${seed}`));
-  const said = like(catchingUp.detail(ANY_NUMBER, ANY_NUMBER));
+  const said = like(t.conversation.earlierLoading(ANY_NUMBER));
   const steps = async () =>
     (await shown()).flatMap(({ bar, words }) => {
-      const arrived = Number(said.exec(words)?.[1]?.replaceAll(',', '') ?? 0);
-      return arrived > 0 ? [{ arrived, bar }] : [];
+      const percent = Number(said.exec(words)?.[1] ?? 0);
+      return percent > 0 ? [{ percent, bar }] : [];
     });
   await expect
-    .poll(async () => new Set((await steps()).map(({ arrived }) => arrived)).size)
+    .poll(async () => new Set((await steps()).map(({ percent }) => percent)).size)
     .toBeGreaterThan(1);
   const seen = await steps();
-  const counts = seen.map(({ arrived }) => arrived);
+  const counts = seen.map(({ bar }) => bar?.value ?? 0);
   expect(counts).toEqual(counts.toSorted((a, b) => a - b));
-  expect(seen.at(-1)?.bar?.value).toBeGreaterThanOrEqual(counts[0] ?? Infinity);
+  expect(counts.at(-1)).toBeGreaterThan(counts[0] ?? Infinity);
   expect(seen.at(-1)?.bar?.max).toBeGreaterThanOrEqual(MANY);
-  const bar = app.page.getByRole('progressbar', { name: catchingUp.progress });
+  const bar = app.page.getByRole('progressbar', { name: t.conversation.earlierLoading(0) });
   await app.saveScreenshots('catching-up');
 
   opened.setFaults('back', { delayMs: 0 });

@@ -53,7 +53,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
   [
     { ...unled, voters: [], peers: [peer(2)] },
     'opening',
-    'Getting the conversation from the others. You can write already.',
+    'Loading earlier messages… You can go on writing.',
   ],
   [
     {
@@ -139,7 +139,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
   [
     { progress: { at: 12_400, target: 80_000 } },
     'catching-up',
-    'Catching up. 12,400 of 80,000 are here. You can write already.',
+    'You can go on writing.',
   ],
   [
     { progress: { at: 9, target: 9 } },

@@ -159,7 +159,8 @@ function alone(label: string, offline: readonly Person[]): HealthCase {
 
 /** The joining peer has reached the group, but has received none of its history yet. */
 function opening(label: string): HealthCase {
-  return { kind: 'opening', tone: 'busy', label, ...t.situation.opening };
+  const headline = t.conversation.earlierLoading(0);
+  return { kind: 'opening', tone: 'busy', label, headline, detail: t.situation.goOn };
 }
 
 /** Others are online, but no quorum. */
@@ -168,16 +169,9 @@ function few(label: string): HealthCase {
 }
 
 function catchingUp(progress: Progress): HealthCase {
-  const { at, target } = progress;
-  const { detail, headline } = t.situation.catchingUp;
-  return {
-    kind: 'catching-up',
-    tone: 'busy',
-    label: t.conversation.earlierLoading(Math.floor((at / target) * 100)),
-    headline,
-    detail: detail(at, target),
-    progress,
-  };
+  const label = t.conversation.earlierLoading(Math.floor((progress.at / progress.target) * 100));
+  const detail = t.situation.goOn;
+  return { kind: 'catching-up', tone: 'busy', label, headline: label, detail, progress };
 }
 
 function established(status: PeerStatus, label: string, others: readonly Person[]): HealthCase {

@@ -43,7 +43,7 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   const repeatsHeader = health.headline === health.label && (isTouch || health.detail === '');
   return (
     <>
-      {!repeatsHeader && <SituationBox health={health} />}
+      {(!repeatsHeader || health.progress !== null) && <SituationBox health={health} />}
       <Everybody key={group} status={status} isMissed={MISSED.has(health.kind)} />
       {!isTouch && <MailboxSection status={status} />}
     </>
@@ -186,7 +186,7 @@ function SituationBox({ health }: { readonly health: GroupHealth }) {
       </p>
       {progress !== null && (
         <progress
-          aria-label={t.situation.catchingUp.progress}
+          aria-label={t.conversation.earlierLoading(0)}
           value={progress.at}
           max={progress.target}
         />

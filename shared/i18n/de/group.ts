@@ -187,17 +187,7 @@ export const group = {
         `${by} hat dieses Gerät abgemeldet. Deine anderen Geräte bleiben in der Gruppe.`,
     },
     alone: (who: string) => `Deine Nachrichten gehen raus, sobald ${who || 'jemand'} zurück ist.`,
-    opening: {
-      headline: 'Die Unterhaltung kommt gerade von den anderen.',
-      detail: 'Du kannst schon schreiben.',
-    },
     few: 'Die anderen holen auf, wenn auch jemand von euch online ist.',
-    catchingUp: {
-      headline: 'Verpasstes wird nachgeholt.',
-      detail: (at: number, target: number) =>
-        `${count(at)} von ${count(target)} sind da. Du kannst schon schreiben.`,
-      progress: 'Verpasstes wird nachgeholt',
-    },
     established: {
       nobody: 'Niemand leitet.',
       you: 'Dein Computer leitet: Er nummeriert die Nachrichten.',

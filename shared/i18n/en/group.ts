@@ -197,17 +197,7 @@ export const group = {
         `${by} has retired this device. Your other devices stay in the group.`,
     },
     alone: (who: string) => `Your messages are sent as soon as ${who || 'somebody'} is back.`,
-    opening: {
-      headline: 'Getting the conversation from the others.',
-      detail: 'You can write already.',
-    },
     few: 'The others catch up when one of you is online, too.',
-    catchingUp: {
-      headline: 'Catching up.',
-      detail: (at: number, target: number) =>
-        `${count(at)} of ${count(target)} are here. You can write already.`,
-      progress: 'Catching up',
-    },
     established: {
       nobody: 'Nobody leads.',
       you: 'Your computer leads: it numbers the messages.',
