@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { Result } from '../../shared/result.ts';
 
-/** Runs one command at a time, and ignores others meanwhile. `problem` is null unless the last one failed. */
+/** Runs one command at a time, and ignores others meanwhile. `problem` is null unless the last one failed, and after `clear`. */
 export function useCommand() {
   const [isBusy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
@@ -20,5 +20,5 @@ export function useCommand() {
     else setProblem(answer.error.message);
   }
 
-  return { isBusy, problem, run };
+  return { isBusy, problem, run, clear: () => setProblem(null) };
 }

@@ -4,6 +4,7 @@ import { assertNever } from '../../../shared/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -27,21 +28,19 @@ export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
 function PasteLink({ onClose }: { readonly onClose: () => void }) {
   const { openDeviceLink, openDialog } = useActions();
   const [link, setLink] = useState('');
-  const [problem, setProblem] = useState<string | null>(null);
+  const { clear, problem, run } = useCommand();
   const [field, setField] = useState<HTMLInputElement | null>(null);
   // Runs after the dialog has focused its button.
   useEffect(() => field?.focus(), [field]);
   const texts = t.devices.request;
-  async function submit(event: FormEvent): Promise<void> {
+  function submit(event: FormEvent): void {
     event.preventDefault();
-    const opened = await openDeviceLink({ link });
-    if (opened.ok) onClose();
-    else setProblem(opened.error.message);
+    void run(() => openDeviceLink({ link }), onClose);
   }
   return (
     <Dialog title={texts.door} onClose={onClose}>
       <p>{texts.where}</p>
-      <form className="dialog-form" onSubmit={(event) => void submit(event)}>
+      <form className="dialog-form" onSubmit={submit}>
         <Field
           label={texts.link}
           value={link}
@@ -49,7 +48,7 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
           inputRef={setField}
           onChange={(typed) => {
             setLink(typed);
-            setProblem(null);
+            clear();
           }}
         />
         <div className="dialog-actions">

@@ -3,6 +3,8 @@ import { ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
+import { err } from '../../../shared/result.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { decodePictureFile } from '../../store/files/file-metadata.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -55,8 +57,7 @@ function Cropper({
   photo,
 }: CropDialogProps & { readonly photo: ImageBitmap }) {
   const [crop, setCrop] = useState(() => centredCrop(photo));
-  const [error, setError] = useState<string | null>(null);
-  const [isSaving, setSaving] = useState(false);
+  const { isBusy, problem, run } = useCommand();
   const gestures = useCropGestures(photo, setCrop);
   const area = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -64,15 +65,12 @@ function Cropper({
   useEffect(() => area.current?.focus(), []);
   useEffect(() => draw(canvas.current, photo, crop), [crop, photo]);
 
-  async function save(): Promise<void> {
-    setSaving(true);
+  async function save() {
     const blob = await new Promise<Blob | null>((resolve) =>
       canvas.current?.toBlob(resolve, ...ENCODING),
     );
-    const saved = blob && (await onSave(new Uint8Array(await blob.arrayBuffer())));
-    setSaving(false);
-    if (saved?.ok === true) onClose();
-    else setError(saved?.error.message ?? t.pictures.unreadable);
+    if (blob === null) return err({ message: t.pictures.unreadable });
+    return onSave(new Uint8Array(await blob.arrayBuffer()));
   }
 
   return (
@@ -106,10 +104,10 @@ function Cropper({
       <p id={hint} className="crop-hint">
         {t.pictures.hint} <span className="crop-keys">{t.pictures.keys}</span> {t.pictures.privacy}
       </p>
-      {error !== null && <p role="alert">{error}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         <Button onClick={onClose}>{t.common.cancel}</Button>
-        <Button look="primary" disabled={isSaving} onClick={() => void save()}>
+        <Button look="primary" disabled={isBusy} onClick={() => void run(save, onClose)}>
           {t.common.save}
         </Button>
       </div>

@@ -3,6 +3,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { DESCRIPTION_LENGTH_MAX } from '../../../shared/group-info/limits.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
@@ -35,7 +36,7 @@ export function DescriptionForm(props: {
 }) {
   const { onChange, saved, text } = props;
   const { setGroupDescription } = useActions();
-  const [error, setError] = useState<string | null>(null);
+  const { problem, run } = useCommand();
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const left = DESCRIPTION_LENGTH_MAX - Array.from(text.trim()).length;
@@ -44,11 +45,9 @@ export function DescriptionForm(props: {
     field.current?.setSelectionRange(field.current.value.length, field.current.value.length);
   }, []);
 
-  async function save(): Promise<void> {
-    const sent = text.trim() === saved ? null : await setGroupDescription({ text });
-    if (sent?.ok === false) setError(sent.error.message);
-    else onChange(undefined);
-  }
+  const end = (): void => onChange(undefined);
+  const save = () =>
+    text.trim() === saved ? end() : run(() => setGroupDescription({ text }), end);
 
   return (
     <div className="field description-form">
@@ -69,9 +68,9 @@ export function DescriptionForm(props: {
       <p className={left < 0 ? 'field-error' : 'field-hint'} id={`${id}-hint`}>
         {left <= COUNTED_FROM ? t.groupInfo.remaining(left) : t.groupInfo.descriptionHint}
       </p>
-      <FieldError message={error} />
+      <FieldError message={problem} />
       <div className="dialog-actions">
-        <Button onClick={() => onChange(undefined)}>{t.common.cancel}</Button>
+        <Button onClick={end}>{t.common.cancel}</Button>
         <Button look="primary" disabled={left < 0} onClick={() => void save()}>
           {t.common.save}
         </Button>

@@ -47,7 +47,7 @@ export function InviteDialog(props: {
         hasMailbox={hasMailbox}
         onAnswer={(where) => void choose(where)}
       />
-      {problem !== '' && <p role="alert">{problem}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
       {isBusy && <InviteInProgress reach={mailbox.isBusy ? null : reach} />}
       {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
       {!isBusy && (reach !== null || isLoopbackOnly) && (

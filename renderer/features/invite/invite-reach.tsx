@@ -3,6 +3,7 @@ import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 
@@ -32,32 +33,30 @@ export function InviteInProgress({ reach }: { readonly reach: InviteReach | null
 export function InternetJoinToggle() {
   const { setNatTraversal } = useActions();
   const reachability = useChat((state) => state.status?.anywhere ?? 'off');
-  const [asked, setAsked] = useState<boolean | null>(null);
-  const [error, setError] = useState('');
+  const { isBusy, problem, run } = useCommand();
+  const [asked, setAsked] = useState(false);
 
-  async function ask(isOn: boolean): Promise<void> {
+  function ask(isOn: boolean): void {
     setAsked(isOn);
-    const answer = await setNatTraversal({ isOn });
-    setAsked(null);
-    setError(answer.ok ? '' : answer.error.message);
+    void run(() => setNatTraversal({ isOn }));
   }
 
-  const state = asked === null ? t.invite.reachability[reachability] : '';
+  const state = isBusy ? '' : t.invite.reachability[reachability];
   return (
     <div>
       <ToggleField
         label={t.invite.anywhere}
         hint={t.invite.anywhereHint}
-        checked={asked ?? reachability !== 'off'}
-        disabled={asked !== null}
-        onChange={(isOn) => void ask(isOn)}
+        checked={isBusy ? asked : reachability !== 'off'}
+        disabled={isBusy}
+        onChange={ask}
       />
       {state !== '' && (
         <p className="dialog-note" role="status">
           {state}
         </p>
       )}
-      {error !== '' && <p role="alert">{error}</p>}
+      {problem !== null && <p role="alert">{problem}</p>}
     </div>
   );
 }

@@ -16,21 +16,16 @@ export function useInviteLocation(self: PeerProfile) {
   const isMailboxOn = useChat(({ status }) => status?.mailbox !== undefined);
   const mailbox = useCommand();
   const [chosen, setChosen] = useState<InviteReach | null>(null);
-  const [isBusy, setBusy] = useState(false);
-  const [problem, setProblem] = useState('');
+  const { isBusy, problem, run } = useCommand();
 
-  async function choose(where: InviteReach): Promise<void> {
+  async function place(where: InviteReach) {
     setChosen(where);
-    setProblem('');
-    setBusy(true);
     const placed = await setInviteReach({ reach: where });
     if (placed.ok && where === 'here') await advertiseNearby({ isOn: true });
     if (placed.ok && where === 'elsewhere' && switchesMailboxOn)
       await mailbox.run(() => chooseRelays({ own: null }));
-    setBusy(false);
-    if (placed.ok) return;
-    setChosen(null);
-    setProblem(placed.error.message);
+    if (!placed.ok) setChosen(null);
+    return placed;
   }
 
   const reach = chosen ?? known;
@@ -43,9 +38,9 @@ export function useInviteLocation(self: PeerProfile) {
     mailbox,
     /** The group is being reopened for that location. */
     isBusy,
-    /** Why reopening failed; empty otherwise. */
+    /** Why reopening failed; null otherwise. */
     problem,
-    choose,
+    choose: (where: InviteReach) => run(() => place(where)),
   };
 }
 

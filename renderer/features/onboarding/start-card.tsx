@@ -18,7 +18,6 @@ import type { FormError, InviteLinkInfo, StartView } from '../../../shared/ipc/c
 import type { Result } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { useMounted } from '../../hooks/use-mounted.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
@@ -313,15 +312,12 @@ function useAttempt(fromMain: FormError | null) {
   const { joinGroup, startGroup } = useActions();
   const [error, setError] = useState<FormError | null>(fromMain);
   const [busy, setBusy] = useState(false);
-  const mounted = useMounted();
 
   useEffect(() => setError(fromMain), [fromMain]);
   async function settle(answer: Promise<Result<null, FormError>>): Promise<void> {
     setBusy(true);
     setError(null);
     const result = await answer;
-    // On success the phase has usually changed, which unmounts this card.
-    if (!mounted.current) return;
     setBusy(false);
     if (!result.ok) setError(result.error);
   }

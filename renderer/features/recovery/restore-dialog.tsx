@@ -44,14 +44,14 @@ function FileChoice(props: {
   const { chosen, onChoose } = props;
   const { readRecoveryFile } = useActions();
   const input = useRef<HTMLInputElement>(null);
-  const [problem, setProblem] = useState<string | null>(null);
+  const { problem, run } = useCommand();
 
-  async function readPicked(picked: File): Promise<void> {
+  async function readPicked(picked: File) {
     const start = picked.slice(0, RECOVERY_FILE_BYTES_MAX);
     const bytes = new Uint8Array(await start.arrayBuffer().catch(() => new ArrayBuffer(0)));
     const read = await readRecoveryFile({ file: bytes, words: null });
-    setProblem(read.ok ? null : read.error.message);
     onChoose(read.ok ? { name: picked.name, bytes } : null);
+    return read;
   }
 
   return (
@@ -62,7 +62,7 @@ function FileChoice(props: {
         </Button>
         <bdi role="status">{chosen?.name}</bdi>
       </div>
-      <FileInput ref={input} onFiles={([picked]) => picked && void readPicked(picked)} />
+      <FileInput ref={input} onFiles={([picked]) => picked && void run(() => readPicked(picked))} />
       <FieldError message={problem} />
     </>
   );
@@ -77,19 +77,20 @@ function WordsForm({
 }) {
   const { readRecoveryFile } = useActions();
   const [words, setWords] = useState('');
-  const [problem, setProblem] = useState<string | null>(null);
+  const { clear, problem, run } = useCommand();
   const [field, setField] = useState<HTMLInputElement | null>(null);
   useEffect(() => field?.focus(), [field]);
 
-  async function submit(event: FormEvent): Promise<void> {
+  function submit(event: FormEvent): void {
     event.preventDefault();
-    const read = await readRecoveryFile({ file, words });
-    if (!read.ok) setProblem(read.error.message);
-    else if (read.value !== null) onUnlock({ file, words, preview: read.value });
+    void run(
+      () => readRecoveryFile({ file, words }),
+      (preview) => preview && onUnlock({ file, words, preview }),
+    );
   }
 
   return (
-    <form className="dialog-form" onSubmit={(event) => void submit(event)}>
+    <form className="dialog-form" onSubmit={submit}>
       <Field
         label={t.recovery.restore.words}
         value={words}
@@ -99,7 +100,7 @@ function WordsForm({
         inputRef={setField}
         onChange={(typed) => {
           setWords(typed);
-          setProblem(null);
+          clear();
         }}
       />
       <div className="dialog-actions">

@@ -8,7 +8,6 @@ import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { useMounted } from '../../hooks/use-mounted.ts';
 import { RelayProbes } from '../mailbox/relay-probes.tsx';
 import './diagnostics-dialog.css';
 
@@ -18,12 +17,10 @@ export function DiagnosticsDialog({ onClose }: { readonly onClose: () => void })
   const [findings, setFindings] = useState<readonly Finding[] | null>(null);
   /** Counts the clicks on “Test again”. */
   const [round, setRound] = useState(0);
-  const mounted = useMounted();
   const test = useCallback(async () => {
     setFindings(null);
-    const found = await runDiagnostics();
-    if (mounted.current) setFindings(found);
-  }, [mounted, runDiagnostics]);
+    setFindings(await runDiagnostics());
+  }, [runDiagnostics]);
   useEffect(() => void test(), [test]);
   return (
     <Dialog title={t.diagnostics.title} onClose={onClose}>
