@@ -1062,8 +1062,7 @@ test('a fatal error is shown with its remedy', async () => {
   const error = { code: 'DISK', message: 'The disk is full. Make room.', fatal: true } as const;
   const fake = show({ snapshot: snapshot({ phase: { kind: 'ended', error }, status: null }) });
   expect((await screen.findByRole('alert')).textContent).toContain('Make room on its disk');
-  await userEvent.click(screen.getByRole('button', { name: 'Copy details' }));
-  expect(asked(fake, 'copyText')).toEqual([{ text: 'DISK: The disk is full. Make room.' }]);
+  screen.getByText('DISK: The disk is full. Make room.');
   await userEvent.click(screen.getByRole('button', { name: 'Open again' }));
   expect(asked(fake, 'reopenGroup')).toEqual([{ group: 'here' }]);
 });

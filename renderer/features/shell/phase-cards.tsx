@@ -1,6 +1,6 @@
 /** Cards for the phases without a conversation: loading, main process unreachable, ended. */
 import { LoaderCircle, LogOut, TriangleAlert } from 'lucide-react';
-import { createContext, type ReactNode, use, useState } from 'react';
+import { createContext, type ReactNode, use } from 'react';
 import { requiresRejoin, type PeerError } from '../../../shared/model.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -27,12 +27,12 @@ export function LoadingCard() {
 }
 
 /** The main process did not answer. */
-export function UnreachableCard(props: { readonly message: string }) {
+export function UnreachableCard({ message }: { readonly message: string }) {
   const { retry } = useActions();
   return (
-    <RetryCard
+    <PhaseCard
       title={t.cards.unreachable}
-      body={props.message}
+      body={message}
       again={t.cards.tryAgain}
       onRetry={retry}
     />
@@ -41,16 +41,58 @@ export function UnreachableCard(props: { readonly message: string }) {
 
 /** Error boundary fallback for the whole window. */
 export function ErrorFallbackCard(props: { readonly onRetry: () => void }) {
-  return <RetryCard {...t.cards.broken} onRetry={props.onRetry} />;
+  return <PhaseCard {...t.cards.broken} onRetry={props.onRetry} />;
 }
 
-function RetryCard(props: typeof t.cards.broken & { readonly onRetry: () => void }) {
+/** The group's peer has stopped, either gracefully or with an error that says what to do. */
+export function EndedCard(props: {
+  readonly error: PeerError | null;
+  /** Called when the user wants to rejoin with a new invite. */
+  readonly onJoin: () => void;
+}) {
+  const { error, onJoin } = props;
+  const { reopenGroup, selectGroup } = useActions();
+  const reopening = { again: t.cards.openAgain, onRetry: () => void reopenGroup() };
+  if (error === null) return <PhaseCard isCalm {...t.cards.away} {...reopening} />;
+  const rejoining = {
+    again: t.cards.joinAgain,
+    onRetry: () => {
+      onJoin();
+      void selectGroup({ group: null });
+    },
+  };
+  return (
+    <PhaseCard {...groupEndingText(error)} {...(requiresRejoin(error) ? rejoining : reopening)}>
+      {error.code === 'ID_IN_USE' && <CopiedFolderOffer />}
+      <details className="plain-card-small">
+        <summary>{t.common.details}</summary>
+        {/* The raw error, as in the log. */}
+        <p lang="en">{[error.code, error.message].join(': ')}</p>
+      </details>
+    </PhaseCard>
+  );
+}
+
+function PhaseCard(props: {
+  readonly title: string;
+  readonly body: string;
+  /** The button's label. */
+  readonly again: string;
+  readonly onRetry: () => void;
+  /** Nothing has failed. */
+  readonly isCalm?: true;
+  readonly children?: ReactNode;
+}) {
+  const Icon = props.isCalm ? LogOut : TriangleAlert;
   return (
     <main className="start">
       <div className="plain-card">
-        <TriangleAlert size={32} aria-hidden />
-        <h1>{props.title}</h1>
-        <p role="alert">{props.body}</p>
+        <Icon size={32} aria-hidden />
+        <div className="plain-card-words" role={props.isCalm ? 'status' : 'alert'}>
+          <h1>{props.title}</h1>
+          <p>{props.body}</p>
+        </div>
+        {props.children}
         <div className="plain-card-actions">
           <Button look="primary" onClick={props.onRetry}>
             {props.again}
@@ -58,83 +100,5 @@ function RetryCard(props: typeof t.cards.broken & { readonly onRetry: () => void
         </div>
       </div>
     </main>
-  );
-}
-
-interface EndedCardProps {
-  readonly error: PeerError | null;
-  /** Called when the user wants to rejoin with a new invite. */
-  readonly onJoin: () => void;
-}
-
-/** The group's peer has stopped, either gracefully or with an error that says what to do. */
-export function EndedCard({ error, onJoin }: EndedCardProps) {
-  if (error !== null) return <FailedCard error={error} onJoin={onJoin} />;
-  return (
-    <main className="start">
-      <div className="plain-card">
-        <LogOut size={32} aria-hidden />
-        <h1>{t.cards.away.title}</h1>
-        <p role="status">{t.cards.away.body}</p>
-        <div className="plain-card-actions">
-          <AgainButton />
-        </div>
-      </div>
-    </main>
-  );
-}
-
-function FailedCard({ error, onJoin }: EndedCardProps & { readonly error: PeerError }) {
-  const { copyText, selectGroup } = useActions();
-  const [copied, setCopied] = useState(false);
-  const { title, body } = groupEndingText(error);
-  return (
-    <main className="start">
-      <div className="plain-card">
-        <TriangleAlert size={32} aria-hidden />
-        <div className="plain-card-words" role="alert">
-          <h1>{title}</h1>
-          <p>{body}</p>
-        </div>
-        {error.code === 'ID_IN_USE' && <CopiedFolderOffer />}
-        <details className="plain-card-small">
-          <summary>{t.common.details}</summary>
-          {/* The raw error message, as in the log. */}
-          <p lang="en">{error.message}</p>
-        </details>
-        <div className="plain-card-actions">
-          <Button
-            onClick={() => {
-              void copyText({ text: `${error.code}: ${error.message}` }).then(setCopied);
-            }}
-          >
-            {copied ? t.common.copied : t.cards.copyDetails}
-          </Button>
-          {!requiresRejoin(error) ? (
-            <AgainButton />
-          ) : (
-            <Button
-              look="primary"
-              onClick={() => {
-                onJoin();
-                void selectGroup({ group: null });
-              }}
-            >
-              {t.cards.joinAgain}
-            </Button>
-          )}
-        </div>
-      </div>
-    </main>
-  );
-}
-
-/** Retries, since the cause may be gone. */
-function AgainButton() {
-  const { reopenGroup } = useActions();
-  return (
-    <Button look="primary" onClick={() => void reopenGroup()}>
-      {t.cards.openAgain}
-    </Button>
   );
 }

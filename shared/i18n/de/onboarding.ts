@@ -280,7 +280,6 @@ export const onboarding = {
     },
     openAgain: 'Wieder öffnen',
     joinAgain: 'Neu beitreten …',
-    copyDetails: 'Einzelheiten kopieren',
   },
 
   endings: {

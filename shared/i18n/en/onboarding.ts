@@ -278,7 +278,6 @@ export const onboarding = {
     },
     openAgain: 'Open again',
     joinAgain: 'Join again…',
-    copyDetails: 'Copy details',
   },
 
   /** Why a group has stopped on this computer, by error code. */
