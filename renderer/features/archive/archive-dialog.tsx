@@ -12,10 +12,10 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 import { useMessage } from '../message/quote.tsx';
 import { ArchiveReader } from './archive-reader.tsx';
 import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
-import { FileProgress } from './file-progress.tsx';
 import { useTask } from './use-task.ts';
 
 export function ArchiveDialog(props: {
@@ -60,7 +60,7 @@ function Contents(props: {
       [message, readFilePart, size],
     ),
   );
-  if (task.kind === 'running') return <FileProgress words={t.archive.opening} />;
+  if (task.kind === 'running') return <ProgressLine words={t.archive.opening} />;
   if (task.kind === 'done' && task.value.ok) {
     const archive = task.value.value;
     const attachments = countAttachments(archive);

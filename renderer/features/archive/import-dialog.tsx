@@ -12,10 +12,10 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 import { describeRefusal } from './describe.ts';
 import { ImportPreview } from './import-preview.tsx';
 import { useTask } from './use-task.ts';
-import { FileProgress } from './file-progress.tsx';
 
 /** The exporting phone may be in another time zone, or its clock ahead. */
 const CLOCK_SLACK_MS = 2 * DAY_MS;
@@ -91,7 +91,7 @@ function ChosenFile(props: {
   return (
     <>
       {task.kind === 'running' && (
-        <FileProgress words={t.importing.reading(sanitizeLine(file.name))} />
+        <ProgressLine words={t.importing.reading(sanitizeLine(file.name))} />
       )}
       {found !== null && <ChatChoice chats={found.chats} onChoose={setChat} />}
       {(task.kind === 'failed' || result?.ok === false) && (

@@ -1,5 +1,4 @@
 /** Small parts that the device dialogs share. */
-import { LoaderCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
@@ -44,15 +43,6 @@ export function LeftOutGroups({ groups }: { readonly groups: readonly LeftOutGro
         );
       })}
     </ul>
-  );
-}
-
-export function Progress({ words }: { readonly words: string }) {
-  return (
-    <p className="device-progress" role="status">
-      <LoaderCircle className="spinner" size={18} aria-hidden />
-      {words}
-    </p>
   );
 }
 

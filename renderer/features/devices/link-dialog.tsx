@@ -9,7 +9,8 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
-import { LinkNumber, Progress } from './device-parts.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
+import { LinkNumber } from './device-parts.tsx';
 
 export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
   const { endDeviceLink } = useActions();
@@ -80,7 +81,7 @@ function Step({ onEnd, request }: StepProps) {
     case 'waiting':
       return (
         <>
-          <Progress words={request.number === null ? texts.connecting : texts.confirm} />
+          <ProgressLine words={request.number === null ? texts.connecting : texts.confirm} />
           {request.number !== null && <LinkNumber number={request.number} />}
           {request.isSilent && (
             <p className="dialog-note" role="alert">

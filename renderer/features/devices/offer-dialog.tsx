@@ -10,7 +10,8 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
-import { deviceName, LeftOutGroups, LinkNumber, Progress } from './device-parts.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
+import { deviceName, LeftOutGroups, LinkNumber } from './device-parts.tsx';
 
 interface OfferProps {
   readonly devices: DevicesView;
@@ -62,7 +63,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
   const end = (label: string) => <Button onClick={() => void endDeviceLink()}>{label}</Button>;
   switch (offer.kind) {
     case 'preparing':
-      return <Progress words={texts.preparing} />;
+      return <ProgressLine words={texts.preparing} />;
     case 'waiting':
       return (
         <>
@@ -97,7 +98,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
       );
     }
     case 'sending':
-      return <Progress words={texts.sending(deviceName(offer))} />;
+      return <ProgressLine words={texts.sending(deviceName(offer))} />;
     case 'linked':
       return (
         <>

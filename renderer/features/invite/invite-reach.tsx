@@ -1,11 +1,11 @@
 /** Invite reachability: warnings about who cannot join, and the switch that allows joining over the internet. */
-import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 
 /** Warns that joining over the internet does not work yet, or is blocked on this network. Disappears once it works. */
 export function InternetUnreachableWarning({ isBlocked }: { readonly isBlocked: boolean }) {
@@ -22,10 +22,7 @@ export function InternetUnreachableWarning({ isBlocked }: { readonly isBlocked: 
 /** Placeholder while the invite is being created. */
 export function InviteInProgress({ reach }: { readonly reach: InviteReach | null }) {
   return (
-    <p className="invite-seeking" role="status">
-      <LoaderCircle className="spinner" size={16} aria-hidden />
-      {reach === 'elsewhere' ? t.invite.reachability.seeking : t.invite.making}
-    </p>
+    <ProgressLine words={reach === 'elsewhere' ? t.invite.reachability.seeking : t.invite.making} />
   );
 }
 

@@ -12,8 +12,8 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 import { MailboxStanding } from './mailbox-section.tsx';
-import { Probing } from './relay-probes.tsx';
 import {
   adminNames,
   explainMailbox,
@@ -92,7 +92,7 @@ function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable
           onUse={(own) => void run(() => chooseRelays({ own }))}
         />
       )}
-      {isBusy && <Probing />}
+      {isBusy && <ProgressLine words={t.mailbox.probing} />}
       {problem !== null && <p role="alert">{problem}</p>}
     </>
   );
@@ -144,7 +144,7 @@ function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
         )}
       </div>
       <OwnServers texts={texts.own} isBusy={isBusy} onUse={choose} />
-      {isBusy && <Probing />}
+      {isBusy && <ProgressLine words={t.mailbox.probing} />}
       {problem !== null && <p role="alert">{problem}</p>}
     </>
   );

@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { Probing } from './relay-probes.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 import {
   adminNames,
   canSwitchMailboxOn,
@@ -21,7 +21,7 @@ export function MailboxInviteHint({ failure }: { readonly failure: string | null
   const explained = useChat(explainMailbox);
   if (status === null || status.mailbox !== undefined || !isAvailable) return null;
   if (!maySwitch) return <p className="field-hint">{t.mailbox.askAdmin(adminNames(status))}</p>;
-  if (isBusy) return <Probing />;
+  if (isBusy) return <ProgressLine words={t.mailbox.probing} />;
   return (
     <p className="field-hint" role="status">
       {problem ?? failure ?? explained}{' '}

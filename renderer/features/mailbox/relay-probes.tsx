@@ -1,9 +1,10 @@
 /** The mailbox's part of the connection diagnostics: which relays store and return a test event. */
-import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
+import { Check, CircleAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeProbe } from '../../../shared/mailbox/relay-text.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { ProgressLine } from '../../ui/progress-line.tsx';
 import './mailbox.css';
 
 /** Probes once per mount. Shows nothing in a group that does not use the mailbox. */
@@ -11,7 +12,7 @@ export function RelayProbes() {
   const { probeRelays } = useActions();
   const isUsed = useChat(({ status }) => status?.mailbox?.state === 'on');
   const probes = useAsyncValue(probeRelays);
-  if (probes === null) return isUsed && <Probing />;
+  if (probes === null) return isUsed && <ProgressLine words={t.mailbox.probing} />;
   if (probes.length === 0) return null;
   const keeping = probes.filter(({ result }) => result === 'keeps').length;
   return (
@@ -30,14 +31,5 @@ export function RelayProbes() {
         ))}
       </ul>
     </div>
-  );
-}
-
-export function Probing() {
-  return (
-    <p className="mailbox-probing" role="status">
-      <LoaderCircle className="spinner" size={16} aria-hidden />
-      {t.mailbox.probing}
-    </p>
   );
 }
