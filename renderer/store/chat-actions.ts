@@ -4,7 +4,7 @@ import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { IpcRequests } from './requests.ts';
-import type { DialogState, ListFormDraft, ListSearch } from './chat-state.ts';
+import type { DialogState, ListSearch } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { TextRow } from './conversation/rows.ts';
@@ -22,8 +22,6 @@ export interface ChatActions
   readonly scheduleDraftSave: (text: string) => void;
   /** Has the composer append a text to its draft. */
   readonly setDraftAddition: (text: string) => void;
-  /** Stores a list form's draft; null discards it. */
-  readonly saveListDraft: (key: string, typed: ListFormDraft | null) => void;
   /** Opens the forward dialog. A picture is forwarded with its whole album. */
   readonly forwardMessage: (message: TextRow) => Promise<void>;
   /** Loads a referenced message that is not among the loaded rows. */

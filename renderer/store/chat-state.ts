@@ -179,8 +179,6 @@ export interface ChatState {
   readonly draftAttachments: readonly DraftAttachment[];
   /** The last discarded recording, while it can be restored. */
   readonly discarded: VoiceRecording | null;
-  /** Drafts of list forms that were closed unfinished, by group, topic and form. */
-  readonly listDrafts: ReadonlyMap<string, ListFormDraft>;
   /** Null outside selection mode. */
   readonly selection: MessageSelection | null;
   /** Cache of referenced or selected messages, independent of the loaded rows; null for one that this peer lacks. */

@@ -16,12 +16,7 @@ export function createComposerActions(
   saveDraftTarget: (draftTarget: DraftTarget | null) => void,
 ): Pick<
   ChatActions,
-  | 'deleteMessage'
-  | 'editLast'
-  | 'saveListDraft'
-  | 'sendText'
-  | 'setDraftAddition'
-  | 'setDraftTarget'
+  'deleteMessage' | 'editLast' | 'sendText' | 'setDraftAddition' | 'setDraftTarget'
 > {
   function setDraftTarget(draftTarget: DraftTarget | null): void {
     apply({ kind: 'fields-set', draftTarget });
@@ -32,12 +27,6 @@ export function createComposerActions(
     sendText: (args) => {
       reportReadByWriting(requests, store.getState());
       return requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) });
-    },
-    saveListDraft: (key, typed) => {
-      const listDrafts = new Map(store.getState().listDrafts);
-      if (typed === null) listDrafts.delete(key);
-      else listDrafts.set(key, typed);
-      apply({ kind: 'fields-set', listDrafts });
     },
     setDraftAddition: (draftAddition) => apply({ kind: 'fields-set', draftAddition }),
     setDraftTarget,

@@ -87,8 +87,7 @@ type PlainField =
   | 'notice'
   | 'draftAttachments'
   | 'searching'
-  | 'listNotice'
-  | 'listDrafts';
+  | 'listNotice';
 
 const NOTHING_SEEN: AttentionState = {
   isViewingEnd: false,
@@ -139,7 +138,6 @@ export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
   draftAttachments: [],
   discarded: null,
-  listDrafts: new Map(),
   settingsUnsaved: 0,
   listSearch: { query: '', isWanted: false },
   dialog: null,
@@ -313,8 +311,8 @@ function applySnapshot(
 ): ChatState {
   const { snapshot } = given;
   const app = appAfter(state, given.app);
-  const { dialog, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts } = state;
-  const outside = { app, discarded, listSearch, draftAttachments, settingsUnsaved, listDrafts };
+  const { dialog, discarded, listSearch, draftAttachments, settingsUnsaved } = state;
+  const outside = { app, discarded, listSearch, draftAttachments, settingsUnsaved };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
   const { verifiedKeys, draft, notice, phase, presence, status, pending } = snapshot;
   const conversation = conversationIn(snapshot.conversation, pending, pendingOrderOf(status));

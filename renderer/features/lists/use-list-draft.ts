@@ -1,27 +1,28 @@
 /** Keeps a list form's draft after its dialog closes, until it is submitted or explicitly cancelled. */
 import { useState } from 'react';
 import type { ListFormDraft } from '../../store/chat-state.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useChat } from '../../store/store-context.tsx';
+
+/** By group, topic and form. */
+const drafts = new Map<string, ListFormDraft>();
 
 /** `form` identifies the form within the visible topic. `begin` maps the saved draft to the form's initial values. */
 export function useListDraft(
   form: string,
   begin: (kept: ListFormDraft | undefined) => ListFormDraft,
 ) {
-  const { saveListDraft } = useActions();
   const shownKey = useChat(({ app, conversation }) =>
     [app.selected, conversation.topic, form].join('/'),
   );
   const [key] = useState(shownKey);
-  const kept = useChat(({ listDrafts }) => listDrafts.get(key));
-  const [typed, setTyped] = useState(() => begin(kept));
+  const [typed, setTyped] = useState(() => begin(drafts.get(key)));
   return {
     typed,
     change: (part: Partial<ListFormDraft>): void => {
       setTyped({ ...typed, ...part });
-      saveListDraft(key, { ...typed, ...part });
+      drafts.set(key, { ...typed, ...part });
     },
-    keep: (): void => saveListDraft(key, typed),
-    discard: (): void => saveListDraft(key, null),
+    keep: (): void => void drafts.set(key, typed),
+    discard: (): void => void drafts.delete(key),
   };
 }
