@@ -188,8 +188,7 @@ test('going on is offered after 14 days without a quorum, and not before', () =>
 
 test('the details say whom mail does not reach, and why', async () => {
   show({ status: alone({ mailbox: mailbox({ unreachable: [ben.key, chiara.key] }) }) });
-  await screen.findByText(t.mailbox.unreachable.keyless([ben.name]));
-  screen.getByText(t.mailbox.unreachable.older([chiara.name]));
+  await screen.findByText(t.mailbox.unreachable([ben.name, chiara.name]));
 });
 
 test('a member who is no admin can stay out, but not decide for the group', async () => {

@@ -169,15 +169,12 @@ test('whom the mailbox does not reach is said in its settings, and People has no
   const relays = [{ url: 'wss://a.example', state: 'ok' }];
   const mailbox = { state: 'on', relays, unreachable: [member(2).key], unposted: 0 };
   onTouchScreen(BROWSER_CAPABILITIES, { snapshot: snapshot({ status: status({ mailbox }) }) });
-  const missed = t.mailbox.unreachable.older([member(2).name]);
+  const missed = t.mailbox.unreachable([member(2).name]);
   await userEvent.click(await button(t.common.more));
   await userEvent.click(await screen.findByRole('menuitem', { name: t.people.title }));
   await screen.findByRole('tab', { name: t.people.title });
   expect(screen.queryByText(t.mailbox.title)).toBeNull();
   await openAdvanced();
-  await screen.findByText(t.mailbox.standing.partly);
-  expect(screen.queryByText(missed)).toBeNull();
-  await userEvent.click(await button(t.mailbox.settings));
   await screen.findByText(missed);
 });
 

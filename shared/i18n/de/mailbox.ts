@@ -38,7 +38,6 @@ export const mailbox = {
     standing: {
       off: 'Aus. Nachrichten kommen an, wenn ihr gleichzeitig online seid.',
       on: 'An. Nachrichten warten auf Abwesende.',
-      partly: 'An, aber nicht für alle.',
       down: 'Gerade geht kein Server. Lockstep versucht es weiter.',
       out: 'Die Gruppe nutzt ihn, aber deine App macht nicht mit.',
     },
@@ -47,12 +46,8 @@ export const mailbox = {
         one: 'Eine deiner Nachrichten liegt noch nicht darin.',
         other: `${count(messages)} deiner Nachrichten liegen noch nicht darin.`,
       }),
-    unreachable: {
-      older: (names: readonly string[]) =>
-        `Der Briefkasten erreicht ${and(names)} nicht: Dafür braucht es ein neueres Lockstep.`,
-      keyless: (names: readonly string[]) =>
-        `Der Briefkasten erreicht ${and(names)} nicht. Wer mitmachen will, muss einmal mit einem anderen Mitglied online sein.`,
-    },
+    unreachable: (names: readonly string[]) =>
+      `Der Briefkasten erreicht ${and(names)} nicht. Wer mitmachen will, braucht ein aktuelles Lockstep und muss einmal mit einem anderen Mitglied online sein.`,
     servers: 'Server',
     replaced: 'ersetzt, bleibt noch für die, die das nicht wissen',
     relay: {

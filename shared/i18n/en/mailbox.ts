@@ -38,7 +38,6 @@ export const mailbox = {
     standing: {
       off: 'Off. Messages arrive while people are online together.',
       on: 'On. Messages wait for people who are away.',
-      partly: 'On, but not for everybody.',
       down: 'No server works right now. Lockstep keeps trying.',
       out: 'The group uses it, but your app stays out.',
     },
@@ -47,12 +46,8 @@ export const mailbox = {
         one: '1 of your messages is not in it yet.',
         other: `${count(messages)} of your messages are not in it yet.`,
       }),
-    unreachable: {
-      older: (names: readonly string[]) =>
-        `The mailbox doesn’t reach ${and(names)}: that needs a newer Lockstep.`,
-      keyless: (names: readonly string[]) =>
-        `The mailbox doesn’t reach ${and(names)}. It will once they have been online with another member, unless they chose to stay out.`,
-    },
+    unreachable: (names: readonly string[]) =>
+      `The mailbox doesn’t reach ${and(names)}. They may need a newer Lockstep, have chosen to stay out, or not have been online with another member yet.`,
     servers: 'Servers',
     replaced: 'replaced, and kept for those who don’t know yet',
     relay: {
