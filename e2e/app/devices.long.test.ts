@@ -64,7 +64,7 @@ test('Ada adds her phone, buys a new laptop, retires the old one, and then the p
   await showDevices(old);
   await press(old, words.rename);
   await old.page.getByLabel(words.name).fill('Old laptop');
-  await press(old, words.save);
+  await press(old, t.common.save);
   await expect.poll(() => listed(old)).toEqual(['Old laptop']);
   await old.saveScreenshots('devices-alone');
   await press(old, words.addPhone);

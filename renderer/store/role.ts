@@ -40,8 +40,7 @@ export function describeTakeover(status: PeerStatus): string {
   if (status.takeover === undefined) return '';
   const { at, id } = status.takeover;
   const who = id === status.id ? null : nameOf(status, id);
-  const words = hasTypedIds(status) ? t.status.takeover : t.status.takeoverWithoutId;
-  return words(who, at === null ? null : formatTime(at));
+  return t.status.takeover(who, at === null ? null : formatTime(at));
 }
 
 /** The most likely `host:port` at which others reach this peer; null if it has only a DHT key. */

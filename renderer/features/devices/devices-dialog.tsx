@@ -140,7 +140,7 @@ function RenameRow(props: { readonly name: string; readonly onDone: () => void }
     <li>
       <form className="device-rename" onSubmit={save}>
         <Field label={t.devices.name} value={name} inputRef={setField} onChange={setName} />
-        <Button type="submit">{t.devices.save}</Button>
+        <Button type="submit">{t.common.save}</Button>
       </form>
     </li>
   );

@@ -177,9 +177,9 @@ function namesBeside(field: HTMLElement): readonly HTMLElement[] {
 }
 
 function SituationBox({ health }: { readonly health: GroupHealth }) {
-  const { detail, headline, kind, progress, tone } = health;
+  const { detail, headline, progress, tone } = health;
   return (
-    <div className="situation" data-tone={tone} data-situation={kind}>
+    <div className="situation" data-tone={tone}>
       <p role="status">
         {/* An alarm's detail and remedy are shown above the conversation instead. */}
         <strong>{headline}</strong> {tone !== 'alarm' && detail}

@@ -29,7 +29,7 @@ export function RemovalDialog(props: {
     <ConfirmDialog
       title={texts.title(name)}
       label={texts.remove}
-      cancelLabel={texts.keep}
+      cancelLabel={t.common.cancel}
       isDestructive
       onConfirm={() => removeMember({ who, revokesInvites })}
       onCancel={props.onCancel}

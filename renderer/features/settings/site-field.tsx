@@ -36,7 +36,7 @@ export function SiteField() {
         value={typed}
         onChange={setTyped}
       />
-      {(typed !== site || isWrong) && <Button type="submit">{t.invite.site.save}</Button>}
+      {(typed !== site || isWrong) && <Button type="submit">{t.common.save}</Button>}
     </form>
   );
 }

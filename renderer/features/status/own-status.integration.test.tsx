@@ -46,7 +46,7 @@ test('where nobody typed an id, neither the panel nor the roster shows one', asy
   expect(factsIn(await panel())).toEqual(['Ann', 'Follower', 'Chiara', '192.168.1.11:6001']);
   const roster = screen.getByRole('tabpanel', { name: 'People' });
   expect(roster.textContent).toMatch(/Chiara.*leads/);
-  expect(`${roster.textContent} ${(await panel()).textContent}`).not.toMatch(/id \d|higher id/);
+  expect(`${roster.textContent} ${(await panel()).textContent}`).not.toMatch(/id \d/);
 });
 
 test('one banner shows at a time, and the next one when it is dismissed', async () => {
@@ -61,8 +61,8 @@ test('one banner shows at a time, and the next one when it is dismissed', async 
 });
 
 test.each([
-  [{ id: 3, at: 60_000 }, /Chiara has a higher id, and takes the lead at \d\d?:\d\d/],
-  [{ id: 1, at: null }, /You have a higher id, and take the lead after an hour in the group/],
+  [{ id: 3, at: 60_000 }, /Chiara takes the lead at \d\d?:\d\d/],
+  [{ id: 1, at: null }, /You take the lead after an hour in the group/],
 ])(
   'while a new member waits to lead, the panel says who takes over and when',
   async (takeover, words) => {

@@ -25,7 +25,6 @@ export const devices = {
     name: 'Name dieses Geräts',
     nameHint: 'Nur deine eigenen Geräte sehen ihn.',
     rename: 'Umbenennen',
-    save: 'Speichern',
     addPhone: 'Auf meinem Handy nutzen',
     linkComputer: 'Weiteren Computer verknüpfen',
     needsGroup: 'Gründe erst eine Gruppe oder tritt einer bei. Dann kannst du Geräte verknüpfen.',

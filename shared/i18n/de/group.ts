@@ -128,7 +128,6 @@ export const group = {
       revokeInvites: 'Auch alle anderen offenen Einladungen beenden',
       revokeInvitesHint: (name: string) =>
         `Vielleicht hat ${name} eine davon bekommen und könnte damit wiederkommen.`,
-      keep: 'Abbrechen',
       remove: 'Entfernen',
     },
   },

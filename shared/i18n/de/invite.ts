@@ -89,7 +89,6 @@ export const invite = {
       label: 'Lockstep-Website für Einladungen',
       hint: 'Handys öffnen deine Einladungen dort, also gib nur eine ein, der du vertraust.',
       wrong: 'Gib eine Adresse wie https://schule.example ein.',
-      save: 'Speichern',
     },
   },
 

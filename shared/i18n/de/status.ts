@@ -30,8 +30,6 @@ export const status = {
     windowTitle: (name: string, role: string) => `${name} · ${role}`,
     leads: (name: string) => `${name} leitet`,
     takeover: (who: string | null, time: string | null) =>
-      `${who === null ? 'Du hast eine höhere ID und übernimmst' : `${who} hat eine höhere ID und übernimmt`} die Leitung ${time === null ? 'nach einer Stunde in der Gruppe' : `um ${time}`}.`,
-    takeoverWithoutId: (who: string | null, time: string | null) =>
       `${who === null ? 'Du übernimmst' : `${who} übernimmt`} die Leitung ${time === null ? 'nach einer Stunde in der Gruppe' : `um ${time}`}.`,
   },
 

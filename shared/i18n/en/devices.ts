@@ -21,7 +21,6 @@ export const devices = {
     name: 'Name of this device',
     nameHint: 'Only your own devices see it.',
     rename: 'Rename',
-    save: 'Save',
     addPhone: 'Use on my phone',
     linkComputer: 'Link another computer',
     needsGroup: 'Start or join a group first. Then you can link other devices.',

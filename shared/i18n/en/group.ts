@@ -135,7 +135,6 @@ export const group = {
       revokeInvites: 'End all other open invitations, too',
       revokeInvitesHint: (name: string) =>
         `${name} may have been sent one of them, and could come back with it.`,
-      keep: 'Cancel',
       remove: 'Remove',
     },
   },

@@ -92,7 +92,6 @@ export const invite = {
       label: 'Lockstep website for invitations',
       hint: 'Phones open your invitations there, so enter only one that you trust.',
       wrong: 'Enter an address like https://school.example.',
-      save: 'Save',
     },
   },
 

@@ -32,8 +32,6 @@ export const status = {
     leads: (name: string) => `${name} leads`,
     /** `who` is null for this user; `time` is null if it is not known here. */
     takeover: (who: string | null, time: string | null) =>
-      `${who === null ? 'You have a higher id, and take' : `${who} has a higher id, and takes`} the lead ${time === null ? 'after an hour in the group' : `at ${time}`}.`,
-    takeoverWithoutId: (who: string | null, time: string | null) =>
       `${who === null ? 'You take' : `${who} takes`} the lead ${time === null ? 'after an hour in the group' : `at ${time}`}.`,
   },
 
