@@ -462,11 +462,11 @@ describe('the conversation', () => {
     renderApp({ ...fake, bridge: { ...fake.bridge, sendText } });
     const composer = await screen.findByRole('textbox', { name: 'Message' });
     await userEvent.type(composer, 'hello{Enter}and');
-    const region = await screen.findByRole('region', { name: 'Not sent yet' });
+    const region = await screen.findByRole('region', { name: 'Sending…' });
     expect(within(region).getByRole('listitem').textContent).toBe('hello');
     const error = { code: 'NOT_READY', message: 'It was not sent.', fatal: false } as const;
     await act(async () => refuse(err(error)));
-    expect(screen.queryByRole('region', { name: 'Not sent yet' })).toBeNull();
+    expect(screen.queryByRole('region', { name: 'Sending…' })).toBeNull();
     expect((composer as HTMLTextAreaElement).value).toBe('hello\nand');
   });
 

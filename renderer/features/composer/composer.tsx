@@ -361,8 +361,8 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
   );
   if (shown.length === 0) return null;
   return (
-    <section className="composer-leaving" aria-label={t.composer.notSentYet}>
-      <p>{t.composer.notSentYetKept}</p>
+    <section className="composer-leaving" aria-label={t.delivery.sending}>
+      <p>{t.delivery.sending}</p>
       <ul>
         {shown.map(({ key, text }) => (
           <li key={key}>

@@ -7,7 +7,6 @@ import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../shared/record/file-servers.ts';
-import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { MANY_ATTACHMENTS, type DraftAttachment } from '../../store/files/draft-attachments.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
@@ -56,7 +55,7 @@ function CardList({ files }: { readonly files: readonly DraftAttachment[] }) {
 function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
   const captions = new Set(files.map(({ caption }) => caption).filter((text) => text !== ''));
   return (
-    <section className="file-sending" aria-label={t.files.onTheirWay}>
+    <section className="file-sending" aria-label={t.delivery.sending}>
       <CardList files={files} />
       {[...captions].map((text) => (
         <p key={text} className="file-caption" dir="auto">
@@ -64,7 +63,7 @@ function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
         </p>
       ))}
       <p className="file-size" role="status">
-        {t.files.onTheirWay}
+        {t.delivery.sending}
       </p>
     </section>
   );
@@ -101,11 +100,10 @@ function LocationHint({ files }: { readonly files: readonly DraftAttachment[] })
 
 /** Says that a file is too large for the mailbox. Hidden in groups without one, where every file needs a live connection anyway. */
 function TooLargeNote() {
-  const { host } = useCapabilities();
   if (!useChat(({ status }) => usesMailbox(status))) return null;
   return (
     <p className="file-place" role="status">
-      {t.delivery.tooLarge[host === 'browser' ? 'inBrowser' : 'inApp']}
+      {t.delivery.tooLarge}
     </p>
   );
 }

@@ -156,12 +156,12 @@ test('files and caption show together while they are sent, and return to the dra
   show();
   const field = await attach([new File(['a'], 'a.txt'), new File(['b'], 'b.txt')]);
   send();
-  const sending = within(screen.getByRole('region', { name: t.files.onTheirWay }));
+  const sending = within(screen.getByRole('region', { name: t.delivery.sending }));
   sending.getByText('Our trip');
   expect(sending.getAllByRole('progressbar')).toHaveLength(2);
   begun.resolve({ ok: false, error: { code: 'NOT_READY', message: 'No room' } });
   await waitFor(() => expect(field.value).toBe('Our trip'));
-  expect(screen.queryByRole('region', { name: t.files.onTheirWay })).toBeNull();
+  expect(screen.queryByRole('region', { name: t.delivery.sending })).toBeNull();
   expect(screen.getByRole('list', { name: t.files.toSend }).children).toHaveLength(2);
 });
 

@@ -57,13 +57,11 @@ function isWaitingForSource({ isWanted, sources }: FileState): boolean {
 /** The text that explains how a requested file can still arrive while it has no source. */
 function useWaitNote({ mail }: FileState): string {
   const isCutOff = useChat(isPageCutOff);
-  const { gone, later, needsConnection, unreachable } = t.delivery.download;
-  if (mail?.kind === 'not-uploaded') return later;
-  if (mail?.kind === 'gone') return `${gone} ${later}`;
+  const { later, needsConnection, unreachable } = t.delivery.download;
+  if (mail?.kind === 'not-uploaded' || mail?.kind === 'gone') return later;
   if (mail?.kind === 'unreachable') return unreachable;
   // The file can come only from a peer, and NAT may keep a browser from connecting even to members who are online.
-  const byPeer = isCutOff ? needsConnection : later;
-  return mail?.kind === 'too-large' ? `${t.delivery.tooLarge.note} ${byPeer}` : byPeer;
+  return isCutOff ? needsConnection : later;
 }
 
 export function SaveButton({ isTabbable, message }: AttachmentProps) {

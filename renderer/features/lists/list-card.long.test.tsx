@@ -114,9 +114,9 @@ test('another member’s pending pick is not shown as settled', async () => {
     payload: { kind: 'pick', message: 'list', option: 1, isOn: true },
   });
   show({ conversation: conversationOf([carRow([])]), pending: [pick] });
-  await screen.findByText('Not settled yet');
+  await screen.findByText('Result so far');
   act(() => fake.emit('rows-changed', { ...changeTo(carRow([cleo])), finalized: [pick.id] }));
-  expect(screen.queryByText('Not settled yet')).toBeNull();
+  expect(screen.queryByText('Result so far')).toBeNull();
 });
 
 test('a pending pick without seats is only ticked', async () => {
@@ -126,7 +126,7 @@ test('a pending pick without seats is only ticked', async () => {
   });
   show({ conversation: conversationOf([carRow([], 0)]), pending: [pick] });
   await screen.findByRole('button', { name: /^Car/, pressed: true });
-  expect(screen.getByRole('group', { name: 'List' }).textContent).not.toMatch(/so far|settled/);
+  expect(screen.getByRole('group', { name: 'List' }).textContent).not.toMatch(/so far/);
 });
 
 test('text after /task prefills the form instead of being sent', async () => {

@@ -126,9 +126,9 @@ test('the details say who has the file and who waits', async () => {
 test.each([
   [t.files.coming(3, 9), { mail: { kind: 'downloading' }, here: 3, sources: 1 }],
   [download.later, { mail: { kind: 'not-uploaded' } }],
-  [`${download.gone} ${download.later}`, { mail: { kind: 'gone' } }],
+  [download.later, { mail: { kind: 'gone' } }],
   [download.unreachable, { mail: { kind: 'unreachable' } }],
-  [`${tooLarge.note} ${t.delivery.download.needsConnection}`, { mail: { kind: 'too-large' } }],
+  [download.needsConnection, { mail: { kind: 'too-large' } }],
   [t.delivery.download.needsConnection, {}],
 ])('a page without a connection says “%s”', async (words, part) => {
   show({
@@ -154,7 +154,7 @@ test.each([0, 1])('a draft’s file of 25 MB and %i bytes', async (excess) => {
   const files = [new File([new Uint8Array(MAILED_FILE_BYTES_MAX + excess)], 'all.zip')];
   fireEvent.change(document.querySelector('input[type=file][multiple]'), { target: { files } });
   await screen.findByRole('list', { name: t.files.toSend });
-  expect(screen.queryAllByText(tooLarge.inApp)).toHaveLength(excess);
+  expect(screen.queryAllByText(tooLarge)).toHaveLength(excess);
 });
 
 test.each([

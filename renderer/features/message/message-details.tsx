@@ -149,7 +149,7 @@ function FileHolders({
           of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
         />
         {note !== null && canSendToGroup(status) && <p>{note}</p>}
-        {mail?.kind === 'too-large' && <p>{t.delivery.tooLarge.note}</p>}
+        {mail?.kind === 'too-large' && <p>{t.delivery.tooLarge}</p>}
       </dd>
       {awaitedBy.length > 0 && (
         <>
@@ -167,8 +167,8 @@ function FileHolders({
 function explainFile({ isUndelivered, mail }: FileState, isReduced: boolean): string | null {
   if (mail?.kind === 'refused' && isOnServer(mail)) return t.delivery.oneServer;
   if (!isUndelivered) return null;
-  if (mail?.kind === 'uploading' || mail?.kind === 'refused') return t.delivery.keepOpen;
-  return isReduced ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere;
+  const isUploading = mail?.kind === 'uploading' || mail?.kind === 'refused';
+  return isReduced && !isUploading ? t.delivery.originalOnlyHere : t.delivery.fileOnlyHere;
 }
 
 function explainMissingNumber(status: PeerStatus | null): string {

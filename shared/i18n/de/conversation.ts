@@ -211,8 +211,6 @@ export const conversation = {
       names.length > 3
         ? 'Mehrere schreiben gerade …'
         : `${and(names)} ${plural(names.length, { one: 'schreibt', other: 'schreiben' })} gerade …`,
-    notSentYet: 'Noch nicht gesendet',
-    notSentYetKept: 'Noch nicht gesendet, auf diesem Computer aufgehoben:',
     bytes: (bytes: number, most: number) => `${count(bytes)} von ${count(most)} Bytes`,
   },
 
@@ -235,7 +233,6 @@ export const conversation = {
     toSend: 'Dateien zum Senden',
     takeOff: (name: string) => `${name} nicht senden`,
     sending: (name: string) => `${name} wird gesendet`,
-    onTheirWay: 'Wird gesendet …',
     dropFor: (group: string) => `Dateien hier ablegen, um sie an ${group} zu senden`,
     noFolders:
       'Ordner lassen sich nicht senden. Wähl die Dateien darin, oder pack sie in eine Datei.',

@@ -11,26 +11,18 @@ export const delivery = {
     readBy: (readers: number, all: number) => `Gelesen: ${readers} von ${all}`,
     refused: 'Datei noch nicht gesendet. Neuer Versuch …',
     arrived: (when: string) => `angekommen: ${when}`,
-    fileOnlyHere:
-      'Noch niemand sonst hat die Datei. Die anderen bekommen sie nur, solange du Lockstep hier geöffnet hast.',
+    fileOnlyHere: 'Noch niemand sonst hat die Datei. Lass Lockstep hier offen.',
     originalOnlyHere:
       'Die anderen bekommen zuerst eine kleinere Kopie. Das Original bekommen sie nur, solange du Lockstep hier geöffnet hast.',
-    keepOpen: 'Lass Lockstep offen, bis die Datei gesendet ist.',
     oneServer: 'Die Datei liegt nur auf einem Server.',
     awaitedBy: 'Wer noch auf die Datei wartet',
     download: {
       later: 'Lädt, sobald jemand Lockstep öffnet, der die Datei hat.',
-      gone: 'Nicht mehr im Briefkasten.',
       unreachable: 'Kein Server antwortet. Neuer Versuch …',
       needsConnection:
         'Lädt, wenn der Computer eines Mitglieds an ist. Ist einer an, probier es im WLAN.',
     },
-    tooLarge: {
-      note: 'Zu groß für den Briefkasten.',
-      inApp: 'Dateien über 25 MB kommen nur an, wenn ihr gleichzeitig online seid.',
-      inBrowser:
-        'Dateien über 25 MB gehen nur raus, solange diese Seite mit dem Computer eines Mitglieds verbunden ist.',
-    },
+    tooLarge: 'Dateien über 25 MB brauchen eine Verbindung zu einem anderen Mitglied.',
     holders: 'Wer die Datei hat',
     nobody: 'Niemand',
   },

@@ -54,6 +54,5 @@ export const groupInfo: typeof english = {
     privacy: 'Nur dieser Ausschnitt wird geteilt, ohne Ort, Zeit und Kamera.',
     reading: 'Das Bild wird geöffnet …',
     unreadable: 'Diese Datei lässt sich nicht als Bild öffnen. Versuche es mit JPEG oder PNG.',
-    onItsWay: 'Das Bild kommt, sobald ein Mitglied online ist, das es hat.',
   },
 };

@@ -30,7 +30,7 @@ export const together = {
     soFar: (standing: string) => `${standing}, vorläufig`,
     soFarHint:
       'Das kann sich noch ändern. Es steht fest, sobald genug aus der Gruppe die neuesten Klicks haben.',
-    resultSoFar: 'Steht noch nicht fest',
+    resultSoFar: 'Vorläufiges Ergebnis',
     off: 'Du bist nicht eingetragen',
     one: 'Wähle eins',
     any: 'Wähle so viel du willst',

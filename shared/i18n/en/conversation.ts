@@ -215,8 +215,6 @@ export const conversation = {
       names.length > 3
         ? 'Several people are writing…'
         : `${and(names)} ${plural(names.length, { one: 'is', other: 'are' })} writing…`,
-    notSentYet: 'Not sent yet',
-    notSentYetKept: 'Not sent yet, kept on this computer:',
     bytes: (bytes: number, most: number) => `${count(bytes)} of ${count(most)} bytes`,
   },
 
@@ -244,7 +242,6 @@ export const conversation = {
     toSend: 'Files to send',
     takeOff: (name: string) => `Do not send ${name}`,
     sending: (name: string) => `Sending ${name}`,
-    onTheirWay: 'Sending…',
     dropFor: (group: string) => `Drop files here to send them to ${group}`,
     noFolders: 'Folders can’t be sent. Choose the files in them, or pack them into one file.',
     noFile: 'There was no file in what you dropped.',

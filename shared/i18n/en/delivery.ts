@@ -12,27 +12,19 @@ export const delivery = {
     /** For a message that stands below newer ones. */
     arrived: (when: string) => `arrived ${when}`,
     /** In the details of the user's file. */
-    fileOnlyHere:
-      'Nobody else has the file yet. The others can get it only while you have Lockstep open here.',
+    fileOnlyHere: 'Nobody else has the file yet. Keep Lockstep open here.',
     /** In the details of the user's picture, while the others have only its reduced copy. */
     originalOnlyHere:
       'The others get a smaller copy first. They can get the original only while you have Lockstep open here.',
-    keepOpen: 'Keep Lockstep open until the file is sent.',
     oneServer: 'The file is on one server only.',
     awaitedBy: 'Still waiting for the file',
     /** Why a file does not load now. */
     download: {
       later: 'Loads after somebody who has it opens Lockstep.',
-      gone: 'No longer in the mailbox.',
       unreachable: 'No server answers. Trying again…',
       needsConnection: 'Loads when a member’s computer is on. If one is, try Wi-Fi.',
     },
-    tooLarge: {
-      note: 'Too large for the mailbox.',
-      inApp: 'Files over 25 MB arrive only while you are online together.',
-      inBrowser:
-        'Files over 25 MB go out only while this page is connected to a member’s computer.',
-    },
+    tooLarge: 'Files over 25 MB need a connection to another member.',
     holders: 'Who has the file',
     nobody: 'Nobody',
   },

@@ -53,6 +53,5 @@ export const groupInfo = {
     privacy: 'Only this part is shared, without place, time or camera.',
     reading: 'Opening the picture…',
     unreadable: 'This file can’t be opened as a picture. Try a JPEG or a PNG.',
-    onItsWay: 'The picture comes when a member who has it is online.',
   },
 };

@@ -28,7 +28,7 @@ export const together = {
     soFar: (standing: string) => `${standing} so far`,
     soFarHint:
       'This can still change. It is settled when enough of the group have got the newest clicks.',
-    resultSoFar: 'Not settled yet',
+    resultSoFar: 'Result so far',
     off: 'You are not on it',
     one: 'Pick one',
     any: 'Pick as many as you like',
