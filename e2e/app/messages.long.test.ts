@@ -100,6 +100,6 @@ test('members reply, react, edit and mention, also while the other member is off
   await act(ada, 'On Friday', t.message.moreActions);
   await ada.page.getByRole('menuitem', { name: t.message.delete }).click();
   await ada.page.getByRole('button', { name: t.deletion.delete }).click();
-  await expectShown([ada, back], 'I do,', answer.replace('Who drives?', t.message.deleted));
+  await expectShown([ada, back], 'I do,', answer.replace('Who drives?', t.rows.erased));
   expect([ada, back].flatMap((app) => app.complaints)).toEqual([]);
 });

@@ -1065,7 +1065,7 @@ describe('an open group', () => {
     windowSession.startScreen.joinAgain({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
     fakePeer.emit({ kind: 'status', status: statusAt(1) });
-    expect(windowSession.view().groups).toMatchObject([{ trouble: 'Its history differs' }]);
+    expect(windowSession.view().groups).toMatchObject([{ trouble: 'Stopped here' }]);
   });
 });
 

@@ -132,8 +132,8 @@ export function groupProblemOf(
 ): string | null {
   const self = status?.members.find(({ key }) => key === status.key);
   if (self?.retired === true) return t.situation.retired.label;
-  if (self?.removed === true) return t.groups.removed;
-  if (diverged) return t.groups.differs;
+  if (self?.removed === true) return t.situation.removed.label;
+  if (diverged) return t.situation.diverged.label;
   if (phase.kind === 'joining' && needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.kind === 'joining') return isStuck(phase) ? t.joining.waiting : null;
   if (phase.kind !== 'ended') return null;

@@ -25,7 +25,6 @@ import { useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
 import { MessageLine } from '../message/message-line.tsx';
-import { usePlainWords } from '../touch/use-plain-words.ts';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from './row-number.tsx';
 import { useSeqGap } from './use-seq-gap.ts';
@@ -228,12 +227,7 @@ function SystemLine(props: {
   const { about, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useSeqGap(seqAbove, seq, wasPointedAt);
-  const isPlain = usePlainWords();
-  const words = useChat(({ status }) =>
-    isPlain && about.kind === 'mailbox'
-      ? t.touch.mailboxRow[about.isOn ? 'on' : 'off']
-      : describeRow(status, about),
-  );
+  const words = useChat(({ status }) => describeRow(status, about));
   const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
   if (isImplied) return null;
   const pinned =

@@ -19,7 +19,7 @@ export function deviceFacts(device: DeviceView): string {
       : texts.inGroups(groups.length);
   const facts = [
     kind !== null && texts.kinds[kind],
-    !isSelf && isOnline && texts.online,
+    !isSelf && isOnline && t.status.online,
     !isSelf && linkedAt !== null && texts.linkedOn(formatSince(linkedAt, Date.now())),
     groups.length > 0 && where,
     awaited > 0 && texts.awaited(awaited),

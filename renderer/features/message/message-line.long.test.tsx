@@ -197,7 +197,7 @@ test('a reply quotes its message, loaded or not, and jumps to it', async () => {
   act(() =>
     fake.emit('rows-changed', changeTo({ ...rows[0], kind: 'erased' } as (typeof rows)[0])),
   );
-  expect(screen.getAllByRole('button', { name: /Deleted message$/ })).not.toHaveLength(0);
+  expect(screen.getAllByRole('button', { name: /Deleted\.$/ })).not.toHaveLength(0);
 });
 
 test('a click on a reaction toggles the user’s own', async () => {

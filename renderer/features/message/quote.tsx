@@ -75,5 +75,5 @@ function describeMissing(
   if (message === null) return t.message.notHere;
   if (message.content.kind === 'hidden')
     return t.rows.hidden(authorName(status, message.content.by));
-  return message.content.kind === 'erased' ? t.message.deleted : t.message.unknown;
+  return message.content.kind === 'erased' ? t.rows.erased : t.rows.unknown;
 }

@@ -35,7 +35,7 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   const group = useChat((state) => state.app.selected);
   const isTouch = useIsTouch();
   if (status === null || health === null) {
-    return <p className="details-note">{t.people.looking}</p>;
+    return <p className="details-note">{t.cards.opening}</p>;
   }
   // A removed member receives no presence from the others.
   if (health.kind === 'removed') return <SituationBox health={health} />;

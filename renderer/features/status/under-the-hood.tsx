@@ -20,7 +20,7 @@ export function UnderTheHood() {
   const { openInspector } = useActions();
   const { inspects } = useCapabilities();
   const isTouch = useIsTouch();
-  if (status === null) return <p className="details-note">{t.hood.waiting}</p>;
+  if (status === null) return <p className="details-note">{t.cards.opening}</p>;
   return (
     <>
       <Facts status={status} />

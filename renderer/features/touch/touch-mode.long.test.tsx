@@ -71,15 +71,6 @@ test.each([
   }
 });
 
-test('the line about the mailbox says what it does for the user', async () => {
-  const { author, id, rowIndex, protocol, sentAt, seq } = textRow(1);
-  const row = { author, id, rowIndex, protocol, sentAt, seq, kind: 'mailbox', isOn: true } as const;
-  onTouchScreen(BROWSER_CAPABILITIES, {
-    snapshot: snapshot({ conversation: conversationOf([row]) }),
-  });
-  expect(await screen.findByText(t.touch.mailboxRow.on)).toBeDefined();
-});
-
 test('a private chat has a line about the mailbox only if somebody has switched it', async () => {
   const switched = (at: number, isOn: boolean) => {
     const { author, id, rowIndex, protocol, sentAt, seq } = textRow(at);

@@ -85,8 +85,6 @@ export const conversation = {
     answersAloud: 'Antwort auf',
     show: 'Diese Nachricht zeigen',
     notHere: 'Eine Nachricht, die noch nicht da ist',
-    deleted: 'Gelöschte Nachricht',
-    unknown: 'Etwas, das nur ein neueres Lockstep zeigen kann',
   },
 
   states: {

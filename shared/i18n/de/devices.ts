@@ -12,7 +12,6 @@ export const devices = {
     kinds: { computer: 'Rechner', phone: 'Handy', browser: 'Webbrowser' },
     unnamed: 'Unbekanntes Gerät',
     self: 'Dieses Gerät',
-    online: 'gerade da',
     linkedOn: (day: string) => `verknüpft: ${day}`,
     inGroups: (groups: number) =>
       plural(groups, { one: 'in einer Gruppe', other: `in ${count(groups)} Gruppen` }),

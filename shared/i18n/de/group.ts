@@ -19,8 +19,6 @@ export const group = {
     you: 'Du',
     says: (name: string) => `${name}: `,
     noMessages: 'Noch keine Nachrichten',
-    differs: 'Der Verlauf weicht ab',
-    removed: 'Du wurdest entfernt',
     ofPeople: (names: readonly string[], others: number) =>
       and(others === 0 ? names : [...names, others === 1 ? 'noch jemand' : `${others} andere`]),
   },
@@ -137,7 +135,6 @@ export const group = {
     deviceOf: (name: string) => `ein Gerät von ${name}`,
     withDevices: (name: string, count: number) => `${name} (${count} Geräte)`,
     title: 'Leute',
-    looking: 'Wer ist da? Einen Moment …',
     here: 'Online',
     leads: 'leitet',
     leadsHint:

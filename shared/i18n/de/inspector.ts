@@ -35,7 +35,6 @@ export const sight = {
 
   hood: {
     title: 'Unter der Haube',
-    waiting: 'Gleich kommen die ersten Zahlen …',
     watch: 'Dem Protokoll zusehen',
     showProtocol: 'Wahlen im Chat zeigen',
     showProtocolHint: 'Auch Änderungen bei den Stimmberechtigten bekommen eine Zeile.',

@@ -11,10 +11,6 @@ export const touch = {
       queue: 'Redeliste',
       topic: 'Thema',
     },
-    mailboxRow: {
-      on: 'Verpasste Nachrichten warten verschlüsselt auf dich',
-      off: 'Verpasstes kommt jetzt nur, wenn noch jemand online ist',
-    },
     technical: 'Erweitert',
     showDetails: 'Technische Details zeigen',
     showDetailsHint: 'Nummern der Nachrichten, Wahlen und der Reiter „Unter der Haube“.',

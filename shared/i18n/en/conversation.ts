@@ -83,8 +83,6 @@ export const conversation = {
     answersAloud: 'Answers',
     show: 'Show this message',
     notHere: 'A message that is not here yet',
-    deleted: 'Deleted message',
-    unknown: 'Something that only a newer Lockstep can show',
   },
 
   /** A message's state in three forms: in place of its number, for screen readers, and in full. */

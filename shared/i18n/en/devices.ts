@@ -11,7 +11,6 @@ export const devices = {
     kinds: { computer: 'Computer', phone: 'Phone', browser: 'Browser' },
     unnamed: 'Unknown device',
     self: 'This device',
-    online: 'here now',
     linkedOn: (day: string) => `linked ${day}`,
     inGroups: (groups: number) =>
       plural(groups, { one: 'in 1 group', other: `in ${count(groups)} groups` }),

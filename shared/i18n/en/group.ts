@@ -20,8 +20,6 @@ export const group = {
     you: 'You',
     says: (name: string) => `${name}: `,
     noMessages: 'No messages yet',
-    differs: 'Its history differs',
-    removed: 'You were removed',
     /** An unnamed group is named after its members. */
     ofPeople: (names: readonly string[], others: number) =>
       and(others === 0 ? names : [...names, others === 1 ? '1 other' : `${others} others`]),
@@ -144,7 +142,6 @@ export const group = {
     deviceOf: (name: string) => `a device of ${name}`,
     withDevices: (name: string, count: number) => `${name} (${count} devices)`,
     title: 'People',
-    looking: 'Looking for the others…',
     here: 'Online',
     leads: 'leads',
     leadsHint:

@@ -34,7 +34,6 @@ export const sight = {
 
   hood: {
     title: 'Under the hood',
-    waiting: 'Waiting for the first figures…',
     watch: 'Watch the protocol',
     showProtocol: 'Show elections in the chat',
     showProtocolHint: 'Changes of the voters get a line, too.',

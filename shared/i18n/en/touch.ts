@@ -5,10 +5,6 @@ export const touch = {
     attach: 'Add',
     sources: { camera: 'Camera', photos: 'Photos', file: 'File' },
     creates: { poll: 'Poll', task: 'Task', list: 'List', queue: 'Take turns', topic: 'Topic' },
-    mailboxRow: {
-      on: 'Messages you miss wait for you, encrypted',
-      off: 'What you miss now arrives only when someone else is online',
-    },
     technical: 'Advanced',
     showDetails: 'Show technical details',
     showDetailsHint: 'Message numbers, elections, and the tab “Under the hood” beside “People”.',
