@@ -117,7 +117,7 @@ function withTurnedAway() {
 
 test('“Make room” copies a new invitation, and says to whom to send it', async () => {
   const fake = withTurnedAway();
-  await screen.findByText('Kim could not join: your invitation is full or has ended.');
+  await screen.findByText('Kim could not join: your invitation is full.');
   await press(t.invite.turnedAway.makeRoom);
   await screen.findByText(t.invite.turnedAway.copied('Kim'));
   expect(asked(fake, 'makeInvite')).toMatchObject([{ args: { uses: 50 } }]);

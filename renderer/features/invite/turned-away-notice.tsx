@@ -58,9 +58,10 @@ function Notice() {
     openDialog({ kind: 'invite' });
   }
 
+  const why = people.every((one) => one.why === 'expired') ? 'expired' : 'used';
   return (
     <NoticeBanner kind="turned-away" Icon={UserX} role="status">
-      <p>{step === 'copied' ? texts.copied(who) : texts.refused(who, people.length)}</p>
+      <p>{step === 'copied' ? texts.copied(who) : texts[why](who, people.length)}</p>
       {step !== 'copied' && (
         <Button disabled={step === 'making'} onClick={() => void makeRoom()}>
           {texts.makeRoom}

@@ -78,8 +78,10 @@ export const invite = {
     takeBack: 'Zurücknehmen',
     turnedAway: {
       who: (names, others) => and(others === 0 ? names : [...names, `${count(others)} weitere`]),
-      refused: (who, people) =>
-        `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Deine Einladung ist voll oder abgelaufen.`,
+      used: (who, people) =>
+        `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Deine Einladung ist voll.`,
+      expired: (who, people) =>
+        `${who} ${people === 1 ? 'konnte' : 'konnten'} nicht beitreten: Deine Einladung ist abgelaufen.`,
       makeRoom: 'Platz schaffen',
       copied: (who) => `Eine neue Einladung ist kopiert. Schick sie an ${who}.`,
     },

@@ -82,8 +82,9 @@ export const invite = {
     turnedAway: {
       who: (names: readonly string[], others: number) =>
         and(others === 0 ? names : [...names, `${count(others)} more`]),
-      refused: (who: string, _people: number) =>
-        `${who} could not join: your invitation is full or has ended.`,
+      used: (who: string, _people: number) => `${who} could not join: your invitation is full.`,
+      expired: (who: string, _people: number) =>
+        `${who} could not join: your invitation has ended.`,
       makeRoom: 'Make room',
       copied: (who: string) => `A new invitation is copied. Send it to ${who}.`,
     },
