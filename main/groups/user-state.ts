@@ -51,7 +51,9 @@ export class UserState implements GroupListener {
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
       onJoining: (ref) => window().selectIfIdle(ref),
     });
-    [this.#logger, this.#manager, this.#store] = [logger, manager, settings];
+    this.#logger = logger;
+    this.#manager = manager;
+    this.#store = settings;
     this.#direct = new OnDemand(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
       return new DirectService({ ...options, settings, devices });

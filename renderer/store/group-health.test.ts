@@ -136,11 +136,7 @@ const cases: readonly (readonly [part: Partial<PeerStatus>, kind: string, senten
   [{ synchronising: true, established: false }, 'electing', choosing],
   [{ synchronising: true, established: false, leader: 1 }, 'electing', choosing],
   [{ synchronising: true, ...unled }, 'electing', choosing],
-  [
-    { progress: { at: 12_400, target: 80_000 } },
-    'catching-up',
-    'You can go on writing.',
-  ],
+  [{ progress: { at: 12_400, target: 80_000 } }, 'catching-up', 'You can go on writing.'],
   [
     { progress: { at: 9, target: 9 } },
     'established',

@@ -77,7 +77,8 @@ function describeLoneChat(
   if (status.direct === undefined) return null;
   const partner = partnerOf(status);
   if (partner === null) {
-    const [{ empty, label }, name] = [t.direct, sanitizeLine(status.direct.to)];
+    const { empty, label } = t.direct;
+    const name = sanitizeLine(status.direct.to);
     const isOwn = status.direct.founder === personKeyOf(status);
     return isOwn ? { label, headline: empty.title(name), detail: empty.body } : null;
   }

@@ -57,7 +57,8 @@ export class JsonSplitter {
         continue;
       } else if (char === '}' || char === ']') {
         if (typeof path.pop() !== (char === '}' ? 'string' : 'number')) return null;
-        [this.#hasEnded, this.#expectsKey] = [path.length === 0, false];
+        this.#hasEnded = path.length === 0;
+        this.#expectsKey = false;
       } else {
         if (char === '\n') this.#line += 1;
         else if (char === ',') this.#next();

@@ -81,7 +81,8 @@ export class WhatsAppMessages {
     if (author === '') return { author, text, hadAttachment: false };
     if (isIphone && isFirst && !isMarked && /^[\u200e\u200f].{80}/.test(raw)) {
       // An export begins with the long notice about encryption.
-      [this.chatName, this.#noticeMark] = [author, raw.charAt(0)];
+      this.chatName = author;
+      this.#noticeMark = raw.charAt(0);
       return { author: '', text, hadAttachment: false };
     }
     if (isGroup && author === this.chatName) return { author: '', text, hadAttachment: isMarked };

@@ -105,7 +105,8 @@ function predecessorsOf<Item extends BacklogItem>(
   const predecessors = new Map<Item, Item>();
   const latest = new Map<PeerKey, Item>();
   for (const item of items) {
-    const [{ after }, author] = [item, deviceOf(item)];
+    const { after } = item;
+    const author = deviceOf(item);
     const before = after === undefined ? latest.get(author) : byId.get(after ?? '');
     if (before !== undefined && deviceOf(before) === author) predecessors.set(item, before);
     latest.set(author, item);

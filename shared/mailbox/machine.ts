@@ -331,7 +331,8 @@ export class MailMachine {
   }
 
   #trackAbsence(situation: Situation): void {
-    const [state, { wall }] = [this.#state, situation.now];
+    const state = this.#state;
+    const { wall } = situation.now;
     if (Math.abs(wall - state.postedAt) > SILENCE_MS) this.requireReceipt('refill');
     if (wall - this.#lastContactAt > RETENTION_MS) state.returnedAt = Math.max(wall, state.clock);
     if (state.returnedAt > 0 && this.#hasCaughtUp(situation)) state.returnedAt = 0;

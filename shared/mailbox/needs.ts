@@ -113,7 +113,9 @@ export class Needs {
   readonly #readers: readonly Reader[];
 
   constructor(state: MailState, group: GroupView, wall: number) {
-    [this.#state, this.#group, this.#self] = [state, group, recipientOf(group.self)];
+    this.#state = state;
+    this.#group = group;
+    this.#self = recipientOf(group.self);
     this.#wall = wall;
     this.#senders = new Set(group.devices.map(({ member }) => recipientOf(member.key)));
     for (const deposit of state.deposits) {
@@ -262,7 +264,8 @@ export class Needs {
 
   /** The need of each entry from {@link firstSeq} to the commit index. */
   ofEntries(): readonly Need[] {
-    const [first, { commit }] = [this.firstSeq, this.#group];
+    const first = this.firstSeq;
+    const { commit } = this.#group;
     const own = new Set(this.#state.own.map(({ seq }) => seq));
     const bySeq = Array.from({ length: commit + 1 - first }, (): Deposit[] => []);
     for (const deposit of this.#state.deposits) {

@@ -104,7 +104,8 @@ export class Planner {
   #wakeAt: number;
 
   constructor(parts: PlannerParts, situation: Situation) {
-    [this.#parts, this.#situation] = [parts, situation];
+    this.#parts = parts;
+    this.#situation = situation;
     this.#messages = parts.needs.ofMessages(situation.pending, situation.committed);
     this.#entries = parts.needs.ofEntries();
     this.#firstSeq = parts.needs.firstSeq;

@@ -72,10 +72,8 @@ function newest({ timeline: { frames }, since, at, filter }: Props): TracedFrame
 
 /** Counts the frames with new information: those about elections, and those about messages. */
 function countsOf({ frames }: TraceTimeline, since: number, at: number): readonly [number, number] {
-  const [first, last] = [
-    partitionPoint(frames, ({ sentAt }) => sentAt >= since),
-    partitionPoint(frames, ({ sentAt }) => sentAt > at),
-  ];
+  const first = partitionPoint(frames, ({ sentAt }) => sentAt >= since);
+  const last = partitionPoint(frames, ({ sentAt }) => sentAt > at);
   const seen = frames.slice(first, last).filter(({ isQuiet }) => !isQuiet);
   const elections = seen.filter(({ content }) => frameCategoryOf(content) === 'election').length;
   return [elections, seen.length - elections];

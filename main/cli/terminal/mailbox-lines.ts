@@ -60,7 +60,8 @@ export function mailboxHeadline({ mailbox }: PeerStatus): string | null {
 
 /** The mailbox's part of `/status` and `lockstep status`. Empty if the group does not use it. */
 export function mailboxLines(status: PeerStatus): readonly string[] {
-  const [{ mailbox }, headline] = [status, mailboxHeadline(status)];
+  const { mailbox } = status;
+  const headline = mailboxHeadline(status);
   if (mailbox === undefined || headline === null) return [];
   const { fileServers = [], relays, unposted, unreachable } = mailbox;
   return [

@@ -54,10 +54,8 @@ export class MailboxNotices {
   }
 
   onDeliveries(deliveries: readonly MailDelivery[]): void {
-    const [status, delivery] = [
-      this.#status,
-      deliveries.find(({ message }) => message === this.#newest),
-    ];
+    const status = this.#status;
+    const delivery = deliveries.find(({ message }) => message === this.#newest);
     if (status === null || delivery === undefined) return;
     const { deliveredTo, leftFor } = delivery;
     if (leftFor.length === 0 && this.#deliveryLine === null) return;

@@ -44,7 +44,8 @@ export async function makeOffers(
         if (!made.ok) return [];
         state.issued[made.value.key] = device.id;
         const keys = { ...state.keys, [status.key]: ownClaimIn(deps, membership) };
-        const [{ group, name }, { offeredBy }] = [stored, state];
+        const { group, name } = stored;
+        const { offeredBy } = state;
         const current = marksAndChoicesIn(deps, membership);
         return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),

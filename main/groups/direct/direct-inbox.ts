@@ -26,7 +26,8 @@ export class DirectInbox {
   readonly #finder: () => ChatFinder;
 
   constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void, logger: Logger) {
-    [this.#store, this.#finder] = [store, finder];
+    this.#store = store;
+    this.#finder = finder;
     this.notes = new NoteBus({
       channel: 'direct',
       schema: directNote,
@@ -82,7 +83,8 @@ export class DirectInbox {
     if (note.kind === 'answers') {
       if (isOwn && isCurrent) applyAnswers(inbox, note);
     } else if (note.kind === 'invitation') {
-      const [chat, { aliases, link }] = [provenChatOf(note, origin, author), note];
+      const chat = provenChatOf(note, origin, author);
+      const { aliases, link } = note;
       if (!isOwn && chat !== null) applyInvitation(inbox, { chat, author, sentAt, link, aliases });
     } else {
       applyUpdate(inbox, author, note);

@@ -324,7 +324,8 @@ export class DirectService {
   /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
   async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
     if (to === null) return;
-    const [window, { ref }] = [this.#deps.window(), from.session];
+    const window = this.#deps.window();
+    const { ref } = from.session;
     const draft = (): string => window.composer.textOf(ref, undefined);
     this.#isMerging = true;
     if (window.selected === ref && draft() === '') window.select(to.session.ref);

@@ -336,7 +336,8 @@ export class GroupOpener {
     const { phase, settings } = this.#session;
     const hasWaited =
       settings === null && phase.kind === 'joining' && params.route.kind !== 'device';
-    const [{ group, id, key, port }, status] = [ready, peer.status()];
+    const { group, id, key, port } = ready;
+    const status = peer.status();
     const self = rememberGroup(this.#session, params, ready, status);
     this.#deps.logger.info('group-open', { group, id, port });
     // On this phase change the renderer requests a snapshot, which covers all earlier events.

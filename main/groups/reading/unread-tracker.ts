@@ -179,10 +179,8 @@ export class UnreadTracker {
   }
 
   get #unreadPending(): readonly PendingMessageRow[] {
-    const [{ self }, sentElsewhereAt] = [
-      this.#deps,
-      this.#pendingSentElsewhere?.sentAt ?? -Infinity,
-    ];
+    const { self } = this.#deps;
+    const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     return this.#source.pending.folded.rows.filter(
       (row) =>
         row.sentAt > sentElsewhereAt &&

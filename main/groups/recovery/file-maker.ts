@@ -29,7 +29,8 @@ export class FileMaker {
   #draft: KnownRecoveryFile | null = null;
 
   constructor(store: RecoveryStore, devices: Devices) {
-    [this.#store, this.#devices] = [store, devices];
+    this.#store = store;
+    this.#devices = devices;
   }
 
   /** Makes a file. Earlier files stay valid until {@link keep} is called. */
@@ -57,7 +58,8 @@ export class FileMaker {
   async keep(all: readonly OpenGroupSnapshot[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
-    [this.#store.data.file, this.#draft] = [draft, null];
+    this.#store.data.file = draft;
+    this.#draft = null;
     this.#store.save();
     for (const running of all)
       await revokeRecoveryInvites(running, (key) => !holdsInvite(draft, running.origin, key));
@@ -103,13 +105,9 @@ async function inviteTo(
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {
   const made = await peer.devices.makeInvite({ kind: 'recovery' });
   if (!made.ok) return null;
-  const [title, name] = [
-    groupTitleOf(status) || session.card().name,
-    ownMemberOf(status)?.name ?? '',
-  ];
-  const [{ key, link }, offeredBy] = [
-    made.value,
-    [...(devices.linked?.offeredBy(session.ref) ?? [])],
-  ];
+  const title = groupTitleOf(status) || session.card().name;
+  const name = ownMemberOf(status)?.name ?? '';
+  const { key, link } = made.value;
+  const offeredBy = [...(devices.linked?.offeredBy(session.ref) ?? [])];
   return { invite: key, entry: { group: origin, title, name, link, offeredBy } };
 }

@@ -45,7 +45,8 @@ export class RecoveryService {
 
   constructor(deps: RecoveryDeps) {
     const store = openRecoveryStore(deps.settings, deps.logger);
-    [this.#deps, this.#store] = [deps, store];
+    this.#deps = deps;
+    this.#store = store;
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
       save: () => {

@@ -203,7 +203,8 @@ export class GroupSession extends SessionContext {
     { origin, self }: { readonly origin: string; readonly self: PersonKey },
     onFailed: (error: PeerError) => void,
   ): OpenGroup {
-    const [{ notifier, site, views }, { clockOffsets, overview, readTracker }] = [this.#deps, this];
+    const { notifier, site, views } = this.#deps;
+    const { clockOffsets, overview, readTracker } = this;
     const listener = createConversationListener(this, { notifier, overview, readTracker });
     return new OpenGroup({
       peer,

@@ -105,7 +105,8 @@ export class InfoCommands {
         });
       const found = await history.find(message);
       if (found === null) return badCommand('this peer has no message with that id');
-      const [{ kind }, author] = [payloadOf(found.body), this.#deps.group.personOf(found.author)];
+      const { kind } = payloadOf(found.body);
+      const author = this.#deps.group.personOf(found.author);
       if (kind === 'erased' || info.isGone(message, author))
         return badCommand('that message is deleted or hidden');
       if (kind !== 'text') return badCommand('only a text, a file or a list can be pinned');

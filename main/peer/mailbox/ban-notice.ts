@@ -77,7 +77,8 @@ export class BanNotices {
    */
   report(): void {
     const { group, lifecycle, state } = this.#deps;
-    const [noticedAt, { joining, members }] = [this.#noticedAt, state.data];
+    const noticedAt = this.#noticedAt;
+    const { joining, members } = state.data;
     if (noticedAt === null) return;
     this.#noticedAt = null;
     const outdatedAt =

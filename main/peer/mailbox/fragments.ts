@@ -82,10 +82,8 @@ export class LetterAssembler {
     this.#incomplete.delete(key);
     const all = [...fragments].sort(([a], [b]) => a - b).map(([, fragment]) => fragment);
     const signed = concatBytes(...all.map(({ bytes }) => bytes));
-    const [signature, bytes] = [
-      signed.subarray(0, SIGNATURE_BYTES),
-      signed.subarray(SIGNATURE_BYTES),
-    ];
+    const signature = signed.subarray(0, SIGNATURE_BYTES);
+    const bytes = signed.subarray(SIGNATURE_BYTES);
     const letter = decodeLetter(bytes);
     if (
       letter === null ||

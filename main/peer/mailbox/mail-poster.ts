@@ -95,7 +95,8 @@ export class MailPoster {
   get #isMisdirected(): boolean {
     const { topology, viewOf } = this.#deps;
     if (this.#currentPost === null) return false;
-    const [{ chosen, relays }, current] = [this.#currentPost, topology.relays];
+    const { chosen, relays } = this.#currentPost;
+    const current = topology.relays;
     const isUsable = (url: string): boolean =>
       (current.includes(url) || !chosen.includes(url)) && viewOf(url).state !== 'out';
     return !relays.some(isUsable) && current.some((url) => !relays.includes(url));

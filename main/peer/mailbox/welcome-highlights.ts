@@ -138,7 +138,8 @@ class RecordIndex {
   }
 
   async load(): Promise<void> {
-    const [{ group, history }, { commit, uncommitted }] = [this.#deps, this.#scope];
+    const { group, history } = this.#deps;
+    const { commit, uncommitted } = this.#scope;
     for (const only of ['control-records', 'lists-and-changes'] as const) {
       for await (const entries of history.all(only, commit))
         for (const entry of entries) this.#add(entry);

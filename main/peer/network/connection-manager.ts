@@ -521,10 +521,8 @@ export class ConnectionManager {
    */
   #identityRefusal(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
     const { self } = this.#deps;
-    const [ownGroupId, remoteGroupId] = [
-      this.#group?.id ?? null,
-      connection.hello?.groupId ?? null,
-    ];
+    const ownGroupId = this.#group?.id ?? null;
+    const remoteGroupId = connection.hello?.groupId ?? null;
     // The other side is about to report that its group has forked.
     if (ownGroupId !== null && remoteGroupId !== null && !bytesEqual(ownGroupId, remoteGroupId))
       return 'yield';

@@ -123,10 +123,8 @@ export class ListIndex implements MessageListener {
     changes: readonly (MessageChange | MemberGoneStep)[],
     seq: Seq,
   ): ListResult | null {
-    const [author, payload] = [
-      this.#deps.group.personOf(list.author),
-      verifiedPayloadOf(list, this.#deps.history.hasValidSignature),
-    ];
+    const author = this.#deps.group.personOf(list.author);
+    const payload = verifiedPayloadOf(list, this.#deps.history.hasValidSignature);
     const now = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
     if (now?.kind !== 'text' || now.list === undefined) return null;
     return { author, text: now.text, list: now.list, seq };

@@ -54,10 +54,8 @@ export async function openSqliteLogStore(
   });
   if (reply.kind === 'refused') return port.closed.then(() => err(reply.error));
   assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
-  const [path, store] = [
-    workers.absolutePath(folder),
-    new SqliteLogStore(port, reply.stored, handlers),
-  ];
+  const path = workers.absolutePath(folder);
+  const store = new SqliteLogStore(port, reply.stored, handlers);
   openStores.set(path, store);
   void port.closed.then(() => openStores.get(path) === store && openStores.delete(path));
   return ok(store);

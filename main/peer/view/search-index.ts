@@ -158,10 +158,8 @@ type TextColumns = [
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
 function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] {
   const [rowIndex, author, body, edit, linkPreviewBody, labels] = columns;
-  const [things, linkPreview] = [
-    attachmentsInBody(body),
-    linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody),
-  ];
+  const things = attachmentsInBody(body);
+  const linkPreview = linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody);
   const text = textOf(edit ?? body);
   const isShown = linkPreview !== undefined && hasAddress(text, linkPreview.address);
   const words = searchableTextOf({ ...things, text, ...(isShown && { linkPreview }) });

@@ -103,7 +103,8 @@ export class PageServer {
   }
 
   #originOf(request: IncomingMessage): string | null {
-    const [{ headers }, { socket }] = [request, gateOf(request)];
+    const { headers } = request;
+    const { socket } = gateOf(request);
     const { at, publicOrigin } = this.#options;
     // The `Host` header usually equals the socket's local address. Checking that first avoids listing the network interfaces.
     const usual = [socket.localAddress ?? '', at.host.toLowerCase()];

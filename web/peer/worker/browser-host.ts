@@ -117,7 +117,8 @@ export class BrowserHost {
       logger: this.#logger,
     });
     const { manager, peers, user } = this.#openGroups(storage, quota, facts);
-    [this.#manager, this.#user] = [manager, user];
+    this.#manager = manager;
+    this.#user = user;
     manager.subscribe(this.#push);
     this.#lastScreen = this.#keepLastScreen(storage.screenFile, facts.build);
     this.#suspender = new PageSuspender({

@@ -282,7 +282,8 @@ export class BlobService implements FileMailer {
   /** Reports changed transfer states to the UI, and makes a receipt due to tell the other members of files that have arrived. */
   #reportFiles(recent: readonly SentFile[]): void {
     if (this.#files === null) return;
-    const [{ local, sender }, { self }] = [this.#files, this.#context];
+    const { local, sender } = this.#files;
+    const { self } = this.#context;
     const own = recent.filter(({ author }) => author === self);
     if (recent.some(({ author, message }) => author !== self && this.#had?.has(message) === false))
       this.#deps.state.requireReceipt('due');

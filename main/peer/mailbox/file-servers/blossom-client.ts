@@ -45,7 +45,8 @@ export class BlossomClient {
 
   /** `allowed` servers need not be public. Each part's signing key is derived from `secret`, so that no key links two uploads. */
   constructor(allowed: readonly string[] | RegExp, secret: Uint8Array) {
-    [this.#allowed, this.#secret] = [allowed, secret];
+    this.#allowed = allowed;
+    this.#secret = secret;
   }
 
   /** Tries the fastest server first. */

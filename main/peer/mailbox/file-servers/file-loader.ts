@@ -66,7 +66,8 @@ export class FileLoader {
     const newestLetter = Math.max(...Object.values(state.data.members).map((one) => one.letterAt));
     const wants: SentFile[] = [];
     for (const file of wanted) {
-      const [{ digest, sentAt }, id] = [file, shortIdOf(file.message)];
+      const { digest, sentAt } = file;
+      const id = shortIdOf(file.message);
       const kind = this.mailOf(digest)?.kind;
       const isAskedFor = files.index.files.get(digest)?.isAskedFor === true;
       const isMissing =

@@ -80,7 +80,8 @@ export class HistoryLoader {
 
   step(): void {
     const { core, topology, spool, state } = this.#deps;
-    const [{ blobs }, servers] = [state.data, topology.fileServers.join()];
+    const { blobs } = state.data;
+    const servers = topology.fileServers.join();
     blobs.offers = blobs.offers.filter(
       (one) => servers !== '' && ageOf(one.receivedAt) < RETENTION_MS,
     );

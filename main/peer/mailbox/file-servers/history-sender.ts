@@ -133,7 +133,8 @@ export class HistorySender {
   #shareCheckpoint(isFlushing: boolean): void {
     const { announce, core, topology, self } = this.#deps;
     if (!core.isBound(self) || !topology.isPoster) return;
-    const [{ absent, others }, { at, seq, to }] = [topology, this.#lastCheckpointLetter];
+    const { absent, others } = topology;
+    const { at, seq, to } = this.#lastCheckpointLetter;
     const phones = others
       .filter((one) => !absent.includes(one) && !core.isBound(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
@@ -210,7 +211,8 @@ export class HistorySender {
     const checkpoint = await this.#checkpoint();
     let from = Math.min(...to.map((one) => this.#commitOf(one))) + 1;
     if (checkpoint === null || from > checkpoint.seq) return false;
-    const [key, { seq }] = [secureRandomBytes(BLOB_KEY_BYTES), checkpoint];
+    const key = secureRandomBytes(BLOB_KEY_BYTES);
+    const { seq } = checkpoint;
     const parts: string[] = [];
     while (from <= seq && parts.length < HISTORY_PARTS_MAX) {
       const entries = await store.readEntries({ from, to: seq, bytesMax: FILE_CHUNK_BYTES });

@@ -47,10 +47,8 @@ export function sealInvitePreview(
 export function openInvitePreview(sealed: Uint8Array, ticket: Ticket): DatedInvitePreview | null {
   const opened = openWithKey(derive(ticket, 'key'), sealed);
   if (opened === null || opened.length < SIGNATURE_BYTES) return null;
-  const [signature, encoded] = [
-    opened.subarray(0, SIGNATURE_BYTES),
-    opened.subarray(SIGNATURE_BYTES),
-  ];
+  const signature = opened.subarray(0, SIGNATURE_BYTES);
+  const encoded = opened.subarray(SIGNATURE_BYTES);
   return verifySignature(ticket.invite.maker, signedBytes(ticket, encoded), signature)
     ? decodeInvitePreview(encoded)
     : null;

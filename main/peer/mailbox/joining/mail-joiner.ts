@@ -64,7 +64,8 @@ export class MailJoiner {
     const { relays, stage, state } = deps;
     const invite = stage.kind === 'invited' ? stage.invite : null;
     const onChange = (): void => this.#trackChange();
-    [this.#deps, this.#invite] = [deps, invite];
+    this.#deps = deps;
+    this.#invite = invite;
     this.refusalTag = invite && refusalTagOf(invite.group);
     this.#previewReader = invite && new InvitePreviewReader(relays, invite, onChange);
     const requestedAt = state.data.joining?.requestedAt ?? 0;
@@ -143,7 +144,8 @@ export class MailJoiner {
 
   #trackChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
-    const [invite, { keys, onChange, relays, state }] = [this.#invite, this.#deps];
+    const invite = this.#invite;
+    const { keys, onChange, relays, state } = this.#deps;
     const isWaiting =
       this.#isUnanswered && (state.data.joining?.requestedAt ?? 0) > 0 && !this.#isClosed;
     if (isWaiting && invite !== null && invite.ticket.invite.uses !== 1)

@@ -59,7 +59,8 @@ export class WriteLimiter {
   /** Whole tokens. After a fault, a single event tests the relay. */
   get tokens(): number {
     if (this.isBackingOff) return 0;
-    const [{ bucket }, now] = [this.#current, monotonicNow()];
+    const { bucket } = this.#current;
+    const now = monotonicNow();
     if (this.#isTestDue) bucket.drain(Math.max(0, bucket.left(now) - 1));
     this.#isTestDue = false;
     return Math.floor(bucket.left(now));
@@ -68,7 +69,8 @@ export class WriteLimiter {
   /** The monotonic time at which {@link tokens} may grow next. */
   get nextTokenAt(): number {
     if (this.isBackingOff) return this.#backoff.resumeAt;
-    const [{ bucket, rate }, now] = [this.#current, monotonicNow()];
+    const { bucket, rate } = this.#current;
+    const now = monotonicNow();
     return now + ((1 - (bucket.left(now) % 1)) / rate) * 1_000;
   }
 

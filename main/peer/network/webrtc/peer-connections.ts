@@ -51,7 +51,8 @@ export class PeerConnection {
   readonly #early: HostEvent[] = [];
 
   constructor(id: number, post: (command: HostCommand) => void) {
-    [this.#id, this.#post] = [id, post];
+    this.#id = id;
+    this.#post = post;
     this.description = new Promise((resolve) => (this.#described = resolve));
     this.pipe = new Promise((resolve) => (this.#opened = resolve));
   }

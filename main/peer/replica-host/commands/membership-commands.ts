@@ -138,7 +138,8 @@ export class MembershipCommands {
     const { group, identity, network } = this.#deps;
     if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
-    const [{ known }, { listening }] = [group, network];
+    const { known } = group;
+    const { listening } = network;
     if (known === null || listening === null)
       return err({
         ...CLOSED_BEFORE_STORED,

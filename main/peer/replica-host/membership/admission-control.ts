@@ -293,7 +293,8 @@ export class AdmissionControl {
    * backdated to the expiry.
    */
   authoriseByMail(admission: Admission): { readonly sentAt: number } | 'refused' | 'later' {
-    const [{ until }, now] = [admission.invite, wallNow()];
+    const { until } = admission.invite;
+    const now = wallNow();
     const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
     const isKnown = this.#roster.admittedDevices.has(admission.who);
     if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';

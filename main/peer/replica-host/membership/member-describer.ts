@@ -47,7 +47,8 @@ export class MemberDescriber {
     { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
   ): MemberDevice {
     const { directories, group, online } = this.#deps;
-    const [{ id, key }, { profile }] = [member, directories];
+    const { id, key } = member;
+    const { profile } = directories;
     const person = group.personOf(key);
     const first = person === key ? member : members.find((one) => one.key === person);
     const name = profile.nameOf(person) ?? (first ?? member).name;

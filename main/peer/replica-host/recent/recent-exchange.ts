@@ -67,11 +67,9 @@ export class RecentExchange {
   /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
   trackCommit(from: PeerId, theirs: Seq): void {
     if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
-    const [commit, partner, now] = [
-      this.#deps.core.commitIndex,
-      this.#partners.get(from),
-      monotonicNow(),
-    ];
+    const commit = this.#deps.core.commitIndex;
+    const partner = this.#partners.get(from);
+    const now = monotonicNow();
     this.#lagLimit = commit + LAG_THRESHOLD;
     if (theirs <= this.#lagLimit || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
       return;

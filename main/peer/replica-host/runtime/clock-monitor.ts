@@ -61,7 +61,8 @@ export class ClockMonitor {
     const fastest = this.#skew.fastest();
     if (fastest === null) return;
     const { group, lifecycle, status } = this.#deps;
-    const [now, { aheadMs, who }] = [wallNow(), fastest];
+    const now = wallNow();
+    const { aheadMs, who } = fastest;
     const expired = [...group.roster.invites.values()].filter(
       (one) =>
         group.isSelf(one.maker) && isInviteUsable(one, now) && !isInviteUsable(one, now + aheadMs),
