@@ -11,6 +11,7 @@ import type { AlbumTile } from '../../store/conversation/albums.ts';
 import { deliveryOf, isDeliveryStale } from '../../store/conversation/delivery.ts';
 import {
   continuesGroup,
+  describeJoin,
   describePendingJoin,
   describeRow,
   describeRun,
@@ -65,7 +66,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
   );
   if (row.kind === 'placeholder') return <PlaceholderLine />;
-  const { beginsDay, isOfOtherDay } = inCalendar(row.sentAt, newestAbove, today);
+  const { beginsDay, isOfOtherDay } = inCalendar(props.calendarTime, newestAbove, today);
   // Only a message above can make this one out of order. A message sent with a join request is always older than its author's “joined” row.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
   const day = above?.kind !== 'placeholder' && beginsDay;
@@ -77,11 +78,17 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     <>
       {props.isBelowHistoryGap && <HistoryGapLine />}
       {hasRun && <RunLine run={row.protocol} isFirst={above?.kind === 'message'} />}
-      {day && <DayDivider day={formatDay(row.sentAt, today)} />}
+      {day && <DayDivider day={formatDay(props.calendarTime, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
       {row.kind === 'system' && (
-        <SystemLine row={row} above={above} seqAbove={seqAbove} protocol={protocol} />
+        <SystemLine
+          row={row}
+          above={above}
+          seqAbove={seqAbove}
+          protocol={protocol}
+          foldedJoins={protocol ? null : props.foldedJoins}
+        />
       )}
       {row.kind === 'message' && display !== null && (
         <MessageLine
@@ -222,14 +229,17 @@ function SystemLine(props: {
   readonly above: ShownRow | null;
   readonly seqAbove: Seq | null;
   readonly protocol: boolean;
+  readonly foldedJoins: readonly PersonKey[] | null;
 }) {
-  const { above, protocol, row, seqAbove } = props;
+  const { above, foldedJoins, protocol, row, seqAbove } = props;
   const { about, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useSeqGap(seqAbove, seq, wasPointedAt);
-  const words = useChat(({ status }) => describeRow(status, about));
+  const words = useChat(({ status }) =>
+    foldedJoins === null ? describeRow(status, about) : describeJoin(status, foldedJoins),
+  );
   const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
-  if (isImplied) return null;
+  if (isImplied || foldedJoins?.length === 0) return null;
   const pinned =
     about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
   const Icon = pinned === null ? SYSTEM_ICONS[about.kind] : Pin;

@@ -118,7 +118,7 @@ export function withRows(conversation: ConversationState, rows: readonly Row[]):
       pages.set(page, slots);
     }
     slots[(row.rowIndex - 1) % PAGE_SIZE] = row;
-    newestIn.set(page, Math.max(newestIn.get(page) ?? 0, row.sentAt));
+    if (row.kind !== 'joined') newestIn.set(page, Math.max(newestIn.get(page) ?? 0, row.sentAt));
   }
   return withPagesEvicted({ ...conversation, pages, newestIn });
 }

@@ -19,6 +19,7 @@ import type {
 import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
+import { calendarTimeAt, foldedJoinsAt } from './join-rows.ts';
 
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
@@ -107,6 +108,10 @@ export interface RowWithContext {
   /** Members whose pending admission is shown directly above or below the row. */
   readonly joinedAbove: readonly PersonKey[] | undefined;
   readonly joinedBelow: readonly PersonKey[] | undefined;
+  /** See {@link foldedJoinsAt}. */
+  readonly foldedJoins: readonly PersonKey[] | null;
+  /** See {@link calendarTimeAt}. */
+  readonly calendarTime: number;
   /** Earlier messages are missing. True for one row at most. */
   readonly isBelowHistoryGap: boolean;
   /** For the last final row: the protocol events after it. */
@@ -124,6 +129,8 @@ export function rowWithContext(
     above: rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1),
     joinedAbove: row.kind === 'placeholder' ? undefined : pendingJoins.get(row.id),
     joinedBelow: rowIndex === totalRowCount(conversation) ? pendingJoins.get(null) : undefined,
+    foldedJoins: foldedJoinsAt(conversation, rowIndex),
+    calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.belowGap,
     end: rowIndex === conversation.rowCount ? conversation.end : null,
   };
@@ -238,16 +245,14 @@ export function latestTimestampsAbove(
   conversation: ConversationState,
   { from, to, until }: { readonly from: RowIndex; readonly to: RowIndex; readonly until: number },
 ): readonly number[] {
-  const { newestIn, foldedPending, rowCount } = conversation;
+  const { newestIn, rowCount } = conversation;
   const writtenAt = (rowIndex: RowIndex): number => {
-    const row =
-      rowIndex > rowCount
-        ? foldedPending.rows[rowIndex - rowCount - 1]
-        : finalRowAt(conversation, rowIndex);
-    return row !== undefined && row.sentAt < until ? row.sentAt : 0;
+    const time = calendarTimeAt(conversation, rowIndex);
+    return time < until ? time : 0;
   };
   const page = pageOf(Math.max(1, Math.min(from, rowCount)));
-  let newest = 0;
+  // `newestIn` leaves joins out, and only one at the end of a page can be later than the rows below it.
+  let newest = page === 0 ? 0 : writtenAt(page * PAGE_SIZE);
   for (const [other, there] of newestIn) {
     if (other >= page) continue;
     if (there < until) newest = Math.max(newest, there);
@@ -318,7 +323,7 @@ export function describePendingJoin(
 }
 
 /** “Ben joined, invited by Ann”. */
-function describeJoin(status: PeerStatus | null, people: readonly PersonKey[]): string {
+export function describeJoin(status: PeerStatus | null, people: readonly PersonKey[]): string {
   const names = namesIn(status, people);
   const members = people.map((who) => personEntryOf(status, who));
   if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);
