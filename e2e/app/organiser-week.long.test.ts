@@ -49,7 +49,7 @@ async function greet(guest, greeting, step) {
   await guest.look(`${step}-waiting`);
   if (guest.rings) {
     await guest.tap(english.notifications.accept);
-    await guest.reads(english.notifications.joining.on);
+    await guest.reads(english.notifications.on);
   }
   await guest.say(greeting);
   await guest.hasDelivery(t.delivery.sent);

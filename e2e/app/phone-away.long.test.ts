@@ -26,7 +26,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await phone.app.saveScreenshots('phone-waiting');
   expect(await axeViolations(phone.app)).toEqual([]);
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
-  await page.getByText(english.notifications.joining.on).waitFor();
+  await page.getByText(english.notifications.on).waitFor();
   await phone.say('I do');
   await page.getByText(t.delivery.sent, { exact: true }).waitFor();
   await phone.app.saveScreenshots('phone-waiting-written');

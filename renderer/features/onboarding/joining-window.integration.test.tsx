@@ -12,8 +12,8 @@ import { sceneOf } from '../../testing/scenes.ts';
 afterEach(cleanup);
 
 test.each([
-  ['checking', t.joining.title],
-  ['posted', t.joining.waiting],
+  ['checking', t.mailbox.fetching],
+  ['posted', t.mailbox.joining.invitedBy('')],
   ['refused', t.joining.needsInvitation],
 ] as const)('while the request is %s, the header says “%s”', async (mail, words) => {
   const phase = { kind: 'joining', target: '', notice: null, mail } as const;
@@ -24,7 +24,7 @@ test.each([
 });
 
 test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
-  'on the host “$host”, a posted request looks like a chat with one sentence at its end',
+  'on the host “$host”, a posted request looks like a chat with one sentence at its top',
   async (capabilities) => {
     const scene = sceneOf('joining-by-mail');
     const fake = createFakeBridge({ ...scene, app: { ...scene.app!, capabilities } });
@@ -32,7 +32,7 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
     await screen.findByText(t.mailbox.joining.next('Ben'));
     const main = screen.getByRole('main');
     expect(within(main).queryAllByRole('heading')).toEqual([]);
-    expect(main.textContent).toMatch(/Two days.*The boat.*Hello everybody.*You are in as soon/);
+    expect(main.textContent).toMatch(/You can write already.*Two days.*The boat.*Hello everybody/);
     const reminder = { name: t.mailbox.joining.tell('Ben') };
     within(main).getByRole('button', reminder);
 

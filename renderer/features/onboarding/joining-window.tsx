@@ -67,8 +67,6 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
                 <InvitePreviewList preview={phase.preview} />
               )}
               <EarlyMessages />
-              {isByMail && <NextStep phase={phase} />}
-              {isByMail && <Details phase={phase} />}
             </div>
           </div>
           {isByMail && phase.mail !== 'checking' && hostNote}
@@ -79,24 +77,26 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   );
 }
 
-/** Fills the top of the empty conversation with what the invite says about the group. */
+/** The top of the conversation: what the invite says about the group, and when the earlier messages come. */
 function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
   const group = useChat(({ app }) => selectedGroup(app));
-  const by = inviterIn(phase);
-  if (group === undefined || by === '') return null;
   return (
     <div className="joining-intro">
-      <GroupAvatar group={group} size="huge" />
-      <p>{t.invitation.invites(by)}</p>
+      {group !== undefined && <GroupAvatar group={group} size="huge" />}
       <InvitedPeople people={phase.invited?.people} />
+      {phase.mail === 'posted' && <NextStep phase={phase} />}
+      <Details phase={phase} />
     </div>
   );
 }
 
 function stateOf(phase: JoiningPhase): string {
-  // The user may have opened a push notification that already announced the admission.
-  if (phase.mail === 'checking') return t.joining.title;
-  return needsInvitation(phase) ? t.joining.needsInvitation : t.joining.waiting;
+  if (needsInvitation(phase)) return t.joining.needsInvitation;
+  if (phase.mail === undefined) return t.joining.waiting;
+  // Until the relays are read, a welcome may be waiting there.
+  return phase.mail === 'posted'
+    ? t.mailbox.joining.invitedBy(inviterIn(phase))
+    : t.mailbox.fetching;
 }
 
 function inviterIn({ invited }: JoiningPhase): string {
@@ -105,17 +105,17 @@ function inviterIn({ invited }: JoiningPhase): string {
 
 /** Says what happens next to a join request that goes through the mailbox, and offers to remind the inviter. */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
-  const { next, notified, posting, tell, toSend } = t.mailbox.joining;
+  const { next, notified, tell, toSend } = t.mailbox.joining;
   const group = useChat(groupTitle);
   const by = inviterIn(phase);
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   return (
     <>
       <p className="joining-step" role="status">
-        {phase.mail === 'posted' && names.length > 0 && <strong>{notified(names)} </strong>}
-        {phase.mail === 'posted' ? next(names.length > 0 ? '' : by) : posting}
+        {names.length > 0 && <strong>{notified(names)} </strong>}
+        {next(names.length > 0 ? '' : by)}
       </p>
-      {phase.mail === 'posted' && names.length === 0 && (
+      {names.length === 0 && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>
@@ -133,7 +133,10 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
   const deletesAll = useChat((state) => selectEarlyMessages(state)?.[0]?.kind === 'queued');
   const until = invited?.until ?? 0;
   return (
-    <details className="joining-details" open={invited === undefined || isLocalProblem}>
+    <details
+      className="joining-details"
+      open={(invited === undefined && mail === undefined) || isLocalProblem}
+    >
       <summary>{t.common.details}</summary>
       {!isLocalProblem && <p>{mail === undefined ? (notice ?? target) : t.mailbox.explained}</p>}
       {mail === 'posted' && <p>{t.mailbox.joining.comeBack}</p>}

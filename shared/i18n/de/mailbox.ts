@@ -114,12 +114,13 @@ export const mailbox = {
     },
     joining: {
       welcome: 'Willkommen in der Gruppe',
-      posting: 'Einen Moment.',
+      invitedBy: (by: string) => (by === '' ? 'Eingeladen' : `Eingeladen von ${by}`),
       next: (by: string) =>
-        `Du bist dabei, sobald ${admitter(by)} Lockstep öffnet, auch wenn du dann offline bist.`,
+        `Du kannst schon schreiben. Frühere Nachrichten kommen, sobald ${admitter(by)} Lockstep öffnet.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'wurde', other: 'wurden' })} benachrichtigt.`,
-      comeBack: 'Öffne Lockstep in den nächsten Tagen wieder.',
+      comeBack:
+        'Du bist Gast, bis dich die App eines Mitglieds hereinlässt. Das geschieht von selbst, auch wenn du offline bist. Öffne Lockstep in den nächsten Tagen wieder.',
       tell: (by: string) => `${by || 'Jemanden'} bitten, Lockstep zu öffnen`,
       toSend: (group: string) =>
         `Ich habe deine Einladung zu „${group}“ angenommen. Öffne kurz Lockstep, dann bin ich drin.`,

@@ -114,12 +114,13 @@ export const mailbox = {
     },
     joining: {
       welcome: 'Welcome to the group',
-      posting: 'One moment.',
+      invitedBy: (by: string) => (by === '' ? 'Invited' : `Invited by ${by}`),
       next: (by: string) =>
-        `You are in as soon as ${admitter(by)} opens Lockstep, even if you are offline then.`,
+        `You can write already. Earlier messages arrive when ${admitter(by)} opens Lockstep.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'has', other: 'have' })} been notified.`,
-      comeBack: 'Open Lockstep again in the next days.',
+      comeBack:
+        'You are a guest until a member’s app lets you in. That happens by itself, also while you are offline. Open Lockstep again in the next days.',
       tell: (by: string) => `Ask ${by || 'a member'} to open Lockstep`,
       toSend: (group: string) =>
         `I have accepted your invitation to “${group}”. Open Lockstep for a moment, and I’m in.`,

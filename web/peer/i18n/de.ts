@@ -102,10 +102,6 @@ export const german: typeof english = {
     accept: 'Gib mir Bescheid',
     off: 'Benachrichtigungen sind aus.',
     turnOn: 'Benachrichtigungen einschalten',
-    joining: {
-      offer: 'Erfahre, wann du dabei bist',
-      on: 'Du wirst benachrichtigt, sobald du dabei bist.',
-    },
     on: 'Benachrichtigungen sind an.',
     guestsWait: {
       forYou: 'Gäste warten, bis du Lockstep offen hast.',

@@ -98,10 +98,6 @@ export const english = {
     accept: 'Notify me',
     off: 'Notifications are off.',
     turnOn: 'Turn notifications on',
-    joining: {
-      offer: 'Know when you are in',
-      on: 'You get a notification as soon as you are in.',
-    },
     on: 'Notifications are on.',
     guestsWait: {
       forYou: 'Guests wait until you have Lockstep open.',

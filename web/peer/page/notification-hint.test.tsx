@@ -20,7 +20,7 @@ import { NotificationHint, NotificationPermission } from './notification-hint.ts
 import * as notifications from './notifications.ts';
 
 const FORWARDER = 'https://forwarder.invalid';
-const { accept, guestsWait, joining, limits, ...usual } = english.notifications;
+const { accept, guestsWait, limits, offer, on } = english.notifications;
 const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
 const phones = status().members.map((one) => ({ ...one, learner: true as const }));
 const GROUPS = {
@@ -50,7 +50,6 @@ test.each([
       <NotificationHint onAccept={() => setState('on', true)} />
     </ChatProvider>,
   );
-  const { offer, on } = group === 'joining' ? joining : usual;
   expect((await screen.findByText(offer)).textContent).toBe(`${offer} ${limit}`.trim());
   await userEvent.click(screen.getByRole('button', { name: accept }));
   expect(screen.getByText(on).textContent).toBe(`${on} ${limit}`.trim());
@@ -67,7 +66,7 @@ test('a later visit does not confirm again that notifications are on', async () 
       <NotificationHint onAccept={vi.fn()} />
     </ChatProvider>,
   );
-  expect(screen.queryByText(usual.on)).toBeNull();
+  expect(screen.queryByText(on)).toBeNull();
 });
 
 async function invite(

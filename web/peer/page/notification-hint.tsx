@@ -55,7 +55,6 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const reach = useChat(({ status }) =>
     ringAvailabilityOf(isJoining ? null : status, FORWARDER !== null),
   );
-  const isDirect = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
   // A founder's first invite switches the mailbox on, so a warning before that would be premature.
   const isPremature = useChat(
     ({ status }) =>
@@ -69,8 +68,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   // The confirmation that notifications are on is shown once: from the tap that accepts them until the user's next message.
   if (state === 'on' && accepted?.lastSent !== lastSent) return null;
   if (isJoining && state === 'needs-home-screen') return null;
-  const { joining, ...usual } = pageTexts().notifications;
-  const texts = { ...usual, ...(isJoining && !isDirect && joining) };
+  const texts = pageTexts().notifications;
   const text = {
     unasked: texts.offer,
     on: texts.on,
