@@ -8,7 +8,7 @@ interface Sharing {
   readonly Icon: LucideIcon;
   /** Null until copying was tried. */
   readonly isCopied: boolean | null;
-  readonly share: (data: { readonly text: string } | { readonly url: string }) => Promise<void>;
+  readonly share: (data: { readonly text: string }) => Promise<void>;
 }
 
 /** A share sheet that fails falls back to the clipboard; one that the user cancels does not. */
@@ -16,8 +16,7 @@ export function useShare(canShare: boolean): Sharing {
   const { copyText } = useActions();
   const [isCopied, setCopied] = useState<boolean | null>(null);
   const share: Sharing['share'] = async (data) => {
-    const copy = async (): Promise<void> =>
-      setCopied(await copyText({ text: 'url' in data ? data.url : data.text }));
+    const copy = async (): Promise<void> => setCopied(await copyText(data));
     if (!canShare) return copy();
     return navigator.share(data).catch(async (error: unknown) => {
       const isCancelled = error instanceof DOMException && error.name === 'AbortError';

@@ -20,10 +20,14 @@ export function isLanOnlyLink(link: string): boolean {
 }
 
 /** Wraps a link in one sentence for the recipient. `download` is the page that has the app, if there is one. */
-export function invitationWith(link: string, download: string | null): string {
+export function invitationWith(
+  link: string,
+  download: string | null,
+  isForPhones = isMailLink(link),
+): string {
   const [group, isNear] = [read(link)?.name ?? '', isLanOnlyLink(link)];
   const sentence = isSiteLink(link)
-    ? t.invite.toOpen(group, isNear, isMailLink(link))
+    ? t.invite.toOpen(group, isNear, isForPhones)
     : t.invite.toPaste(group, isNear, download);
   // The link comes last, so that no following word can become part of it.
   return `${sentence}\n\n${link}`;

@@ -6,7 +6,7 @@ import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useShare } from '../../hooks/use-share.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { isLanOnlyLink, isMailLink, isSiteLink } from '../../text/invite-link.ts';
+import { invitationWith, isLanOnlyLink, isMailLink, isSiteLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
@@ -85,7 +85,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
   function passOn(): Promise<void> {
     onShare();
     pin?.apply();
-    return share({ url: urlOf(link) });
+    return share({ text: invitationWith(urlOf(link), null, true) });
   }
 
   return (

@@ -5,14 +5,20 @@ import { useOffersDescription } from './preview-offer.tsx';
 
 export function TrustLine(props: {
   readonly link: string;
-  /** The result of copying, announced in place of the sentence; null until there is one. */
+  /** The result of copying, announced before the sentence; null until there is one. */
   readonly outcome?: string | null;
 }) {
   const { link, outcome } = props;
   const offersDescription = useOffersDescription(link);
   return (
     <p className="field-hint" role={outcome === undefined ? undefined : 'status'}>
-      {outcome ?? (offersDescription ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link))}
+      {typeof outcome === 'string' && (
+        <>
+          <strong>{outcome}</strong>
+          <br />
+        </>
+      )}
+      {offersDescription ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link)}
     </p>
   );
 }
