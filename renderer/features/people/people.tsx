@@ -45,7 +45,6 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
     <>
       {(!repeatsHeader || health.progress !== null) && <SituationBox health={health} />}
       <Everybody key={group} status={status} isMissed={MISSED.has(health.kind)} />
-      {!isTouch && <MailboxSection status={status} />}
     </>
   );
 }
@@ -53,6 +52,7 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
 function Everybody(props: { readonly status: PeerStatus; readonly isMissed: boolean }) {
   const { isMissed, status } = props;
   const { openDialog } = useActions();
+  const isTouch = useIsTouch();
   const [query, setQuery] = useState('');
   const title = useId();
   const areLost = useChat(
@@ -113,6 +113,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
             {t.people.compare}
           </button>
         )}
+        {!isTouch && query === '' && <MailboxSection status={status} />}
       </div>
     </div>
   );
