@@ -122,6 +122,8 @@ export interface GroupCard {
   readonly isArchived?: true;
   /** The user has marked the group as unread, and not opened it since. */
   readonly isMarkedUnread?: true;
+  /** Mail may be waiting that the card does not show yet. See `MailboxStatus.isFetching`. */
+  readonly isFetching?: true;
   readonly hasDraft: boolean;
   /** The topics with a draft, null being the all-topics view; absent if there are none. */
   readonly draftTopics?: readonly (TopicId | null)[];

@@ -47,6 +47,9 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const { over } = sides.groups;
   // As a screen of its own, the list needs a heading.
   const isScreen = useIsTouch() && over;
+  const isUpdating = useChat(({ app }) =>
+    app.groups.some(({ isFetching, state }) => isFetching === true || state === 'opening'),
+  );
   const Title = isScreen ? 'h1' : 'strong';
   const adding = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
@@ -66,7 +69,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
       onKeyDown={moveInList}
     >
       <header className="groups-head">
-        <Title>Lockstep</Title>
+        <Title>{isScreen && isUpdating ? t.mailbox.fetching : 'Lockstep'}</Title>
         <IconButton
           Icon={Plus}
           label={adding}
@@ -270,7 +273,7 @@ function GroupLine(props: {
 function GroupWords({ group }: { readonly group: GroupCard }) {
   const { early, isDirect, name, ref, state, trouble } = group;
   const first = useChat(({ app }) => directChatOf(app, ref)?.texts.at(-1));
-  const own = isDirect ? early?.at(-1) : undefined;
+  const own = early?.at(-1);
   const beforeAdmission = own
     ? { ...own, author: '', isSelf: true }
     : first && { ...first, author: name, isSelf: false };
@@ -281,7 +284,9 @@ function GroupWords({ group }: { readonly group: GroupCard }) {
   }
   return (
     <span className="group-line group-said">
-      <span>{t.groups.says(newest.isSelf ? t.groups.you : shortName(newest.author))}</span>
+      {(newest.isSelf || !isDirect) && (
+        <span>{t.groups.says(newest.isSelf ? t.groups.you : shortName(newest.author))}</span>
+      )}
       <PreviewLine className="group-words" text={newest.text} />
     </span>
   );

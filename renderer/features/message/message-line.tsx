@@ -77,6 +77,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const isActive = isBusy && !isSelecting;
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
+  const isDirect = useChat(({ status }) => status?.direct !== undefined);
   const touch = useMessageTouch(isTouch && !isSelecting && isText(props) ? props : null);
   return (
     <article
@@ -88,6 +89,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-state={state}
       data-message={id}
       data-own={author === self}
+      data-direct={isDirect || undefined}
       data-first={first}
       data-delivery={props.delivery?.kind}
       data-tile={columns > 1}

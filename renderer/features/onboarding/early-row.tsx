@@ -35,6 +35,7 @@ export function EarlyRow(
   const picture = useLoadableUrl(
     useChat((state) => pictureAddressOf(shownDirectChat(state), face)),
   );
+  const isDirect = useChat((state) => shownDirectChat(state) !== undefined);
   const isTouch = useIsTouch();
   const [name, isOwn] = [sanitizeLine(face.name), tick !== null];
   const time = sentAt === undefined ? '' : formatTime(sentAt);
@@ -64,6 +65,7 @@ export function EarlyRow(
       className="row row-message"
       aria-label={[name, time, state].filter((part) => part !== '').join(', ')}
       data-own={isOwn}
+      data-direct={isDirect || undefined}
       data-first={first}
     >
       {first && !(isTouch && isOwn) && (

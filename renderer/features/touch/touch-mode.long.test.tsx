@@ -329,3 +329,14 @@ test.each([true, false])(
     await waitFor(() => expect(screen.queryByText(t.recovery.offer) !== null).toBe(admin));
   },
 );
+
+test.each([
+  [{}, 'Lockstep'],
+  [{ isFetching: true }, t.mailbox.fetching],
+])('the list of chats says so while one of them may be stale: %o', async (card, title) => {
+  const app = appView({ groups: [groupCard(), groupCard({ ref: 'other', ...card })] });
+  onTouchScreen(BROWSER_CAPABILITIES, { app, snapshot: snapshot() });
+  await userEvent.click(await button(t.groups.title));
+  const list = within(screen.getByRole('navigation', { name: t.groups.title }));
+  expect(list.getByRole('heading', { level: 1 }).textContent).toBe(title);
+});

@@ -69,7 +69,13 @@ export class LastScreenWriter {
     const recent = groups().slice(0, GROUPS_MAX);
     const text = encodeLastScreen(
       build,
-      { capabilities, groups: cards, region, settings, ...(direct && { direct }) },
+      {
+        capabilities,
+        groups: cards.map((card) => ({ ...card, isFetching: true })),
+        region,
+        settings,
+        ...(direct && { direct }),
+      },
       new Map(recent.map((ref) => [ref, atOpening(snapshot(ref))])),
     );
     this.#isEmpty = false;
