@@ -9,7 +9,7 @@ import { dropVotes, retryAttemptOnReconnect } from '../election/election.ts';
 import { onReconnectedToLeader } from '../replication/follower.ts';
 import { introductions, roomForStrangers } from './addresses.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
-import { isFinalLearner, isLearnersId } from './learners.ts';
+import { isFinalLearner, learnerWithId } from './learners.ts';
 import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
 import { disconnect, markAddressesDirty, markStatusDirty, send } from '../output.ts';
 import { PeerState } from '../peers.ts';
@@ -90,17 +90,21 @@ export function refusalOf(s: ReplicaState, peer: ConnectedPeer): Disconnect['rea
   if (peer.id === s.self.id) return 'ID_TAKEN';
   const met = s.peers.get(peer.id);
   if (met?.diverged === true && met.nonce === peer.nonce) return 'DIVERGED';
-  if (isLearnersId(s, peer) && keyBoundTo(s.known, peer.id) === null) return 'ID_TAKEN';
-  return refusalByKnownPeers(peer, s.known);
+  return refusalByKnownPeers(peer, s.known, learnerWithId(s, peer.id));
 }
 
-/** Why the stored records of known peers rule out this authenticated peer; null if they do not. */
+/**
+ * Why the stored records of known peers rule out this authenticated peer; null if they do not. `learner` is the key of the learner
+ * that is recorded with the peer's id, if any. It owns the id unless a voter set has bound the id to a key (L4).
+ */
 export function refusalByKnownPeers(
   peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,
+  learner: PeerKey | null,
 ): 'ID_TAKEN' | 'ROLLED_BACK' | null {
   const holder = keyBoundTo(known, peer.id);
-  if (holder !== null && holder !== peer.key) return 'ID_TAKEN';
+  const owner = holder ?? learner;
+  if (owner !== null && owner !== peer.key) return 'ID_TAKEN';
   const met = known.get(peer.key);
   // From the same process, a lower promise is only a delayed report, not a rollback.
   if (met === undefined || met.nonce === peer.nonce) return null;

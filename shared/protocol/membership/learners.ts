@@ -5,7 +5,7 @@
 import { markAddressesDirty, markStatusDirty } from '../output.ts';
 import type { Learner } from '../ready.ts';
 import type { ReplicaState } from '../state.ts';
-import type { Member, PeerKey } from '../types.ts';
+import type { PeerId, PeerKey } from '../types.ts';
 
 /** Replaces the known learners. */
 export function onLearners(s: ReplicaState, learners: readonly Learner[]): void {
@@ -21,10 +21,10 @@ export function isFinalLearner(s: ReplicaState, key: PeerKey): boolean {
   return s.learners.get(key)?.isFinal === true;
 }
 
-/** True if a final record has bound this id to another key, a learner's. Final voter sets are consulted first (L4). */
-export function isLearnersId(s: ReplicaState, { id, key }: Pick<Member, 'id' | 'key'>): boolean {
+/** The key of the learner to which a final record has bound this id, or null. Final voter sets are consulted first (L4). */
+export function learnerWithId(s: ReplicaState, id: PeerId): PeerKey | null {
   for (const { member, isFinal } of s.learners.values()) {
-    if (isFinal && member.id === id) return member.key !== key;
+    if (isFinal && member.id === id) return member.key;
   }
-  return false;
+  return null;
 }

@@ -10,7 +10,7 @@ import { appendOwn } from '../replication/append.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { leadWaitMs } from '../config.ts';
 import { keyBoundTo } from './known-peers.ts';
-import { isLearnersId } from './learners.ts';
+import { learnerWithId } from './learners.ts';
 import type { Join, JoinRefused } from '../messages.ts';
 import { disconnect, emit, markAddressesDirty, markStatusDirty, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
@@ -124,7 +124,7 @@ export function createForkEntry(
 export function mayUseId(s: ReplicaState, who: Pick<Member, 'id' | 'key'>): boolean {
   if (who.id === s.self.id) return who.key === s.self.key;
   const holder = keyBoundTo(s.known, who.id);
-  return holder === null ? !isLearnersId(s, who) : holder === who.key;
+  return (holder ?? learnerWithId(s, who.id) ?? who.key) === who.key;
 }
 
 /** JOIN: a request to become a voter, or to update a voter's name or address. */
