@@ -34,6 +34,7 @@ import { Directories } from '../replica-host/directories.ts';
 import { MetadataStore } from '../replica-host/folder-metadata.ts';
 import { History } from '../replica-host/history.ts';
 import { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
+import { ConnectionAuthoriser } from '../replica-host/membership/connection-authoriser.ts';
 import { ForkOffers } from '../replica-host/membership/fork-offers.ts';
 import { GroupState } from '../replica-host/membership/group-state.ts';
 import { InviteCredentials } from '../replica-host/membership/invite-credentials.ts';
@@ -125,7 +126,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     invite,
     inviteStore,
     onTurnedAway: () => status.invalidate(),
+    wouldBeRefused: (peer) => authoriser.refusalFor(peer) !== null,
   });
+  const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({ core, group, invite });
   const detached: DetachedMessages = new DetachedMessages({
     ...base,
     folder,
@@ -135,6 +138,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const history = new History({ ...base, detached, group });
   const network: PeerNetwork = new PeerNetwork({
     ...base,
+    authoriser,
     group,
     holdCatchUp: holdCatchUp && ((progress) => holdCatchUp(progress) ?? recent.headStart()),
     previousHost: store.stored.metadata?.host ?? null,
@@ -155,6 +159,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const groupParts: GroupParts = {
     ...base,
+    authoriser,
     detached,
     directories,
     group,

@@ -527,7 +527,7 @@ export class ConnectionManager {
     if (ownGroupId !== null && remoteGroupId !== null && !bytesEqual(ownGroupId, remoteGroupId))
       return 'yield';
     const hasOwnKey = self.identity.publicKey === peer.key;
-    if (peer.id !== self.id && !hasOwnKey) return this.#deps.admit(peer);
+    if (peer.id !== self.id && !hasOwnKey) return this.#deps.refusalFor(peer);
     const keepsId = hasOwnKey ? connection.hasLongerUptime : connection.side === 'acceptor';
     return keepsId ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
   }

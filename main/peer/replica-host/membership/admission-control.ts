@@ -325,7 +325,7 @@ export class AdmissionControl {
     if (payload?.kind !== 'admission' || !isPresent(payload.who)) return null;
     if (this.#roster.isFinalMember(payload.who) || this.#roster.isMember(payload.who)) return null;
     const problem = this.#roster.finalProblemWith(payload, sentAt);
-    return { who: payload.who, refusal: this.#refusalFor(problem, payload) };
+    return { who: payload.who, refusal: this.#refusalWithEvidence(problem, payload) };
   }
 
   /** Concurrent connections of one joining peer share one decision. */
@@ -340,7 +340,7 @@ export class AdmissionControl {
     const who = remote.peer.key;
     const refuse = (problem: AdmissionProblem, refused: Admission): Refusal => {
       this.#deps.onRefused(refused, remote.peer.name);
-      return this.#refusalFor(problem, refused);
+      return this.#refusalWithEvidence(problem, refused);
     };
     // Another member may just have admitted it.
     if (!this.#roster.isMember(who)) {
@@ -370,7 +370,7 @@ export class AdmissionControl {
   }
 
   /** Attaches signed proof: the refused peer never learns who this member is, so it can't authenticate a bare refusal. */
-  #refusalFor(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
+  #refusalWithEvidence(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
     if (problem === null) return NOT_INVITED;
     const refusal = this.#refusalWithoutEvidence(problem);
     const records = this.#roster.revocationEvidenceFor(invite);

@@ -1,6 +1,5 @@
 /** The group that this peer belongs to: its identity and roster, and this peer's credentials and rights in it. */
 import { must } from '../../../../shared/assert.ts';
-import { FEATURE, hasFeature, hasLearnerFlag } from '../../../../shared/features.ts';
 import type { ForkPoint, PeerKey, PersonKey } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
@@ -25,12 +24,9 @@ import {
   decodeCredentials,
   encodeCredentials,
 } from '../../network/connection/credentials.ts';
-import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
 import { RecordVerifier } from '../../record/verification.ts';
 import type { BaseParts } from '../base-parts.ts';
-import { NO_BROWSERS } from './admission-refusals.ts';
 import { AdmissionControl, type ReadonlyRoster } from './admission-control.ts';
-import { refusalFor } from './id-conflicts.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
 import { TurnedAwayLog } from './turned-away-log.ts';
 
@@ -42,6 +38,7 @@ export interface GroupStateDeps extends Pick<
   readonly invite: InviteCredentials;
   readonly inviteStore: InviteStore;
   readonly onTurnedAway: () => void;
+  readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
 }
 
 /** The group's identity, and the checks that depend on it. */
@@ -49,13 +46,6 @@ export interface KnownGroup extends GroupIdentity {
   readonly verifier: RecordVerifier;
   readonly admissionControl: AdmissionControl;
 }
-
-const OUTDATED_MAX = 1_000;
-
-const LACKS_MULTI_DEVICE: Refusal = {
-  code: 'TOO_OLD',
-  message: 'people in this group have several devices, which this app does not know',
-};
 
 export class GroupState {
   /** This peer's public key. */
@@ -73,10 +63,7 @@ export class GroupState {
   #known: KnownGroup | null = null;
   #roster = new Roster(null, { hasValidSignature: () => false, verify: verifySignature });
   #firstEntryHash: Uint8Array | null = null;
-  /** Null for a founder. */
   #joinCredentials: Credentials | null = null;
-  /** Joining peers whose last HELLO lacked a feature that the group needs. */
-  readonly #outdated = new Set<PeerKey>();
 
   constructor(deps: GroupStateDeps) {
     this.#deps = deps;
@@ -96,6 +83,11 @@ export class GroupState {
   /** The group's id; while joining, the one in the invite link. Null if there is neither. */
   get id(): Uint8Array | null {
     return this.#known?.id ?? this.#deps.invite.groupId;
+  }
+
+  /** Null for a founder. */
+  get joinCredentials(): Credentials | null {
+    return this.#joinCredentials;
   }
 
   /** The admission that this peer has signed to join with an invite link. */
@@ -149,21 +141,9 @@ export class GroupState {
     this.#deps.core.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
     true;
 
-  /**
-   * The refusal for a peer whose id or promised epoch contradicts the voter sets, whose id belongs to a learner, or whose app is too
-   * old.
-   */
-  readonly refusalFor = (peer: ConnectedPeer): Refusal | null =>
-    this.#outdated.has(peer.key)
-      ? LACKS_MULTI_DEVICE
-      : refusalFor(peer, this.#deps.core.known, this.learners.memberWithId(peer.id));
-
-  /**
-   * The refusal for a learner while an admin has forbidden browsers. A learner that is still a voter is accepted, because it has
-   * to hand over its vote.
-   */
-  refusalForLearner(key: PeerKey): Refusal | null {
-    return this.learners.areForbidden && !this.hasVote(key) ? NO_BROWSERS : null;
+  /** Whether an admin's ban of browsers applies to this learner. One that is still a voter is exempt: it has to hand over its vote. */
+  bansLearner(key: PeerKey): boolean {
+    return this.learners.areForbidden && !this.hasVote(key);
   }
 
   /**
@@ -236,7 +216,7 @@ export class GroupState {
       commitIndex: () => core.commitIndex,
       hasQuorum: () => core.replica?.status().established === true,
       isCatchingUp: () => !core.isCaughtUp,
-      wouldBeRefused: (peer) => this.refusalFor(peer) !== null,
+      wouldBeRefused: this.#deps.wouldBeRefused,
       writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),
     });
@@ -265,53 +245,8 @@ export class GroupState {
     if (seq === 1) this.#firstEntryHash = hash.slice();
   }
 
-  /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
-  knockKeys(): Promise<readonly Uint8Array[]> {
-    return this.#known === null
-      ? this.#deps.invite.keys()
-      : Promise.resolve(this.#known.admissionControl.knockKeys());
-  }
-
-  /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
-  credentials(knock: Uint8Array): Credentials {
-    if (this.#known === null) {
-      this.#joinCredentials = this.#deps.invite.credentials(knock);
-      return this.#joinCredentials;
-    }
-    const credentials =
-      this.#known.admissionControl.credentialsOf(this.self) ?? this.#joinCredentials;
-    return must(credentials, 'a member has founded the group, or has joined with credentials');
-  }
-
-  /** Authorises an authenticated peer; null accepts the connection. */
-  authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
-    const { features = 0, peer } = remote;
-    this.#trackOutdated(peer.key, features);
-    const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
-    if (ban !== null)
-      return Promise.resolve(this.#known?.admissionControl.refusalIfRemoved(peer.key) ?? ban);
-    return (
-      this.#known?.admissionControl.authorise(remote) ??
-      Promise.resolve(this.#deps.invite.authorise(remote))
-    );
-  }
-
-  /**
-   * Remembers a joining peer whose app is too old. It is refused only after this peer has authenticated itself, since it
-   * would not show the reason of an unauthenticated refusal.
-   */
-  #trackOutdated(key: PeerKey, features: number): void {
-    const isOld = !hasFeature(features, FEATURE.devices) && !this.roster.isMember(key);
-    if (!isOld || this.#known?.admissionControl.requiresMultiDevice !== true) {
-      this.#outdated.delete(key);
-      return;
-    }
-    // Any holder of an invite can try any number of keys.
-    if (this.#outdated.size >= OUTDATED_MAX) this.#outdated.clear();
-    this.#outdated.add(key);
-  }
-
-  hasMembershipProof(remote: AuthenticatedPeer): boolean {
-    return (this.#known?.admissionControl ?? this.#deps.invite).hasMembershipProof(remote);
+  /** Derives the credentials for joining from this peer's invite, and keeps them. */
+  createJoinCredentials(knock: Uint8Array): Credentials {
+    return (this.#joinCredentials = this.#deps.invite.credentials(knock));
   }
 }

@@ -6,7 +6,7 @@ import type { GroupParts } from '../group-parts.ts';
 
 export interface LearnerEnforcerDeps extends Pick<
   GroupParts,
-  'core' | 'group' | 'network' | 'online' | 'outbox'
+  'authoriser' | 'core' | 'group' | 'network' | 'online' | 'outbox'
 > {
   /** `PeerOptions.learner`. */
   readonly isLearner: boolean;
@@ -26,9 +26,9 @@ export class LearnerEnforcer {
   enforce(): void {
     this.#reportToReplica();
     this.#correctOwnRecord();
-    const { group, network, online } = this.#deps;
+    const { authoriser, network, online } = this.#deps;
     for (const [id, key] of online.connected) {
-      const refusal = online.hasAnnouncedLearner(key) ? group.refusalForLearner(key) : null;
+      const refusal = online.hasAnnouncedLearner(key) ? authoriser.refusalForLearner(key) : null;
       if (refusal !== null) network.connections?.disconnect(id, refusal);
     }
   }

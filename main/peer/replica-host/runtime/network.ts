@@ -14,6 +14,7 @@ import type { Listening, Transport } from '../../network/transport.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import { SignallingSlot } from '../../network/webrtc/signalling.ts';
 import { withWebRtc } from '../../network/webrtc/webrtc-transport.ts';
+import type { ConnectionAuthoriser } from '../membership/connection-authoriser.ts';
 import type { GroupState } from '../membership/group-state.ts';
 import { DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
 import type { BaseParts } from '../base-parts.ts';
@@ -34,6 +35,7 @@ export interface PeerNetworkDeps extends Pick<
   BaseParts,
   'checkedOptions' | 'core' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options'
 > {
+  readonly authoriser: ConnectionAuthoriser;
   readonly group: GroupState;
   readonly holdCatchUp: PeerOptions['holdCatchUp'];
   /** The host on which the data folder's peer listened last. */
@@ -181,7 +183,8 @@ export class PeerNetwork {
   }
 
   #createConnections(port: number): ConnectionManager {
-    const { checkedOptions, core, group, identity, metadata, nonce, options } = this.#deps;
+    const { authoriser, checkedOptions, core, group, identity, metadata, nonce, options } =
+      this.#deps;
     const { host, name, selfId } = metadata.current;
     const { features = OWN_FEATURES } = options;
     const connections = new ConnectionManager(
@@ -189,15 +192,15 @@ export class PeerNetwork {
         self: { id: selfId, name, identity },
         nonce,
         group: group.known,
-        keys: () => group.knockKeys(),
-        credentials: (knock) => group.credentials(knock),
+        keys: () => authoriser.knockKeys(),
+        credentials: (knock) => authoriser.credentials(knock),
         firstEntryHash: () => group.firstEntryHash,
         forkRefusalFor: (remoteGroupId) =>
           group.known?.admissionControl.forkRefusalFor(remoteGroupId) ?? null,
-        authorise: (remote) => group.authorise(remote),
-        hasMembershipProof: (remote) => group.hasMembershipProof(remote),
+        authorise: (remote) => authoriser.authorise(remote),
+        hasMembershipProof: (remote) => authoriser.hasMembershipProof(remote),
         promised: () => core.durablePromise,
-        admit: group.refusalFor,
+        refusalFor: (peer) => authoriser.refusalFor(peer),
         hasVote: group.hasVote,
         isStranger: group.isStranger,
         mayReach: (member, to) => core.replica?.mayHear(member, to) !== false,

@@ -4,7 +4,7 @@ import type { PeerError } from '../../../../shared/model.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../../shared/protocol/ready.ts';
 import { keyOf, memberOf } from '../../../../shared/protocol/testing/entries.ts';
 import type { ConnectionRefused, RefusalCode } from '../../network/connections.ts';
-import { refusalFor } from '../membership/id-conflicts.ts';
+import { refusalForIdConflict } from '../membership/connection-authoriser.ts';
 import {
   fatalErrorFor,
   isTrustedToRefuse,
@@ -135,7 +135,7 @@ test.each<[string, number, readonly number[], boolean]>([
   expect(isTrustedToRefuse(keyOf(by), keyOf(1), new Map(known))).toBe(isTrusted);
 });
 
-describe('refusalFor', () => {
+describe('refusalForIdConflict', () => {
   const key = keyOf(1);
   const member = { id: 2, key, name: 'b', address: 'b:1' };
   const known: KnownPeer = { member, bound: true, promised: { number: 5, leader: 3 }, nonce: 7 };
@@ -161,6 +161,6 @@ describe('refusalFor', () => {
     ],
   ])('%s', (_what, who, what, code) => {
     const known = new Map(what === undefined ? [] : [[what.member.key, what]]);
-    expect(refusalFor(who, known)?.code ?? null).toBe(code);
+    expect(refusalForIdConflict(who, known)?.code ?? null).toBe(code);
   });
 });
