@@ -24,7 +24,7 @@ import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
 import { joinRouteOf, peerOptionsOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
-import type { SessionContext } from '../session/session-context.ts';
+import type { WritableSession } from '../session/session-context.ts';
 
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
@@ -66,7 +66,7 @@ const DATA_IS_GONE: PeerError = {
 };
 
 export class GroupOpener {
-  readonly #session: SessionContext;
+  readonly #session: WritableSession;
   readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;
   /** Identifies a fork that other members have made and this peer may follow. */
@@ -75,7 +75,7 @@ export class GroupOpener {
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
 
-  constructor(session: SessionContext, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
+  constructor(session: WritableSession, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
     this.#session = session;
     this.#deps = deps;
     this.#listener = listener;
@@ -321,7 +321,7 @@ export class GroupOpener {
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
-    const self = (this.#session.self = ready.person ?? ready.key);
+    const self = (this.#session.selfPerson = ready.person ?? ready.key);
     const openGroup = this.#deps.createOpenGroup(peer, { origin: ready.group, self }, (error) =>
       this.#onFatal(attempt, error),
     );

@@ -109,9 +109,9 @@ export class PresenceTracker {
 
   /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
   get pendingReads(): PendingReads | undefined {
-    const { self, settings, store } = this.#session;
+    const { selfPerson, settings, store } = this.#session;
     const others = Object.entries(settings?.readPending ?? {}).filter(
-      ([author]) => author !== self,
+      ([author]) => author !== selfPerson,
     );
     const isShared = store.settings().showReading && others.length > 0;
     return isShared ? pendingReadsOf(Object.fromEntries(others)) : undefined;
@@ -252,7 +252,7 @@ export class PresenceTracker {
 
   /** The read mark never decreases: a message that is final for its reader may still be pending here. */
   #trackPendingReads(who: PeerKey, reads: PendingReads): void {
-    const last = lastReadOf(reads, this.#session.self ?? '') ?? '';
+    const last = lastReadOf(reads, this.#session.selfPerson ?? '') ?? '';
     if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
   }
 

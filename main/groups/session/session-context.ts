@@ -22,12 +22,11 @@ export class SessionContext {
   readonly store: SettingsStore;
   readonly emit: SessionContextDeps['emit'];
   readonly onCardChanged: SessionContextDeps['onCardChanged'];
-  /** `GroupOpener` alone changes this field and the next two. */
-  phase: GroupPhase = { kind: 'opening' };
+  readonly phase: GroupPhase = { kind: 'opening' };
   /** Null before the first attempt, and after the group was left or has ended. */
-  attempt: OpeningAttempt | null = null;
+  readonly attempt: OpeningAttempt | null = null;
   /** The key that identifies the user across their devices; null until a peer has been ready. */
-  self: PersonKey | null = null;
+  readonly selfPerson: PersonKey | null = null;
   #lastStatus: PeerStatus | null = null;
   #isBehind = true;
 
@@ -101,6 +100,13 @@ export class SessionContext {
     );
     return { ...status, groupName, members };
   }
+}
+
+/** The context as `GroupOpener` gets it: no other class may write these fields. */
+export interface WritableSession extends SessionContext {
+  phase: GroupPhase;
+  attempt: OpeningAttempt | null;
+  selfPerson: PersonKey | null;
 }
 
 function isBehind({ commit, peers, progress }: PeerStatus): boolean {

@@ -186,7 +186,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isStopping: () => lifecycle.isClosingOrFailed,
     hasValidSignature: group.hasValidSignature,
     isLearner: (key) => memberDescriber.isLearner(key),
-    isOwnDevice: (key) => group.isSelf(key),
+    isOwnDevice: (key) => group.isOwnPerson(key),
     isTrusted: (key) => core.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
   });

@@ -90,7 +90,7 @@ export class BlobService implements FileMailer {
         // The fact that a receipt is due is persisted, so the announcement survives a restart.
         state.requireReceipt('due');
       },
-      isOwnDevice: (key) => group.isSelf(key),
+      isOwnDevice: (key) => group.isOwnPerson(key),
       isClosed: () => this.#isClosed,
       isTooCostly: (bytes) => bytes > SMALL_FILE_BYTES_MAX && isMetered?.() === true,
       wakeWithin: (ms) => this.#wakeWithin(ms),

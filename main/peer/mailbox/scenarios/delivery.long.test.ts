@@ -187,8 +187,8 @@ test.each([true, false])(
         onEphemeral: (who, frame) => tracker.receive(who, frame),
       };
       const peer = (started.peer = await person.start({ sessionHooks }));
-      session.self = peer.status().key;
-      return { key: session.self, peer, tracker };
+      session.selfPerson = peer.status().key;
+      return { key: session.selfPerson, peer, tracker };
     };
     const writer = await visit(ada);
     const text = valueOf(await writer.peer.messages.sendText({ text: 'at nine' }));

@@ -104,7 +104,7 @@ export class DeviceCommands {
   invites(): InviteView[] {
     const { group, membership } = this.#deps;
     return this.#deviceInvites()
-      .filter(({ maker }) => group.isSelf(maker))
+      .filter(({ maker }) => group.isOwnPerson(maker))
       .map((invite) => membership.toInviteView(invite));
   }
 

@@ -63,7 +63,7 @@ export class ListCommands {
     if (problem !== null) return badCommand(problem);
     const result = await this.#deps.listIndex.outlineOf(message);
     if (result === null || this.#deps.additions.hasDeleted(message)) return badCommand(NO_LIST);
-    if (!this.#deps.group.isSelf(result.author))
+    if (!this.#deps.group.isOwnPerson(result.author))
       return badCommand('only its author adds options to a list');
     if (result.list.isClosed) return badCommand(IS_CLOSED);
     const numbers = result.list.options.map(({ number }) => number);
@@ -78,7 +78,7 @@ export class ListCommands {
     const { group, history, outbox } = this.#deps;
     const found = await history.find(message);
     if (found === null || recordTypeOf(found.body) !== LIST) return badCommand(NO_LIST);
-    const isOwn = group.isSelf(found.author);
+    const isOwn = group.isOwnPerson(found.author);
     if (!isOwn && !group.isAdmin) return badCommand('only its author and admins can close a list');
     return outbox.send(isOwn ? CLOSING : ADMIN_CLOSING, encodeClosing({ message }));
   }

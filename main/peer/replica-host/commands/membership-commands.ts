@@ -127,7 +127,7 @@ export class MembershipCommands {
     const { group, outbox } = this.#deps;
     const invite = group.roster.invites.get(key);
     if (invite === undefined) return badCommand('there is no such invite');
-    if (!group.isSelf(invite.maker) && !group.isAdmin) {
+    if (!group.isOwnPerson(invite.maker) && !group.isAdmin) {
       return badCommand('only its maker and admins can take back an invite');
     }
     return outbox.send(REVOCATION, encodeKey(key));
@@ -156,7 +156,7 @@ export class MembershipCommands {
     const { core, group, outbox } = this.#deps;
     const who = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
-    if (group.isSelf(who)) {
+    if (group.isOwnPerson(who)) {
       return badCommand('nobody can remove themselves: leave the group');
     }
     if (!this.#hasPerson(who)) return badCommand('there is no such member');
@@ -194,7 +194,7 @@ export class MembershipCommands {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!this.#hasPerson(who)) return badCommand('there is no such member');
-    if (group.isSelf(who)) {
+    if (group.isOwnPerson(who)) {
       return badCommand('only another admin can take that from you');
     }
     if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);

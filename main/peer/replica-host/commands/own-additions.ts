@@ -153,7 +153,7 @@ export class OwnAdditions implements MessageListener {
   apply(message: Message, { isReplay, stage }: Arrival): void {
     const { author, body } = message;
     const { group } = this.#deps;
-    if (stage === 'detached' || !group.isSelf(author)) return;
+    if (stage === 'detached' || !group.isOwnPerson(author)) return;
     if (isReplay && stage === 'pending' && author === group.self) this.track(message);
     const isOwnAddition = author === group.self && isAddition(body);
     const target = isOwnAddition ? this.#trackIfSigned(message) : deletionTargetOf(body);

@@ -123,7 +123,7 @@ export class TopicCommands {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
     if (message === null) return badCommand('this peer has no message with that id');
-    const isOwn = group.isSelf(message.author);
+    const isOwn = group.isOwnPerson(message.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('only its author and admins can move a message');
     const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
@@ -143,7 +143,7 @@ export class TopicCommands {
   #changeError(topic: TopicId): string | null {
     const known = this.#find(topic);
     if (known === undefined) return NO_TOPIC;
-    const may = this.#deps.group.isSelf(known.by) || this.#deps.group.isAdmin;
+    const may = this.#deps.group.isOwnPerson(known.by) || this.#deps.group.isAdmin;
     return may ? null : 'only admins and the member who has opened a topic can change it';
   }
 

@@ -56,7 +56,7 @@ export class GroupState {
   );
   readonly turnedAway = new TurnedAwayLog({
     roster: () => this.roster,
-    isSelf: (key) => this.isSelf(key),
+    isOwnPerson: (key) => this.isOwnPerson(key),
     onChange: () => this.#deps.onTurnedAway(),
   });
   readonly #deps: GroupStateDeps;
@@ -185,7 +185,7 @@ export class GroupState {
   };
 
   /** Whether `key` is this peer's user, or one of the user's devices. */
-  isSelf(key: PeerKey): boolean {
+  isOwnPerson(key: PeerKey): boolean {
     return this.personOf(key) === this.person;
   }
 

@@ -15,7 +15,7 @@ import type { ReadonlyRoster } from './admission-control.ts';
 
 export interface TurnedAwayLogDeps {
   readonly roster: () => ReadonlyRoster;
-  readonly isSelf: (key: PeerKey) => boolean;
+  readonly isOwnPerson: (key: PeerKey) => boolean;
   readonly onChange: () => void;
 }
 
@@ -49,7 +49,7 @@ export class TurnedAwayLog {
   #isOwnInvitation(roster: ReadonlyRoster, { invite: { key } }: Admission): boolean {
     const invite = roster.invites.get(key);
     if (invite === undefined || invite.nonce === null || invite.device !== undefined) return false;
-    if (roster.direct !== null || !this.#deps.isSelf(invite.maker)) return false;
+    if (roster.direct !== null || !this.#deps.isOwnPerson(invite.maker)) return false;
     return roster.admissionsWith(key).every(({ who }) => roster.hasPersonOf(who));
   }
 }

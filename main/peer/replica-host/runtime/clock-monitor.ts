@@ -65,7 +65,9 @@ export class ClockMonitor {
     const { aheadMs, who } = fastest;
     const expired = [...group.roster.invites.values()].filter(
       (one) =>
-        group.isSelf(one.maker) && isInviteUsable(one, now) && !isInviteUsable(one, now + aheadMs),
+        group.isOwnPerson(one.maker) &&
+        isInviteUsable(one, now) &&
+        !isInviteUsable(one, now + aheadMs),
     );
     if (expired.every(({ key }) => this.#reportedInvites.has(key))) return;
     const member = status.current().members.find(({ key }) => key === who);
