@@ -22,13 +22,14 @@ import type {
   TopicId,
 } from '../model.ts';
 import type { UiCommand } from '../ui-commands.ts';
+import type { ListNotice, SkippedRows, Unread } from '../view/results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
-import type { HighlightRange } from '../view/search-text.ts';
-import type { SeatEvent } from '../view/seats.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { DevicesView } from './devices.ts';
 import type { RecoveryView } from './recovery.ts';
 import type { draftTarget, joinForm, newIdentity, settings, startForm } from './schemas.ts';
+
+export type * from '../view/results.ts';
 
 /** A group's local id: the name of its data folder. It is stable when ids and names change. */
 export type GroupRef = string;
@@ -160,15 +161,6 @@ export interface TopicUnreadState {
   readonly unread: Readonly<Record<TopicId, number>>;
   /** In muted topics, only mentions and replies count as unread for the group and notify. */
   readonly muted: readonly TopicId[];
-}
-
-/** An event on a list that concerns the user. */
-export interface ListNotice {
-  /** The list's message id and sequence number. */
-  readonly message: MessageId;
-  readonly seq: Seq;
-  readonly question: string;
-  readonly event: SeatEvent;
 }
 
 /** A group's most recent message. */
@@ -397,47 +389,6 @@ export interface ConversationView {
   readonly rows: readonly Row[];
 }
 
-/** Unread final messages from other members. */
-export interface Unread {
-  readonly count: number;
-  /** The position of the first unread message; null if there is none. */
-  readonly first: RowIndex | null;
-  /** The number of unread messages that mention or reply to the user. */
-  readonly mentions: number;
-  /** The unread pending messages, which the other fields leave out. Absent if there are none. */
-  readonly pending?: readonly MessageId[];
-  /** The user has never viewed the group here, so `pending` may include messages from before the admission. */
-  readonly isFirstVisit?: true;
-}
-
-/** What is known of a final message beyond its row. */
-export interface MessageDetails {
-  /** When the message became final on this computer, milliseconds since 1970; null if unknown. */
-  readonly finalAt: number | null;
-  /** The message's edit history, oldest first. */
-  readonly versions: readonly MessageVersion[];
-}
-
-/** One version of a message's text. `sentAt` is by the author's clock, milliseconds since 1970. */
-export interface MessageVersion {
-  readonly text: string;
-  readonly sentAt: number;
-}
-
-/** A search result. */
-export interface SearchResult {
-  /** The newest first. */
-  readonly hits: readonly SearchHit[];
-  /** False while older messages are still being indexed, so there may be more hits. */
-  readonly isComplete: boolean;
-}
-
-/** A matching row, with the matching ranges in its text. */
-export interface SearchHit {
-  readonly row: Row;
-  readonly marks: readonly HighlightRange[];
-}
-
 /** The other members' presence, as far as they share it. */
 export interface PresenceView {
   readonly typing: readonly PersonKey[];
@@ -567,13 +518,6 @@ export interface RowsChange extends ConversationView {
   readonly readTo?: Seq;
   /** A message was moved into or out of the topic, so all rows not included here must be reloaded. */
   readonly isShifted?: boolean;
-}
-
-/** Messages of a large batch for which only a count is sent. */
-export interface SkippedRows {
-  readonly count: number;
-  /** The position of the first skipped message. */
-  readonly first: RowIndex;
 }
 
 /** The selected group's events, as kind → payload. For other groups only the cards are updated. */

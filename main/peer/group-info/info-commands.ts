@@ -15,8 +15,8 @@ import {
   encodeInfoChange,
   encodePicture,
 } from '../../../shared/group-info/records.ts';
-import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import {
+  type MessageId,
   type PeerError,
   type Rejection,
   type SendOutcome,
@@ -62,6 +62,8 @@ interface Named {
   readonly name: string;
 }
 
+type PictureChoice = { readonly bytes: Uint8Array | null; readonly of: 'self' | 'group' };
+
 export class InfoCommands {
   readonly #deps: InfoCommandsDeps;
   /**
@@ -89,7 +91,7 @@ export class InfoCommands {
     return this.#deps.outbox.send(MEMBER_NAME, encodeUtf8(name));
   }
 
-  pinMessage({ isOn, message }: GroupArgs<'pinMessage'>): Promise<SendOutcome> {
+  pinMessage({ isOn, message }: { isOn: boolean; message: MessageId }): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const { history, info } = this.#deps;
       const isPinned = info.pins.some((pin) => pin.message === message);
@@ -137,7 +139,7 @@ export class InfoCommands {
   }
 
   /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
-  setPicture({ bytes, of }: GroupArgs<'setPicture'>): Promise<SendOutcome> {
+  setPicture({ bytes, of }: PictureChoice): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const stored = bytes === null ? ok(null) : await this.#store(bytes);
       if (!stored.ok) return stored;

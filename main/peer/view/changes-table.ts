@@ -3,7 +3,7 @@
  * because a change may precede its message, and an author may delete an edit.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { MessageVersion } from '../../../shared/ipc/contract.ts';
+import type { MessageVersion } from '../../../shared/view/results.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { readKey } from '../../../shared/protocol/wire/key.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';

@@ -15,7 +15,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import type { MessageDetails, SearchResult } from '../../../shared/ipc/contract.ts';
+import type { MessageDetails, SearchResult } from '../../../shared/view/results.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';

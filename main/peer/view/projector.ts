@@ -5,7 +5,7 @@
  */
 import { runtime } from '#platform/runtime';
 import { AssertionError, assertNever } from '../../../shared/assert.ts';
-import type { ListNotice, Unread } from '../../../shared/ipc/contract.ts';
+import type { ListNotice, Unread } from '../../../shared/view/results.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import { viewAfter } from '../../../shared/view/fold.ts';

@@ -10,7 +10,7 @@ import type {
   MessageDetails,
   SkippedRows,
   Unread,
-} from '../../../shared/ipc/contract.ts';
+} from '../../../shared/view/results.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import { isMentioned } from '../../../shared/mute.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';

@@ -5,7 +5,7 @@ import type {
   MessageDetails,
   SkippedRows,
   Unread,
-} from '../../../shared/ipc/contract.ts';
+} from '../../../shared/view/results.ts';
 import type {
   MessageId,
   PeerError,

@@ -1,6 +1,5 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
-import type { GroupArgs } from '../../../../shared/ipc/requests.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import {
   type SafetyNumber,
@@ -20,6 +19,7 @@ import { personsOf } from '../../../../shared/persons.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../../shared/record/learner.ts';
 import {
+  type Appointment,
   encodeAppointment,
   encodeInvite,
   encodeKey,
@@ -190,7 +190,7 @@ export class MembershipCommands {
   }
 
   /** Grants or revokes admin rights; for admins. */
-  async setAdmin({ isAdmin, who }: GroupArgs<'setAdmin'>): Promise<SendOutcome> {
+  async setAdmin({ isAdmin, who }: Appointment): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
     if (!this.#hasPerson(who)) return badCommand('there is no such member');

@@ -5,9 +5,9 @@
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
 import { isFileName } from '../../../../shared/files/names.ts';
-import type { GroupArgs } from '../../../../shared/ipc/requests.ts';
 import {
   BODY_BYTES_MAX,
+  type Edit,
   type Hiding,
   type MessageId,
   type PeerError,
@@ -169,7 +169,7 @@ export class MessageCommands {
    * Edits one of the user's messages. A deleted message is rejected, since no
    * deletion would ever erase the new text.
    */
-  async editMessage({ message, text }: GroupArgs<'editMessage'>): Promise<SendOutcome> {
+  async editMessage({ message, text }: Omit<Edit, 'mentions'>): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
     const [isErased, outline] = await Promise.all([

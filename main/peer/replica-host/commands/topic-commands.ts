@@ -1,5 +1,4 @@
 /** The user's topic commands: open, rename and close a topic, file a message under one, and move a message. */
-import type { GroupArgs } from '../../../../shared/ipc/requests.ts';
 import type {
   MessageId,
   PeerError,
@@ -100,7 +99,7 @@ export class TopicCommands {
   }
 
   /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
-  async renameTopic({ name, topic }: GroupArgs<'renameTopic'>): Promise<SendOutcome> {
+  async renameTopic({ name, topic }: { name: string; topic: TopicId }): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.directories.topics.all, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
     const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
@@ -109,7 +108,8 @@ export class TopicCommands {
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
-  async closeTopic({ isClosed, topic }: GroupArgs<'closeTopic'>): Promise<SendOutcome> {
+  async closeTopic(change: { isClosed: boolean; topic: TopicId }): Promise<SendOutcome> {
+    const { isClosed, topic } = change;
     const wrong = this.#changeError(topic);
     if (wrong !== null) return badCommand(wrong);
     return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });
