@@ -132,16 +132,18 @@ export class History {
     return readAllEntries(this.#deps.store, range);
   }
 
-  /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. */
-  pending(): PendingMessage[] {
+  /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. `isWanted` filters them. */
+  pending(isWanted: (body: Uint8Array) => boolean = () => true): PendingMessage[] {
     const inspection = this.#deps.core.replica?.inspect();
     if (inspection === undefined) return [];
     const found = uncommittedInReplica(inspection);
     const attached = new Set(found.map(({ id }) => id));
     const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
     return [
-      ...found.map((each) => this.toPendingMessage(each, inspection.provisionalPosition(each.id))),
-      ...detached.map((each) => this.describeDetached(each)),
+      ...found
+        .filter(({ body }) => isWanted(body))
+        .map((each) => this.toPendingMessage(each, inspection.provisionalPosition(each.id))),
+      ...detached.filter(({ body }) => isWanted(body)).map((each) => this.describeDetached(each)),
     ];
   }
 

@@ -12,7 +12,7 @@ import {
 } from '../../../../shared/record/device-deletion.ts';
 import { hasAddress } from '../../../../shared/record/link-preview.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
-import { type Payload, payloadOf } from '../../../../shared/record/payload.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
 import { DELETION, DEVICE_DELETION } from '../../../../shared/record/record-types.ts';
 import { encodeDeletion, isAddition } from '../../../../shared/record/record.ts';
 import { err, ok, type Result } from '../../../../shared/result.ts';
@@ -25,13 +25,6 @@ import type { Arrival, MessageListener } from '../message-listener.ts';
 export type OwnAdditionsDeps = Pick<ServiceParts, 'group' | 'history' | 'outbox' | 'status'>;
 
 type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
-
-const ADDITIONS: ReadonlySet<Payload['kind']> = new Set([
-  'edit',
-  'link-preview',
-  'option',
-  'reduced-picture',
-]);
 
 function ownDeletionOf(message: MessageId): DeletionRecord {
   return { type: DELETION, content: encodeDeletion(message) };
@@ -73,11 +66,9 @@ export class OwnAdditions implements MessageListener {
       : ok(ownDeletionOf(message));
     if (!deletion.ok) return deletion;
     const pending = history
-      .pending()
+      .pending(isAddition)
       .flatMap(({ author: person, device = person, id, payload }) =>
-        ADDITIONS.has(payload.kind) && 'message' in payload && payload.message === message
-          ? [[id, device] as const]
-          : [],
+        'message' in payload && payload.message === message ? [[id, device] as const] : [],
       );
     const additions = new Map(pending.filter(([, device]) => otherDevices.includes(device)));
     for (const additionsBy of otherDevices) {
