@@ -61,7 +61,7 @@ const number = v.pipe(v.number(), v.finite());
 export const groupSchema = v.object({
   // `ref` and `group` become path segments, so they must be safe as such.
   ref: group,
-  /** Group id, hex. */
+  /** The origin (the group id before any fork), hex. */
   group: v.pipe(v.string(), v.regex(/^[\da-f]{1,64}$/)),
   id: v.pipe(v.number(), v.integer(), v.minValue(1)),
   /** The name of this peer's user in the group. */

@@ -10,7 +10,7 @@ import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep } from '../util/clock.ts';
 import { withTimeout } from '../util/with-timeout.ts';
 import type { DeviceHostDeps } from './devices/device-host-deps.ts';
-import { OwnDevices } from './devices/own-devices.ts';
+import { LazyDeviceService } from './devices/lazy-device-service.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
 import type { GroupSession } from './session/group-session.ts';
@@ -32,7 +32,7 @@ export interface UserStateOptions
 }
 
 export class UserState implements GroupListener {
-  readonly devices: OwnDevices;
+  readonly devices: LazyDeviceService;
   readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
   readonly #logger: UserStateOptions['logger'];
@@ -46,7 +46,7 @@ export class UserState implements GroupListener {
 
   constructor(options: UserStateOptions) {
     const { logger, manager, pages, store: settings, window } = options;
-    const devices = new OwnDevices({
+    const devices = new LazyDeviceService({
       ...options,
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
       onJoining: (ref) => window().selectIfIdle(ref),

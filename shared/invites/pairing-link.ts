@@ -22,6 +22,6 @@ export function inviteInPairingLink(text: string): string | null {
 }
 
 /** Whether a text has a pairing link or a device link. Either would make this a device of the person who made the link. */
-export function linksDevice(text: string): boolean {
+export function isDeviceOrPairingLink(text: string): boolean {
   return inviteInPairingLink(text) !== null || hasDeviceInvite(text);
 }

@@ -31,8 +31,8 @@ import {
   CLOCK_ERROR_MS,
   type Correspondent,
   correspondentOf,
-  type Device,
-  type GroupView,
+  type MailPeer,
+  type MailGroup,
   correspondentOfDevice,
   type MailState,
   type Now,
@@ -77,7 +77,7 @@ export class MailMachine {
   readonly cursors: Cursors;
   readonly deliveries: Deliveries;
   readonly pacing = new Pacing();
-  #group: GroupView = {
+  #group: MailGroup = {
     self: '',
     commit: 0,
     devices: [],
@@ -113,17 +113,17 @@ export class MailMachine {
     );
   }
 
-  get group(): GroupView {
+  get group(): MailGroup {
     return this.#group;
   }
 
   /** The group as the host sees it now. All later inputs and decisions refer to it. */
-  onGroup(group: GroupView): void {
+  onGroup(group: MailGroup): void {
     this.#group = group;
   }
 
   /** See `MailboxStatus.mayLackExpiredMail`. In a group that stays silent, the warning ends after a week. */
-  mayLackExpiredMail(absent: readonly Device[], wall: number): boolean {
+  mayLackExpiredMail(absent: readonly MailPeer[], wall: number): boolean {
     return absent.length > 0 && Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;
   }
 
@@ -132,7 +132,7 @@ export class MailMachine {
     return relaysInUse(this.#state, this.#group);
   }
 
-  #known(device: Device): Correspondent {
+  #known(device: MailPeer): Correspondent {
     return correspondentOfDevice(this.#state, this.#group, device);
   }
 
@@ -149,7 +149,7 @@ export class MailMachine {
   }
 
   /** Records a join request. Until a device has joined, it posts no other events. */
-  #trackRequest(device: Device, relay: string, createdAt: number, { wall }: Now): void {
+  #trackRequest(device: MailPeer, relay: string, createdAt: number, { wall }: Now): void {
     const known = this.#known(device);
     if (createdAt === known.askedAt) known.askedOn = [...new Set([...known.askedOn, relay])];
     if (known.isIn || createdAt <= known.askedAt) return;
@@ -441,7 +441,7 @@ export class MailMachine {
   }
 
   /** The delivery state of the user's own records, for display. */
-  deliveryReport(group: GroupView, wall: number): DeliveryReport {
+  deliveryReport(group: MailGroup, wall: number): DeliveryReport {
     const { devices, self } = group;
     const needs = new Needs(this.#state, group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);

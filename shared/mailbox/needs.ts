@@ -13,8 +13,8 @@ import {
   type Correspondent,
   COPIES,
   type Deposit,
-  type Device,
-  type GroupView,
+  type MailPeer,
+  type MailGroup,
   correspondentOfDevice,
   type MailState,
   type OwnRecord,
@@ -49,7 +49,7 @@ export type Need =
  * readers.
  */
 interface Reader {
-  readonly device: Device;
+  readonly device: MailPeer;
   readonly relays: readonly string[];
   readonly known: Correspondent;
   readonly recipient: number;
@@ -80,7 +80,7 @@ const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
  * Whether `reader` is known to have the mail keys of `sender`, and so to fetch its letters. Either the reader's log reaches the sender's
  * key record, or the reader has addressed a letter to the sender.
  */
-function knowsSender(reader: Device, known: Correspondent, sender: Device): boolean {
+function knowsSender(reader: MailPeer, known: Correspondent, sender: MailPeer): boolean {
   // Until a device that was admitted by mail reports, it has only what its welcome holds.
   const hasLog = reader.publishedBy === reader.member.key || known.commit > 0;
   return (
@@ -102,17 +102,17 @@ export function lacksSubscription(
 
 export class Needs {
   readonly #state: MailState;
-  readonly #group: GroupView;
+  readonly #group: MailGroup;
   readonly #self: number;
   readonly #wall: number;
   /** The group's current devices, by `recipientOf`. Letters of other senders, such as former members, are not read and so don't count. */
   readonly #senders: ReadonlySet<number | null>;
   readonly #byId = new Map<MessageId, Deposit[]>();
-  /** Each relay's address: see `GroupView.addressOf`. */
+  /** Each relay's address: see `MailGroup.addressOf`. */
   readonly #addresses: ReadonlyMap<string | null, string>;
   readonly #readers: readonly Reader[];
 
-  constructor(state: MailState, group: GroupView, wall: number) {
+  constructor(state: MailState, group: MailGroup, wall: number) {
     this.#state = state;
     this.#group = group;
     this.#self = recipientOf(group.self);
@@ -128,7 +128,7 @@ export class Needs {
     );
   }
 
-  #readerOf(device: Device, relays: readonly string[], wall: number): Reader {
+  #readerOf(device: MailPeer, relays: readonly string[], wall: number): Reader {
     const { key } = device.member;
     const known = correspondentOfDevice(this.#state, this.#group, device);
     const recipient = recipientOf(key);
@@ -172,7 +172,7 @@ export class Needs {
 
   /** A device fetches the letters of the senders that it knows, and those letters may introduce further senders. */
   #fromKnownSenders(
-    device: Device,
+    device: MailPeer,
     known: Correspondent,
     live: readonly Deposit[],
     wall: number,

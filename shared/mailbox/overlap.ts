@@ -3,16 +3,16 @@
  * the admin's record, so for a while old and new relays overlap.
  */
 import type { RelayChange } from './directory.ts';
-import type { Device, GroupView, MailState } from './state.ts';
+import type { MailPeer, MailGroup, MailState } from './state.ts';
 
 type RelayList = readonly string[];
 
-function listsAfter(group: GroupView, isHeld: (choice: RelayChange) => boolean): RelayList[] {
+function listsAfter(group: MailGroup, isHeld: (choice: RelayChange) => boolean): RelayList[] {
   const first = group.replaced.findLastIndex(({ by }) => by.every(isHeld)) + 1;
   return [group.relays, ...group.replaced.slice(first).map(({ relays }) => relays)];
 }
 
-function listsOfLink(group: GroupView, madeAt: number): RelayList[] {
+function listsOfLink(group: MailGroup, madeAt: number): RelayList[] {
   return listsAfter(group, ({ sentAt }) => sentAt < madeAt);
 }
 
@@ -22,8 +22,8 @@ function listsOfLink(group: GroupView, madeAt: number): RelayList[] {
  */
 export function relayListsOf(
   state: MailState,
-  group: GroupView,
-  device: Device,
+  group: MailGroup,
+  device: MailPeer,
 ): readonly RelayList[] {
   if (group.replaced.length === 0) return [group.relays];
   const { key } = device.member;
@@ -40,7 +40,7 @@ export function relayListsOf(
 }
 
 /** The current relays, and the replaced ones that another device or an open invite's link may still use. */
-export function relaysInUse(state: MailState, group: GroupView): RelayList {
+export function relaysInUse(state: MailState, group: MailGroup): RelayList {
   const others = group.devices.filter(({ member }) => member.key !== group.self);
   const lists = others.flatMap((device) => relayListsOf(state, group, device));
   return [...new Set([...listsOfLink(group, group.oldestInviteAt), ...lists].flat())];

@@ -8,7 +8,7 @@ import type { SignedSubscription } from '../push/section.ts';
 import type { Need, Needs } from './needs.ts';
 import { type MailTask, IDLE_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type LetterBudget, type Urgency } from './plan.ts';
-import type { Device, GroupView, MailState, Now } from './state.ts';
+import type { MailPeer, MailGroup, MailState, Now } from './state.ts';
 
 /** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
 const LEADER_MS = 100_000;
@@ -65,7 +65,7 @@ export interface Situation {
 
 export type Job = { readonly task: MailTask; readonly relays: readonly string[] } & (
   | { readonly kind: 'records'; readonly selection: Selection }
-  | { readonly kind: 'welcome'; readonly device: Device }
+  | { readonly kind: 'welcome'; readonly device: MailPeer }
   | { readonly kind: 'receipt' }
 );
 
@@ -78,7 +78,7 @@ export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
  * This device's delay before work that any device could do. It grows with the device's index in the directory, which staggers the
  * devices.
  */
-export function staggerMsOf({ devices, self }: GroupView): number {
+export function staggerMsOf({ devices, self }: MailGroup): number {
   const index = devices.findIndex(({ member }) => member.key === self);
   return (Math.max(0, index) % TURNS_MAX) * TURN_MS;
 }
@@ -89,7 +89,7 @@ export type DueSubscriptions = Readonly<Record<'fresh' | 'repair', readonly Sign
 export interface PlannerParts {
   readonly subscriptions: DueSubscriptions;
   readonly state: MailState;
-  readonly group: GroupView;
+  readonly group: MailGroup;
   readonly needs: Needs;
   readonly pacing: Pacing;
 }
@@ -155,7 +155,7 @@ export class Planner {
     // Keep one list of relays for each device: its first, or after a failed welcome its last.
     const neighbour = pacing.hasFailed('welcome') ? 1 : -1;
     const all = postable.filter((one, index) => one.device !== postable[index + neighbour]?.device);
-    const isNew = ({ device }: { readonly device: Device }): boolean =>
+    const isNew = ({ device }: { readonly device: MailPeer }): boolean =>
       Math.abs(now.wall - device.publishedAt) < ADMITTER_MS;
     const own = all.find((one) => one.device.publishedBy === group.self && isNew(one));
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_MS / 10);

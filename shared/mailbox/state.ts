@@ -18,19 +18,19 @@ export interface Now {
   readonly monotonic: number;
 }
 
-export type Device = Pick<
+export type MailPeer = Pick<
   MailDevice,
   'member' | 'nostr' | 'publishedAt' | 'publishedBy' | 'record' | 'seq'
 >;
 
-export interface GroupView {
+export interface MailGroup {
   readonly self: PeerKey;
   /** This peer's commit index. */
   readonly commit: Seq;
   /** All devices, including this peer, in the directory's order. */
-  readonly devices: readonly Device[];
+  readonly devices: readonly MailPeer[];
   /** The devices that only mail reaches now. */
-  readonly absent: readonly Device[];
+  readonly absent: readonly MailPeer[];
   readonly relays: readonly string[];
   /** Oldest first. */
   readonly replaced: readonly ReplacedRelays[];
@@ -69,7 +69,9 @@ export const CORRESPONDENT = v.object({
   letterAt: count,
   /** The commit index that it has reported last; 0 if none. */
   commit: count,
+  /** The device needs no entries up to this seq by mail. */
   seen: count,
+  /** For each author, the range of pending records that the device holds. */
   heads: listOf(v.object({ author: key, first: v.nullable(id), last: id })),
   /** The devices whose letters it fetches, by `recipientOf`. */
   knows: v.optional(counts, []),
@@ -86,7 +88,7 @@ export const CORRESPONDENT = v.object({
    * read only these.
    */
   askedOn: v.optional(strings, []),
-  /** The device has connected or posted a letter, so it needs no welcome. */
+  /** Whether the device has finished joining: it has connected or posted a letter, so it needs no welcome. */
   isIn: v.boolean(),
   /** The push section of the device's newest letter. Null before its first letter, and for an older app. */
   push: v.nullish(v.object({ canRing: v.boolean(), held: counts }), null),
@@ -100,14 +102,16 @@ export type Deposit = v.InferOutput<typeof DEPOSIT>;
 const DEPOSIT = v.object({
   /** Null once no relay has the deposit. It then only shows that the records were once posted for these devices. */
   relay: v.nullable(v.string()),
-  /** The id and the time of its oldest event, which expires first. */
+  /** The id and the time (`createdAt`) of its oldest event, which expires first. */
   event: v.string(),
   createdAt: count,
   /** The letter time of its oldest letter. */
   sentAt: count,
   /** The sender, by `recipientOf`. Null if unknown: for a welcome that this peer can't open, and in older versions' files. */
   from: v.nullable(count),
+  /** The recipients, by `recipientOf`. */
   to: counts,
+  /** Whether the records were posted in a welcome. */
   isWelcome: v.boolean(),
   /** The records, final or not, and the push subscriptions. */
   ids: strings,
@@ -118,7 +122,7 @@ const DEPOSIT = v.object({
 /** How far one relay has been read. Author keys and tags are abbreviated to their first hex digits. */
 export type Cursor = Readonly<v.InferOutput<typeof CURSOR>>;
 const CURSOR = v.object({
-  /** When the relay was last read for `keys`, on this peer's clock. */
+  /** When the relay was last read for the authors and tags in `keys`, on this peer's clock. */
   at: count,
   keys: strings,
   /** When the join requests were last read from their beginning. */
@@ -133,6 +137,7 @@ const OWN_RECORD = v.object({
   id,
   /** False for a record that the app writes for its own bookkeeping. */
   isContent: v.boolean(),
+  /** Null while the record is pending. */
   seq: v.nullable(count),
   /** The devices that have acknowledged the record, as `recipientOf` numbers. */
   deliveredTo: counts,
@@ -147,6 +152,7 @@ const RING_STATE = v.object({
   since: count,
 });
 
+/** A stored {@link SignedSubscription}. */
 const SUBSCRIPTION = v.object({
   owner: key,
   version: count,
@@ -158,11 +164,15 @@ export type MailState = v.InferOutput<typeof MAIL_STATE>;
 export const MAIL_STATE = v.object({
   /** Each device's newest push subscription. They are posted and repaired like records, but never enter the log. */
   subscriptions: v.optional(v.record(key, SUBSCRIPTION), () => ({})),
+  /** Which messages need no push notification from this peer. */
   ring: RING_STATE,
-  /** Keyed by relay URL. */
+  /** How far each relay has been read, by its URL. */
   cursors: v.record(v.string(), CURSOR),
+  /** What this peer knows about each other device. */
   members: v.record(key, CORRESPONDENT),
+  /** Which records the relays store for whom. */
   deposits: v.optional(v.array(DEPOSIT), []),
+  /** The user's records whose delivery is tracked. */
   own: v.array(OWN_RECORD),
   /**
    * A hybrid logical clock: the newest letter time that this peer has read or written. It gives a reply a later letter time than the
@@ -175,8 +185,9 @@ export const MAIL_STATE = v.object({
   postedAt: count,
   /** The letter time at which this device returned from an absence of more than {@link RETENTION_MS}; 0 once another device has answered. */
   returnedAt: zero,
+  /** Whether this peer has to post a receipt. With `refill`, that receipt also asks for everything that this peer lacks. */
   receipt: v.picklist(['none', 'due', 'refill']),
-  /** The daily budget for repairs: `bytes` were posted on `day`, which counts days since 1970. */
+  /** How much of the daily budget for retransmissions is spent: `bytes` were posted on `day`, counted since 1970. */
   refill: v.object({ day: count, bytes: count }),
 });
 
@@ -221,13 +232,13 @@ export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Corr
  */
 export function correspondentOfDevice(
   state: MailState,
-  group: GroupView,
-  device: Device,
+  group: MailGroup,
+  device: MailPeer,
 ): Correspondent {
   return correspondentOf(state, device.member.key, device.seq ?? group.commit);
 }
 
 /** The push subscriptions of the current devices. */
-export function subscriptionsOf(state: MailState, group: GroupView): readonly SignedSubscription[] {
+export function subscriptionsOf(state: MailState, group: MailGroup): readonly SignedSubscription[] {
   return group.devices.flatMap(({ member }) => state.subscriptions[member.key] ?? []);
 }

@@ -6,7 +6,7 @@ import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { NOTE_BYTES_MAX } from '../../peer/notes/notes.ts';
 import { groupSchema } from '../settings-schema.ts';
 import { encodeNote } from '../user/note-format.ts';
-import { choicesSchema } from './choices.ts';
+import { syncedMutesSchema } from './synced-mutes.ts';
 
 /** An Ed25519 public key: see device-key.ts. */
 export const deviceId = key;
@@ -60,7 +60,7 @@ export const groupOfferSchema = v.object({
   /** The offer's provenance: the devices that have passed the group on to the sender, oldest first. See trust.ts. */
   offeredBy: v.optional(v.array(deviceId)),
   marks: v.optional(readMarksSchema),
-  choices: v.optional(choicesSchema),
+  choices: v.optional(syncedMutesSchema),
 });
 
 /** What a device needs to join one of the user's groups. */
@@ -85,7 +85,7 @@ export const deviceNote = v.variant('kind', [
     /** The signature of the device's claim to the key of the note's author. */
     proof,
     marks: readMarksSchema,
-    choices: choicesSchema,
+    choices: syncedMutesSchema,
   }),
   v.object({ kind: v.literal('groups'), groups: v.array(groupOfferSchema) }),
   /** The user has left the group. Only the memberships with these keys end, never a later one. */
@@ -101,7 +101,7 @@ export const deviceNote = v.variant('kind', [
 
 export type DeviceNote = v.InferOutput<typeof deviceNote>;
 
-/** Packs offers into as few notes as possible. An oversized offer loses its marks and choices, which a later `state` note brings. */
+/** Packs offers into as few notes as possible. An oversized offer loses its marks and mutes, which a later `state` note brings. */
 export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {
   const fits = (groups: GroupOffer[]): boolean =>
     encodeNote({ kind: 'groups', groups }).length <= NOTE_BYTES_MAX;

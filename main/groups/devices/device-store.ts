@@ -5,7 +5,7 @@ import { key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings-store.ts';
-import { choicesSchema, NO_CHOICES } from './choices.ts';
+import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
 import { DEVICES_FILE } from './device-host-deps.ts';
 import {
   claimSchema,
@@ -32,12 +32,12 @@ const groupStateSchema = v.object({
   issued: v.record(v.string(), deviceId),
   /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
   offeredBy: v.array(deviceId),
-  choices: choicesSchema,
+  choices: syncedMutesSchema,
   /** The state that was last sent to the other devices. */
   told: v.object({
     keys: v.array(v.string()),
     version: v.number(),
-    choices: choicesSchema,
+    choices: syncedMutesSchema,
     marks: readMarksSchema,
     /** The group's `activeAt` when the other devices last had all read marks. */
     activeAt: v.number(),
@@ -119,8 +119,8 @@ export class DeviceStore extends JsonDocument<DeviceState> {
   }
 
   group(ref: GroupRef): SharedGroup {
-    const told = { keys: [], version: 0, choices: NO_CHOICES, marks: { readTo: 0 }, activeAt: 0 };
-    const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], choices: NO_CHOICES, told };
+    const told = { keys: [], version: 0, choices: NO_MUTES, marks: { readTo: 0 }, activeAt: 0 };
+    const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], choices: NO_MUTES, told };
     return (this.state.groups[ref] ??= fresh);
   }
 }

@@ -68,7 +68,7 @@ export class DeviceSync {
     return this.#reconciler.command(work);
   }
 
-  /** Sends the read marks and choices that the other devices lack. Resolves with whether a note was written. */
+  /** Sends the read marks and mutes that the other devices lack. Resolves with whether a note was written. */
   async sendReadMarks(): Promise<boolean> {
     const { deviceStore, memberships } = this.#deps;
     this.#readMarksDue.clear();

@@ -21,7 +21,7 @@ import {
   joinObstacleFor,
   type Membership,
 } from './memberships.ts';
-import { marksAndChoicesIn, ownClaimIn } from './state-notes.ts';
+import { marksAndMutesIn, ownClaimIn } from './state-notes.ts';
 
 /** How many other groups carry a note about one group. */
 const CARRIERS = 2;
@@ -46,7 +46,7 @@ export async function makeOffers(
         const keys = { ...state.keys, [status.key]: ownClaimIn(deps, membership) };
         const { group, name } = stored;
         const { offeredBy } = state;
-        const current = marksAndChoicesIn(deps, membership);
+        const current = marksAndMutesIn(deps, membership);
         return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),
   );

@@ -3,7 +3,10 @@
  * accepts notes only from the link's maker, so another holder of the link can send it neither a number nor a group.
  */
 import { t } from '../../../shared/i18n/texts.ts';
-import { inviteInPairingLink, linksDevice } from '../../../shared/invites/pairing-link.ts';
+import {
+  inviteInPairingLink,
+  isDeviceOrPairingLink,
+} from '../../../shared/invites/pairing-link.ts';
 import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
 import { meansInvalidInvite, type PeerError, type PeerKey } from '../../../shared/model.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
@@ -29,7 +32,7 @@ type Links = readonly [ParsedInviteLink, ...ParsedInviteLink[]];
 /** A pairing link, or device links to one group each. The error is worded for the user. */
 export function readLinksOfDevice(text: string): Result<Links, string> {
   const { damaged, isInvitation } = t.devices.request;
-  if (!linksDevice(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
+  if (!isDeviceOrPairingLink(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
   const pairing = inviteInPairingLink(text);
   const read = pairing === null ? linksIn(text).map(parseDeviceLink) : [parseInvite(pairing)];
   const [first, ...rest] = read.flatMap((one) => (one.ok ? [one.value] : []));

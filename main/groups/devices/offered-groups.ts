@@ -8,7 +8,7 @@ import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceDeps, Membership } from './memberships.ts';
-import { adoptMarksAndChoices } from './state-notes.ts';
+import { adoptMarksAndMutes } from './state-notes.ts';
 
 /** The most spent invites that are remembered, which is more than a person has groups. */
 const SPENT_MAX = 1_000;
@@ -61,7 +61,7 @@ async function advance(
     for (const [key, claim] of Object.entries(offer.keys ?? {}))
       if (isValidClaim(claim, offer.group, key)) membership.state.keys[key] ??= claim;
     if (!isTrusted) return true;
-    adoptMarksAndChoices(deps, membership, offer);
+    adoptMarksAndMutes(deps, membership, offer);
     for (const earlier of here)
       if (earlier !== membership) await leaveReplaced(deps, earlier, person);
     return true;

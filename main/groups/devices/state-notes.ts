@@ -7,7 +7,7 @@ import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../user/note-bus.ts';
-import { type Choices, mergeChoices, storedMuteOf, withLocalChoices } from './choices.ts';
+import { type SyncedMutes, mergeMutes, storedMuteOf, withLocalMutes } from './synced-mutes.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
 import { type DeviceDeps, isConnected, type Membership } from './memberships.ts';
@@ -19,16 +19,16 @@ export function ownClaimIn(deps: DeviceDeps, { stored, status }: Membership): De
   return signClaim(deps.deviceStore.state.secret, stored.group, status.key);
 }
 
-/** The marks and choices of this device, as they are now. */
-export function marksAndChoicesIn(
+/** The marks and mutes of this device, as they are now. */
+export function marksAndMutesIn(
   deps: DeviceDeps,
   { stored, ref, state }: Membership,
-): { marks: ReadMarks; choices: Choices } {
+): { marks: ReadMarks; choices: SyncedMutes } {
   const now = deps.store.group(ref) ?? stored;
   const { readIn = {}, readPending } = now;
   const readTo = now.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
-  state.choices = withLocalChoices(state.choices, now, wallNow());
+  state.choices = withLocalMutes(state.choices, now, wallNow());
   const marks = {
     readTo,
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
@@ -44,7 +44,7 @@ export function marksAndChoicesIn(
 export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): boolean {
   const { session, stored, siblings, state, status } = membership;
   if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
-  const { marks } = marksAndChoicesIn(deps, membership);
+  const { marks } = marksAndMutesIn(deps, membership);
   const areAllInSync =
     status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
   if (
@@ -68,7 +68,7 @@ export async function sendStateIfDue(
   if (siblings.length === 0) return false;
   const device = deps.deviceStore.state.self;
   const { version = 0 } = device;
-  const { choices, marks } = marksAndChoicesIn(deps, membership);
+  const { choices, marks } = marksAndMutesIn(deps, membership);
   const { told } = state;
   const isDue =
     siblings.some(({ key }) => !told.keys.includes(key)) ||
@@ -115,10 +115,10 @@ export function applyStateNote(
   }
   // After a fork, a mark from before it may lie beyond the note's own seq.
   const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
-  adoptMarksAndChoices(deps, membership, { ...note, marks: { ...note.marks, readTo } });
+  adoptMarksAndMutes(deps, membership, { ...note, marks: { ...note.marks, readTo } });
 }
 
-export function adoptMarksAndChoices(
+export function adoptMarksAndMutes(
   deps: DeviceDeps,
   membership: Membership,
   { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
@@ -127,9 +127,9 @@ export function adoptMarksAndChoices(
   const { store } = deps;
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
-  const before = marksAndChoicesIn(deps, membership).choices;
-  state.choices = mergeChoices(before, choices);
-  state.told.choices = mergeChoices(state.told.choices, choices);
+  const before = marksAndMutesIn(deps, membership).choices;
+  state.choices = mergeMutes(before, choices);
+  state.told.choices = mergeMutes(state.told.choices, choices);
   const { mute, topics } = state.choices;
   if (mute !== undefined && mute !== before.mute) store.updateGroupNow(ref, storedMuteOf(mute));
   for (const [topic, { isMuted }] of Object.entries(topics)) {

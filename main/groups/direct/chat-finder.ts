@@ -4,7 +4,7 @@ import { isCurrentMember, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
 import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
-import type { OwnDevices } from '../devices/own-devices.ts';
+import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { joinRouteOf } from '../opening/join-route.ts';
@@ -46,7 +46,7 @@ export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
   readonly settings: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
   readonly store: DirectStore;
-  readonly devices: Pick<OwnDevices, 'isUntrusted'>;
+  readonly devices: Pick<LazyDeviceService, 'isUntrusted'>;
 }
 
 /** A snapshot of the user's groups; make a new one after each change. */

@@ -8,7 +8,7 @@ import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
-import type { OwnDevices } from '../devices/own-devices.ts';
+import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { groupTitleOf, ownMemberOf } from '../group-card.ts';
 import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
@@ -20,7 +20,7 @@ import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
 /** How many other groups carry the note about a newer group. */
 const CARRIERS = 3;
 
-type Devices = Pick<OwnDevices, 'linked'>;
+type Devices = Pick<LazyDeviceService, 'linked'>;
 
 export class FileMaker {
   readonly #store: RecoveryStore;

@@ -8,7 +8,7 @@ import { lazy } from '../../../shared/lazy.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import { Reconciler } from '../user/reconciler.ts';
-import type { OwnDevices } from '../devices/own-devices.ts';
+import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { SettingsStore } from '../settings-store.ts';
@@ -28,7 +28,7 @@ import type { Restorer } from './restorer.ts';
 export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
-  readonly devices: Pick<OwnDevices, 'joinGroups' | 'linked' | 'withholdGroups'>;
+  readonly devices: Pick<LazyDeviceService, 'joinGroups' | 'linked' | 'withholdGroups'>;
   readonly logger: Logger;
 }
 

@@ -11,7 +11,7 @@ import { wallNow } from '../../util/clock.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
 import { withProvenance } from '../devices/device-note.ts';
-import type { OwnDevices } from '../devices/own-devices.ts';
+import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { ownMemberOf } from '../group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
@@ -24,7 +24,7 @@ import type { RecoveryStore, Restoring } from './recovery-store.ts';
 const RESTORING_MS = 30 * DAY_MS;
 
 export interface RestorerDeps {
-  readonly devices: Pick<OwnDevices, 'joinGroups'>;
+  readonly devices: Pick<LazyDeviceService, 'joinGroups'>;
   readonly manager: Pick<GroupManager, 'leavePermanently'>;
   readonly store: RecoveryStore;
 }

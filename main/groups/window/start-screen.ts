@@ -1,6 +1,6 @@
 /** The state of a window's start screen, and the ways in which a user starts or joins a group. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { linksDevice } from '../../../shared/invites/pairing-link.ts';
+import { isDeviceOrPairingLink } from '../../../shared/invites/pairing-link.ts';
 import type {
   FormError,
   GroupRef,
@@ -84,7 +84,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     code,
     ...requested
   }: JoinForm): Promise<Result<null, FormError>> {
-    if (linksDevice(invite)) return err(notAnInvitation());
+    if (isDeviceOrPairingLink(invite)) return err(notAnInvitation());
     const route = joinRouteOf({
       seeds: seed === '' ? [] : [seed],
       invite: invite === '' ? null : invite,
@@ -123,7 +123,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Parses an invite link for the form. */
   readInvite({ link }: Args<'readInvite'>): Result<InviteLinkInfo, FormError> {
-    if (linksDevice(link)) return err(notAnInvitation());
+    if (isDeviceOrPairingLink(link)) return err(notAnInvitation());
     const invite = parseInvite(link);
     if (!invite.ok) {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
@@ -155,7 +155,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * link only opens a confirmation.
    */
   async showInvite(invite: string): Promise<void> {
-    if (linksDevice(invite)) {
+    if (isDeviceOrPairingLink(invite)) {
       const opened = await this.#deps.user.devices.openDeviceLink({ link: invite });
       if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
       else if (this.#window.selected === null) this.showForm({});

@@ -24,7 +24,7 @@ export interface MailInboxDeps extends Pick<ServiceParts, 'core' | 'directories'
   readonly reader: MailReader;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
-  /** Takes an event that is no letter, such as a join request or a notice. Returns false for any other. */
+  /** Handles an event other than a letter, such as a join request or a notice. Returns false if it is neither. */
   readonly receiveOther: (item: RelayItem) => boolean;
   /** Whether this run of the peer has written the letter with that time. */
   readonly hasWritten: (sentAt: number) => boolean;

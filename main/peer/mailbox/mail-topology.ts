@@ -2,7 +2,7 @@
 import type { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
-import type { GroupView } from '../../../shared/mailbox/state.ts';
+import type { MailGroup } from '../../../shared/mailbox/state.ts';
 import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -78,14 +78,14 @@ export class MailTopology {
     return this.others.filter(({ member }) => !present.has(member.key));
   }
 
-  get view(): GroupView {
+  get view(): MailGroup {
     const { group, status } = this.#deps;
     const { commit } = status.current();
     const { absent, devices, relays } = this;
     return { self: group.self, commit, devices, absent, relays, addressOf, ...this.#overlap };
   }
 
-  get #overlap(): Pick<GroupView, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
+  get #overlap(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
     const { core, directories, group } = this.#deps;
     const { roster } = group;
     const pending = () =>

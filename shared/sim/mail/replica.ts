@@ -1,5 +1,5 @@
 /** The stored state of a simulated device. Consensus is not modelled: at most one device assigns sequence numbers, on its own. */
-import type { Device } from '../../mailbox/state.ts';
+import type { MailPeer } from '../../mailbox/state.ts';
 import type { MessageId, PeerKey, Seq } from '../../model.ts';
 import type { Entry, Member, Message } from '../../protocol/types.ts';
 import { REMOVAL } from '../../record/record-types.ts';
@@ -9,7 +9,7 @@ export class SimReplica {
   /** In author order. */
   pending: Message[] = [];
   detached: Message[] = [];
-  readonly devices = new Map<PeerKey, Device>();
+  readonly devices = new Map<PeerKey, MailPeer>();
   readonly removed = new Set<PeerKey>();
   readonly #held = new Set<MessageId>();
   readonly #attached = new Set<MessageId>();

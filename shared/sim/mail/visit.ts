@@ -13,7 +13,7 @@ import {
 } from '../../mailbox/machine.ts';
 import { headsOf } from '../../mailbox/plan.ts';
 import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
-import type { GroupView, Now } from '../../mailbox/state.ts';
+import type { MailGroup, Now } from '../../mailbox/state.ts';
 import type { PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
@@ -109,7 +109,7 @@ export class Visit {
     return this.machine.deliveryReport(this.machine.group, this.now.wall);
   }
 
-  #relays(): Pick<GroupView, 'invitedAt' | 'oldestInviteAt' | 'relays' | 'replaced'> {
+  #relays(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'relays' | 'replaced'> {
     const { choices, devices, firstRelays } = this.#world;
     const { link, replica } = this.device;
     const held = choices.filter(({ record }) => replica.has(record.id));

@@ -1,7 +1,7 @@
 /** The invitation in the address's fragment, which browsers never send to a server. */
 import { hasJoined, trackJoined, takeAccepted } from '../../../renderer/store/site-storage.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
-import { linksDevice } from '../../../shared/invites/pairing-link.ts';
+import { isDeviceOrPairingLink } from '../../../shared/invites/pairing-link.ts';
 import { ok } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { isFragmentUsed, trackFragmentUsed } from './home-screen.ts';
@@ -40,7 +40,7 @@ export function trackOutcome(link: string, isJoined: boolean): void {
  * to an entry that still has the link.
  */
 export function forgetLinkOfDevice(): void {
-  if (linksDevice(location.hash)) forgetInvitation();
+  if (isDeviceOrPairingLink(location.hash)) forgetInvitation();
 }
 
 /** Removes the invite secret from the URL, so that it ends up neither in the browser's history nor in a link that the user shares. */

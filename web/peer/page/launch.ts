@@ -3,7 +3,7 @@
  * worker opens the storage while the browser loads the renderer. It must import neither React nor the texts.
  */
 import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
-import { linksDevice } from '../../../shared/invites/pairing-link.ts';
+import { isDeviceOrPairingLink } from '../../../shared/invites/pairing-link.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageFacts } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
@@ -100,7 +100,8 @@ function launchPage(): Launch {
   const isNewInvite = invite !== null && !isOwn && decision === null;
   // `acceptedAs` consumes the name typed on the site. Skip it in a web view, where the name must survive the reload that follows.
   const accepted = isNewInvite && isWebView ? null : acceptedAs(invite);
-  const offersIcon = isNewInvite && isIphoneTab && accepted === null && !linksDevice(invite);
+  const offersIcon =
+    isNewInvite && isIphoneTab && accepted === null && !isDeviceOrPairingLink(invite);
   insertManifest({ keepsAddress: offersIcon });
   if (offersIcon || (isNewInvite && isWebView))
     return { kind: 'better-place', place: offersIcon ? 'homeScreen' : 'usualBrowser', invite };

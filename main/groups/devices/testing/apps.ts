@@ -27,7 +27,7 @@ import { openSession } from '../../testing/group-fixture.ts';
 import { localViews } from '../../testing/local-views.ts';
 import type { WindowSession } from '../../window/window-session.ts';
 import { UserState } from '../../user-state.ts';
-import type { OwnDevices } from '../own-devices.ts';
+import type { LazyDeviceService } from '../lazy-device-service.ts';
 
 const HOST = '127.0.0.1';
 
@@ -39,7 +39,7 @@ export class TestApp {
   store!: SettingsStore;
   manager!: GroupManager;
   session!: WindowSession;
-  devices!: OwnDevices;
+  devices!: LazyDeviceService;
   direct!: UserState['direct'] & { view: () => DirectView | null };
   recovery!: UserState['recovery'] & { view: () => RecoveryView | null };
   /** Applied to each peer that opens from now on. */

@@ -64,7 +64,7 @@ export class HistorySender {
     return this.#deps.uploader.copiesOf(upload, offer.parts.length) > 0 ? offer : null;
   }
 
-  /** Notes from a device's newest letter whether it needs a history. */
+  /** Tracks from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
     const device = deviceStateIn(this.#deps.state.data.blobs, sender.key);
     const isFar = this.#deps.core.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
@@ -75,7 +75,7 @@ export class HistorySender {
     if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
   }
 
-  /** Notes any member's history offer, so that the members don't all upload the same history. */
+  /** Tracks any member's history offer, so that the members don't all upload the same history. */
   onOffer({ blobs, sentAt }: Letter): void {
     const offer = blobs?.offer ?? null;
     if (offer === null) return;

@@ -1,4 +1,4 @@
-/** Wires up the multi-device components, and builds their view for the UI. own-devices.ts loads this module lazily. */
+/** Wires up the multi-device components, and builds their view for the UI. lazy-device-service.ts loads this module lazily. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
@@ -20,7 +20,7 @@ import { type DeviceDeps, joinObstacleFor, type Membership, Memberships } from '
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
 
-export class LinkedDevices {
+export class DeviceService {
   readonly linking: Linking;
   readonly sync: DeviceSync;
   readonly #deps: DeviceDeps;

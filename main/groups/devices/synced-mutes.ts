@@ -9,26 +9,26 @@ import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 const time = integer(0, TIME_MAX);
 
 /**
- * The serialised form, in sync notes and in `devices.json`. `announced` is the group's notification level. `at` is when the user made
+ * The serialised form, named `choices` in notes and `devices.json`. `announced` is the group's notification level. `at` is when the user made
  * the choice, by the clock of the device on which it was made.
  */
-export const choicesSchema = v.object({
+export const syncedMutesSchema = v.object({
   mute: v.optional(
     v.object({ announced: v.nullable(notificationLevel), mutedUntil: v.optional(time), at: time }),
   ),
   topics: v.record(topic, v.object({ isMuted: v.boolean(), at: time })),
 });
 
-export type Choices = v.InferOutput<typeof choicesSchema>;
+export type SyncedMutes = v.InferOutput<typeof syncedMutesSchema>;
 
-export const NO_CHOICES: Choices = { topics: {} };
+export const NO_MUTES: SyncedMutes = { topics: {} };
 
 /** Returns `known` updated with the local settings in `stored`. Each choice that differs gets a new timestamp. */
-export function withLocalChoices(
-  known: Choices,
+export function withLocalMutes(
+  known: SyncedMutes,
   stored: Pick<GroupSettings, 'notificationLevel' | 'mutedUntil' | 'muted'>,
   now: number,
-): Choices {
+): SyncedMutes {
   const { notificationLevel: announced, mutedUntil, muted = [] } = stored;
   const topics = { ...known.topics };
   for (const id of new Set([...muted, ...Object.keys(topics)])) {
@@ -42,11 +42,14 @@ export function withLocalChoices(
 }
 
 /** A synced mute as the settings store takes it. */
-export function storedMuteOf({ announced, mutedUntil }: NonNullable<Choices['mute']>): StoredMute {
+export function storedMuteOf({
+  announced,
+  mutedUntil,
+}: NonNullable<SyncedMutes['mute']>): StoredMute {
   return { notificationLevel: announced, mutedUntil };
 }
 
-export function mergeChoices(a: Choices, b: Choices): Choices {
+export function mergeMutes(a: SyncedMutes, b: SyncedMutes): SyncedMutes {
   const topics = { ...a.topics };
   for (const [id, choice] of Object.entries(b.topics)) topics[id] = lastWriteOf(topics[id], choice);
   const mute = b.mute === undefined ? a.mute : lastWriteOf(a.mute, b.mute);

@@ -1,6 +1,6 @@
 /**
  * The user's devices across all groups (docs/devices.md): answers the window's requests about them. Most users have one
- * device, so the code behind it (linked-devices.ts) is loaded only when a second one comes into play.
+ * device, so the code behind it (device-service.ts) is loaded only when a second one comes into play.
  */
 import { files } from '#platform/files';
 import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
@@ -16,7 +16,7 @@ import type { SuspendablePeers } from '../suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceHostDeps, DEVICES_FILE } from './device-host-deps.ts';
-import type { LinkedDevices } from './linked-devices.ts';
+import type { DeviceService } from './device-service.ts';
 
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
 
@@ -25,27 +25,27 @@ const SLEEP_DELAY_MAX_MS = 500;
 /** The minimum interval between two notes that are triggered by the browser tab becoming hidden. */
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
-export class OwnDevices implements Handlers<typeof DEVICE_REQUESTS> {
+export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly #deps: DeviceHostDeps;
-  readonly #service: OnDemand<LinkedDevices>;
+  readonly #service: OnDemand<DeviceService>;
   #sentAt = 0;
 
   constructor(options: DeviceHostDeps) {
     const { store } = options;
     this.#deps = options;
     this.#service = new OnDemand(async () => {
-      const { LinkedDevices } = await import('./linked-devices.ts');
-      return new LinkedDevices(options);
+      const { DeviceService } = await import('./device-service.ts');
+      return new DeviceService(options);
     });
     if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#load();
   }
 
   /** Null until the multi-device code is loaded. */
-  get linked(): LinkedDevices | null {
+  get linked(): DeviceService | null {
     return this.#service.loaded;
   }
 
-  async #load(): Promise<LinkedDevices> {
+  async #load(): Promise<DeviceService> {
     const isNew = this.linked === null;
     const linked = await this.#service.load();
     if (isNew) this.#deps.manager.changed();
