@@ -126,7 +126,7 @@ export class UserState implements GroupListener {
     if (!this.#manager.hasEnded) (await service.tryLoad(this.#logger))?.reconcile();
   }
 
-  /** No event reports a sent draft or a finished catch-up, so a service that waits for either reconciles at every change. */
+  /** No event reports a sent draft or a finished catch-up, so a service that is waiting for one of them has to reconcile after every change. */
   onGroupsChanged(): void {
     this.devices.scheduleReconcile();
     for (const { loaded } of [this.#direct, this.#recovery])

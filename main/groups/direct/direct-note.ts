@@ -42,7 +42,7 @@ export const directNote = v.variant('kind', [
     /** When each text was written. Earlier releases leave it out. */
     times: v.optional(v.pipe(v.array(time), v.maxLength(FIRST_TEXTS_MAX))),
   }),
-  /** The sender has deleted the chat. Earlier releases send and heed it only while nobody else has joined. */
+  /** The sender has deleted the chat. Older apps send and apply this note only until the other person has joined. */
   v.object({ kind: v.literal('withdrawal'), chat: chatId }),
   /** Syncs blocks and ignored invitations to the sender's other devices. */
   v.object({

@@ -18,7 +18,7 @@ const invitation = v.object({
   /** This device has accepted it. */
   isAccepted: v.optional(v.boolean()),
   isWithdrawn: v.optional(v.boolean()),
-  /** The last step for which a push notification to the sender's browser was requested; see direct-pushes.ts. */
+  /** The invitation's state when this device last asked for a push to the sender's browser; see direct-pushes.ts. */
   pushed: v.optional(v.picklist(['accepted', 'answered'])),
   /** The sender's first texts, until the chat opens here or the invitation ends. */
   texts: v.optional(v.array(v.string())),

@@ -14,7 +14,7 @@ export interface OpenFailure {
   readonly deviceLink: string | null;
 }
 
-/** `isStored`: the group has been open here before. For a port that is in use, it finds a free one to offer. */
+/** Describes a failed opening, and offers a free port if the chosen one is in use. `isStored`: the group has been open here before. */
 export async function openFailureOf(
   params: OpenParams,
   error: PeerError,

@@ -25,7 +25,7 @@ import {
 import { startOf } from '../../peer/view/search-query.ts';
 import type { GroupSession } from '../session/group-session.ts';
 
-/** How much of a message's text is sent after its first search highlight, UTF-16 units. More than a list displays. */
+/** A listed text is cut off this many UTF-16 units after its first search highlight, which is more than a list displays. */
 const SHOWN_LENGTH = 400;
 
 type Source = Pick<GroupSession, 'open' | 'ref' | 'snapshot'>;

@@ -30,7 +30,7 @@ export interface ReadMarkSyncDeps {
 export class ReadMarkSync {
   readonly #session: SessionContext;
   readonly #deps: ReadMarkSyncDeps;
-  /** The user's other connected devices, each with the last position that it was sent or has sent. */
+  /** The user's other connected devices, each with the last read position exchanged with it. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
   #ownDevices: ReadonlySet<PeerKey> = new Set();
   #reportsReadElsewhere = false;

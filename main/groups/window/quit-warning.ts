@@ -15,7 +15,7 @@ export function unfinishedFilesWarning(): ClosingQuestion {
   return { ...unfinished, buttons: [keepRunning, files.close] };
 }
 
-/** Null if everything is replicated. Unsent messages take precedence, since their files are held up with them. */
+/** Null if everything is replicated. The warning names unsent messages before files, since a file is not sent without its message. */
 export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuestion | null {
   const about = (what: 'files' | 'messages'): readonly [number, readonly string[]] => [
     groups.reduce((sum, group) => sum + group[what], 0),

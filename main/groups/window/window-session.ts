@@ -172,7 +172,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     return snapshot === null ? null : { ...snapshot, notice };
   }
 
-  /** A snapshot without side effects, and without the stored error that the user has not seen yet. */
+  /** Returns a group's snapshot without changing any state. It omits the stored error that the user has not seen yet. */
   peekSnapshot(ref: GroupRef): GroupSnapshot | null {
     const { store, manager } = this.#deps;
     const view = manager.get(ref)?.snapshot();

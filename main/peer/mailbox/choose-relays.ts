@@ -1,4 +1,4 @@
-/** Picks a group's relays or file servers. Which public ones keep a stranger's data changes from month to month, so each is probed. */
+/** Picks a group's relays or file servers. Each is probed first, because public servers often change whether they store data from unknown keys. */
 import type { Relays } from '../network/nostr-relays.ts';
 
 const RELAYS_KEPT = 5;

@@ -116,7 +116,7 @@ export class MailTopology {
     return this.#deps.status.current().established;
   }
 
-  /** Whether this peer posts for the connected peers. The leader does, or if it has no mail keys, the peer with the lowest key. */
+  /** Whether this peer posts for the connected peers. The poster is the leader or, if that has no mail keys, the peer with the lowest key. */
   get isPoster(): boolean {
     const { key: self, id, leader, peers } = this.#deps.status.current();
     const devices = new Set(this.devices.map(({ member }) => member.key));

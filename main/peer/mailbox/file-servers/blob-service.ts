@@ -87,7 +87,7 @@ export class BlobService implements FileMailer {
       self: group.self,
       announce: () => {
         this.#news.made++;
-        // The fact that a receipt is due is persisted, so the announcement survives a restart.
+        // The mail state stores that a receipt is due, so the announcement is posted even after a restart.
         state.requireReceipt('due');
       },
       isOwnDevice: (key) => group.isOwnPerson(key),

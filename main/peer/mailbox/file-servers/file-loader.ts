@@ -16,7 +16,7 @@ import { fileKeyOf, openPart } from './sealed-blob.ts';
 
 /** One file may be in many messages, each with its own blob. */
 const MESSAGES_MAX = 4;
-/** A new file is probably being uploaded, so it is asked for only after this long, or at the user's request. */
+/** A file without a blob counts as missing only at this age, or once the user asks for it. Until then its upload is probably running. */
 const UPLOAD_MS = 10 * 60_000;
 
 /** `stopped`: the user, the quota or the disk has ended the download. */

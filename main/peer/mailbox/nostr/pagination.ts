@@ -10,7 +10,7 @@ const PAGE_EVENTS = 500;
 /** No relay's limit is this low, so a shorter page is the last. */
 const FULL_PAGE_MIN = 10;
 
-/** False if the session ended first. The read budget stops a relay that invents pages without end. */
+/** Fetches all pages; false if the session ended before the last. If a relay sends pages without end, the read budget stops it. */
 export async function fetchPages(
   session: RelaySession,
   filters: readonly BacklogFilter[],

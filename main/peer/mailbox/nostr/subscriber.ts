@@ -40,7 +40,7 @@ export class Subscriber {
     return this.#seen.has(id);
   }
 
-  /** The item must be verified: otherwise a forgery under a real event's id would suppress that event. */
+  /** The caller must have verified the item: otherwise a forgery under a real event's id would suppress that event. */
   deliver(item: RelayItem): void {
     const { author, createdAt, id, tag } = item;
     if (this.#seen.has(id)) return;
