@@ -49,8 +49,8 @@ export const learnerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/learners.ts',
-        find: 'return member.key !== key;',
-        replace: "return key === '';",
+        find: 'return member.key;',
+        replace: 'return null;',
       },
     ],
     within: null,
