@@ -3,6 +3,7 @@ import { assertNever } from '../../../shared/assert.ts';
 import type { InfoChange } from '../../../shared/group-info/records.ts';
 import type { PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { Attachment } from '../../../shared/record/attachment.ts';
 import type { List } from '../../../shared/record/list.ts';
 import { assignedTopicIn, type Payload, payloadOf } from '../../../shared/record/payload.ts';
@@ -12,6 +13,8 @@ import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { safeJson } from './json-writer.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+/** Reused, since a Buffer of its own costs more than the conversion to hex. */
+const hashBuffer = Buffer.alloc(HASH_BYTES);
 
 /**
  * An entry's fields without the enclosing braces. Hot path, run for every final entry. Ids are hex digits and dashes, so
@@ -19,11 +22,12 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
  */
 export function entryFields(entry: Entry, person: PersonKey | null): string {
   const { author, epoch, hash, id, kind, sentAt, seq } = entry;
+  hashBuffer.set(hash);
   return (
     `"seq":${seq},"epoch":[${epoch.number},${epoch.leader}],"kind":"${kind}"` +
     `,"message":"${id}","author":"${author}"` +
     (person === null ? '' : `,"person":"${person}"`) +
-    `,${contentFields(entry)},"sentAt":${sentAt},"hash":"${Buffer.from(hash).toString('hex')}"` +
+    `,${contentFields(entry)},"sentAt":${sentAt},"hash":"${hashBuffer.toString('hex')}"` +
     (kind === 'voters' ? `,"voters":${safeJson(votersIn(entry))}` : '')
   );
 }

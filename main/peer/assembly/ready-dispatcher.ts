@@ -2,6 +2,8 @@
 import { assertNever } from '../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { TEXT } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { SignedSubmission } from '../record/record-writer.ts';
 import { uncommittedOnDisk } from '../replica-host/history.ts';
 import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
@@ -15,8 +17,10 @@ export interface ReadyDispatcherDeps extends FeatureParts {
 
 export class ReadyDispatcher {
   readonly #deps: ReadyDispatcherDeps;
-  /** Called for every message, in this order. */
+  /** Called for each message, in this order. */
   readonly #messageListeners: readonly MessageListener[];
+  /** Those that wait for messages by their ids. Only they are called for a plain text, which changes no other derived state. */
+  readonly #textListeners: readonly MessageListener[];
   /** The parts that react to a turn's records and status, in order, before the host hears of them. */
   readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
 
@@ -38,6 +42,7 @@ export class ReadyDispatcher {
       deps.recentSource,
       deps.additions,
     ];
+    this.#textListeners = [deps.deviceDeletions, deps.detached];
     this.#afterTurnListeners = [
       deps.detached,
       deps.access,
@@ -82,7 +87,9 @@ export class ReadyDispatcher {
     // This peer's own timestamps came from the hybrid clock. Observing them again would push that clock ahead of the wall clock
     // during a burst of messages.
     if (message.author !== group.self) outbox.observe(message);
-    for (const listener of this.#messageListeners) listener.apply(message, arrival);
+    const isText = recordTypeOf(message.body) === TEXT;
+    for (const listener of isText ? this.#textListeners : this.#messageListeners)
+      listener.apply(message, arrival);
   }
 
   /** Applies one of this peer's own records as it is submitted, before it is stored: a removal acts at once. */
