@@ -61,8 +61,13 @@ export async function requestByMail(world: MailWorld, name: string, link: string
 export async function closeUnasked(app: AppDriver): Promise<void> {
   expect(app.complaints).toEqual([]);
   await app.electron.evaluate(({ BrowserWindow, dialog }) => {
-    dialog.showMessageBox = () => Promise.resolve({ response: 0, checkboxChecked: false });
+    dialog.showMessageBox = (_, { detail, message }) => {
+      globalThis.quitQuestion = `${message} ${detail}`;
+      return Promise.resolve({ response: 0, checkboxChecked: false });
+    };
     for (const window of BrowserWindow.getAllWindows()) window.close();
   });
-  await expect.poll(() => app.isUp()).toBe(false);
+  const outcome = () =>
+    app.isUp() ? app.electron.evaluate(() => globalThis.quitQuestion ?? 'running') : 'ended';
+  await expect.poll(outcome).toBe('ended');
 }
