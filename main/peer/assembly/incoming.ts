@@ -15,7 +15,10 @@ import { isEmptyReceipt } from '../replica-host/runtime/read-receipts.ts';
 /** Backpressure: while more than this is queued for a peer, its FETCH and WANT requests are dropped. It retries them. */
 const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
 
-export interface IncomingDeps extends FeatureParts {
+// prettier-ignore
+export interface IncomingDeps extends Pick<FeatureParts,
+  | 'access' | 'clockMonitor' | 'core' | 'diagnostics' | 'files' | 'forkOffers' | 'group'
+  | 'network' | 'online' | 'options' | 'readReceipts' | 'recent' | 'refusalHandler' | 'status'> {
   readonly startup: Pick<Startup, 'join'>;
 }
 

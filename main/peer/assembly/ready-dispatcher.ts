@@ -11,7 +11,12 @@ import { fatalError } from '../replica-host/runtime/refusal-handler.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
 
-export interface ReadyDispatcherDeps extends FeatureParts {
+// prettier-ignore
+export interface ReadyDispatcherDeps extends Pick<FeatureParts,
+  | 'access' | 'additions' | 'clockMonitor' | 'detached' | 'deviceDeletions' | 'directories'
+  | 'files' | 'forkOffers' | 'group' | 'history' | 'infoIndex' | 'lifecycle' | 'listIndex'
+  | 'mailbox' | 'memberDescriber' | 'notes' | 'online' | 'outbox' | 'push' | 'recentSource'
+  | 'status'> {
   readonly shutdown: Pick<Shutdown, 'onLeft'>;
 }
 

@@ -20,14 +20,19 @@ const OUTCOME_UNKNOWN: PeerError = {
 /** Whether the peer will come back. */
 export type StopMode = 'graceful' | 'depart';
 
+// prettier-ignore
+type ShutdownDeps = Pick<FeatureParts,
+  | 'core' | 'detached' | 'files' | 'group' | 'lifecycle' | 'mailbox' | 'metadata' | 'network'
+  | 'options' | 'outbox' | 'status' | 'store'>;
+
 export class Shutdown {
-  readonly #deps: FeatureParts;
+  readonly #deps: ShutdownDeps;
   #hasStarted = false;
   #onLeft: (() => void) | null = null;
   #stopping: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
 
-  constructor(deps: FeatureParts) {
+  constructor(deps: ShutdownDeps) {
     this.#deps = deps;
   }
 

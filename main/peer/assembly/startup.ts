@@ -33,7 +33,11 @@ const LEFT_PERMANENTLY: PeerError = {
   fatal: true,
 };
 
-export interface StartupDeps extends FeatureParts {
+// prettier-ignore
+export interface StartupDeps extends Pick<FeatureParts,
+  | 'access' | 'authoriser' | 'checkedOptions' | 'core' | 'detached' | 'directories' | 'files'
+  | 'greetings' | 'group' | 'history' | 'identity' | 'info' | 'lifecycle' | 'mailbox' | 'metadata'
+  | 'network' | 'nonce' | 'options' | 'outbox' | 'status' | 'store'> {
   readonly dispatcher: Pick<ReadyDispatcher, 'replay'>;
 }
 

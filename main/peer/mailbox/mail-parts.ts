@@ -27,8 +27,11 @@ import { directoryOf } from './signalling/signalling-directory.ts';
 import { SubscriptionStore } from './subscription-store.ts';
 import { composeWelcome } from './welcome.ts';
 
-export interface MailServiceDeps
-  extends Omit<ServiceParts, 'options'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
+// prettier-ignore
+export interface MailServiceDeps extends Pick<ServiceParts,
+  | 'access' | 'core' | 'detached' | 'directories' | 'files' | 'forkOffers' | 'group' | 'history'
+  | 'identity' | 'lifecycle' | 'logger' | 'memberDescriber' | 'network' | 'online' | 'outbox'
+  | 'readReceipts' | 'status' | 'store'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
