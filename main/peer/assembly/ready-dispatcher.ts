@@ -93,8 +93,8 @@ export class ReadyDispatcher {
     // during a burst of messages.
     if (message.author !== group.self) outbox.observe(message);
     const isText = recordTypeOf(message.body) === TEXT;
-    for (const listener of isText ? this.#textListeners : this.#messageListeners)
-      listener.apply(message, arrival);
+    const listeners = isText ? this.#textListeners : this.#messageListeners;
+    for (const listener of listeners) listener.apply(message, arrival);
   }
 
   /** Applies one of this peer's own records as it is submitted, before it is stored: a removal acts at once. */
