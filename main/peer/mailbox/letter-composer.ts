@@ -128,9 +128,7 @@ export class LetterComposer {
     const isUnheard = ({ member }: MailDevice): boolean =>
       (state.data.members[member.key]?.letterAt ?? 0) === 0;
     const isNeeded = group.forks.length > 0 && topology.others.some(isUnheard);
-    return (
-      (isNeeded ? group.known?.admissionControl.forkEvidence() : undefined) ?? new Uint8Array(0)
-    );
+    return (isNeeded ? group.known?.forkEvidence.encode() : undefined) ?? new Uint8Array(0);
   }
 
   /** Asks the state machine what to post, and reads the entries that it wants to see. */

@@ -98,7 +98,7 @@ export class MailReader {
     if (
       group.known !== null &&
       letter.fork.length > 0 &&
-      group.known.admissionControl.forkRefusalFor(letter.group) === null
+      group.known.forkEvidence.refusalFor(letter.group) === null
     ) {
       state.keepForkEvidence(letter.fork);
       forkOffers.receive(letter.fork);

@@ -16,6 +16,7 @@ import { founder, testGroup, ticketBy } from '../../keys/testing/groups.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { Refusal } from '../../network/connections.ts';
 import { AdmissionControl } from './admission-control.ts';
+import { ForkEvidence } from './fork-evidence.ts';
 
 /** The owner's callbacks, which a test may override. */
 interface Situation {
@@ -136,17 +137,18 @@ test('a peer from before a fork learns of the fork only if it was admitted', asy
 
 test('a fork by an unknown peer is trusted only if its invite chain leads to a member', () => {
   const control = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const forks = new ForkEvidence(testGroup, control);
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
   const isBelieved = (ticket: Ticket): boolean => {
     const inviteChain = [admissionFromTicket(ticket, newcomer)];
     const shown = encodeCredentials({ kind: 'member', roots, seq: 2, inviteChain });
-    return control.isForkByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
+    return forks.isByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
   };
   const ticket = ticketBy(founder);
   expect(isBelieved(ticket)).toBe(true);
   expect(isBelieved(ticketBy(createIdentity()))).toBe(false);
-  expect(control.isForkByMember(newcomer, encodeRoots(roots))).toBe(false);
+  expect(forks.isByMember(newcomer, encodeRoots(roots))).toBe(false);
   // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
   control.roster.applyFinal({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });

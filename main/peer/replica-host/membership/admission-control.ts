@@ -8,7 +8,6 @@ import { INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
-import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { encodeLearner } from '../../../../shared/record/learner.ts';
 import {
   type Admission,
@@ -19,18 +18,12 @@ import { payloadOf } from '../../../../shared/record/payload.ts';
 import { LEARNER } from '../../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../../shared/record/roster.ts';
-import { compareBytes, concatBytes } from '../../../util/bytes.ts';
 import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
-import { encodeRoots, type GroupIdentity, readRoots } from '../../keys/group-id.ts';
+import type { GroupIdentity } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../../keys/invalid-invite-proof.ts';
-import {
-  type Credentials,
-  decodeCredentials,
-  encodeCredentials,
-  verifyInviteChain,
-} from '../../network/connection/credentials.ts';
+import { type Credentials, verifyInviteChain } from '../../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
 import { withTimeout } from '../../../util/with-timeout.ts';
 import { NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
@@ -62,7 +55,7 @@ const ADMISSION_LIMITS = { rate: 100 / 60, capacity: 100 };
 const UNKNOWN_CHAIN_MAX = 16;
 
 /** The largest evidence in a refusal, bytes: enough for 600 uses of an invite. */
-const EVIDENCE_BYTES_MAX = 60 * 1024;
+export const EVIDENCE_BYTES_MAX = 60 * 1024;
 
 export type ReadonlyRoster = Omit<Roster, `apply${string}`>;
 
@@ -112,42 +105,6 @@ export class AdmissionControl {
     return [this.#group.id, ...this.joinCodes.knockKeys(), ...former.map(({ id }) => id)];
   }
 
-  /**
-   * The GONE_ON refusal, which offers this peer's fork to a peer with the group id `remoteGroupId` and the same history. Null if the
-   * remote peer must offer its fork instead.
-   */
-  forkRefusalFor(remoteGroupId: Uint8Array): Refusal | null {
-    const { id, roots } = this.#group;
-    const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, remoteGroupId)) === true;
-    // If both sides have forked, the one with the lower group id makes the offer.
-    const hasLowerId = roots.fork !== null && compareBytes(id, remoteGroupId) < 0;
-    if (!isFormer && !hasLowerId) return null;
-    const message = 'the group has forked without this peer, which may join the fork';
-    return { code: 'GONE_ON', message, evidence: this.forkEvidence() };
-  }
-
-  /** The fork's roots and its maker's credentials: a member that was offline may lack the maker's admission. */
-  forkEvidence(): Uint8Array {
-    const { roots } = this.#group;
-    const credentials = roots.fork === null ? null : this.credentialsOf(roots.fork.by);
-    if (credentials === null) return encodeRoots(roots);
-    const evidence = concatBytes(encodeRoots(roots), encodeCredentials(credentials));
-    return evidence.length <= EVIDENCE_BYTES_MAX ? evidence : encodeRoots(roots);
-  }
-
-  /** Whether a fork's maker is a member, or has an invite chain from one. */
-  isForkByMember(by: PeerKey, evidence: Uint8Array): boolean {
-    if (this.#roster.removed.has(by)) return false;
-    if (this.#roster.isMember(by)) return true;
-    const r = new ByteReader(evidence);
-    readRoots(r);
-    // Older apps send the roots alone.
-    const credentials = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
-    if (credentials?.ok !== true || credentials.value.kind !== 'member') return false;
-    const { voucher, inviteChain } = credentials.value;
-    return this.#refusalForChain(by, this.#unknownSuffixOf(inviteChain), voucher) === null;
-  }
-
   /** A member's proof of membership; null while its admission is unknown here. */
   credentialsOf(who: PeerKey): Credentials | null {
     const inviteChain = this.#roster.admissionChainOf(who);
@@ -188,6 +145,15 @@ export class AdmissionControl {
     return refusal !== null || isOtherFork
       ? refusal
       : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
+  }
+
+  /** Whether `who` is a member, or has an invite chain from one whose terms admit it. */
+  isMemberOrInvited(who: PeerKey, credentials: Credentials | null): boolean {
+    if (this.#roster.removed.has(who)) return false;
+    if (this.#roster.isMember(who)) return true;
+    if (credentials?.kind !== 'member') return false;
+    const { voucher, inviteChain } = credentials;
+    return this.#refusalForChain(who, this.#unknownSuffixOf(inviteChain), voucher) === null;
   }
 
   /** Validates an invite chain that starts at a member. */

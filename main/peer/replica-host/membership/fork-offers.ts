@@ -38,7 +38,7 @@ export class ForkOffers {
     const { known } = this.#deps.group;
     if (known === null) return;
     const fork = forkIn(known, evidence)?.roots.fork;
-    if (!fork || !known.admissionControl.isForkByMember(fork.by, evidence)) return;
+    if (!fork || !known.forkEvidence.isByMember(fork.by, evidence)) return;
     const { by, from } = fork;
     if (this.#reported.has(by)) return;
     const heardAt = monotonicNow();

@@ -27,6 +27,7 @@ import {
 import { RecordVerifier } from '../../record/verification.ts';
 import type { BaseParts } from '../base-parts.ts';
 import { AdmissionControl, type ReadonlyRoster } from './admission-control.ts';
+import { ForkEvidence } from './fork-evidence.ts';
 import type { InviteCredentials } from './invite-credentials.ts';
 import { TurnedAwayLog } from './turned-away-log.ts';
 
@@ -45,6 +46,7 @@ export interface GroupStateDeps extends Pick<
 export interface KnownGroup extends GroupIdentity {
   readonly verifier: RecordVerifier;
   readonly admissionControl: AdmissionControl;
+  readonly forkEvidence: ForkEvidence;
 }
 
 export class GroupState {
@@ -220,7 +222,9 @@ export class GroupState {
       writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),
     });
-    this.#known = { ...group, admissionControl, verifier: new RecordVerifier(group.origin) };
+    const forkEvidence = new ForkEvidence(group, admissionControl);
+    const verifier = new RecordVerifier(group.origin);
+    this.#known = { ...group, admissionControl, forkEvidence, verifier };
   }
 
   /** Persists the group; `first` is entry 1 if this peer is the founder. */

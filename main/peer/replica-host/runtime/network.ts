@@ -196,7 +196,7 @@ export class PeerNetwork {
         credentials: (knock) => authoriser.credentials(knock),
         firstEntryHash: () => group.firstEntryHash,
         forkRefusalFor: (remoteGroupId) =>
-          group.known?.admissionControl.forkRefusalFor(remoteGroupId) ?? null,
+          group.known?.forkEvidence.refusalFor(remoteGroupId) ?? null,
         authorise: (remote) => authoriser.authorise(remote),
         hasMembershipProof: (remote) => authoriser.hasMembershipProof(remote),
         promised: () => core.durablePromise,
