@@ -15,7 +15,7 @@ import { isInviteLink } from '../../shared/invites/link.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { quitWarning, unfinishedFilesWarning } from '../groups/window/quit-warning.ts';
-import type { SettingsStore } from '../groups/settings-store.ts';
+import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { AppDiscovery } from '../groups/discovery.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowSession } from '../groups/window/window-session.ts';

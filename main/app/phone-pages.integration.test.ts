@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { PeerStatus } from '../../shared/model.ts';
 import { err, ok } from '../../shared/result.ts';
-import { DamageReports } from '../groups/damage-reports.ts';
+import { DamageReports } from '../groups/settings/damage-reports.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/replica-host/testing/peers.ts';
 import { PhonePages } from './phone-pages.ts';

@@ -9,7 +9,7 @@ import type { GroupRef } from '../../shared/ipc/contract.ts';
 import type { PeerError, PeerStatus } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { GroupListener } from '../groups/group-manager.ts';
-import type { SettingsStore } from '../groups/settings-store.ts';
+import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import { JsonDocument } from '../util/json-document.ts';
 import type { Logger } from '../util/logger.ts';
 import type { AttachEndpoint } from '../peer/network/pages/group-endpoint.ts';

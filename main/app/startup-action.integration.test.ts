@@ -8,7 +8,7 @@ import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
 import { readCommandLine } from './command-line.ts';
 import { prefillFrom, runStartupAction } from './startup-action.ts';
-import { openSettingsStore, type SettingsStore } from '../groups/settings-store.ts';
+import { openSettingsStore, type SettingsStore } from '../groups/settings/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import { FIRST_PROPOSED_PORT } from '../util/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';

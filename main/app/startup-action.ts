@@ -10,7 +10,7 @@ import type { FormError } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/result.ts';
 import { startsOrJoins, type AppCommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
-import type { SettingsStore } from '../groups/settings-store.ts';
+import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowSession } from '../groups/window/window-session.ts';
 import { accountName } from '../platform/account-name.ts';

@@ -14,8 +14,8 @@ import { GroupSession, type GroupSessionDeps } from './session/group-session.ts'
 import { joinRouteOf } from './opening/join-route.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './opening/opening.ts';
 import { compareInList } from './overview/overview-state.ts';
-import type { GroupSettings, StoredJoin } from './settings-schema.ts';
-import { type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
+import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
+import { type UnreplicatedCounts, unreplicatedMessagesOf } from './session/unreplicated.ts';
 
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {

@@ -17,7 +17,7 @@ import {
   until,
   valueOf,
 } from '../peer/replica-host/testing/peers.ts';
-import { openSettingsStore } from './settings-store.ts';
+import { openSettingsStore } from './settings/settings-store.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
 
 function appAt(root: string) {

@@ -6,9 +6,12 @@ import * as v from 'valibot';
 import type { WebContents } from 'electron';
 import { register } from 'node:module';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
-import type { PeerOpener } from '../../../main/groups/peer-handle.ts';
-import type { GroupSettings, SettingsContent } from '../../../main/groups/settings-schema.ts';
-import { SettingsStore } from '../../../main/groups/settings-store.ts';
+import type { PeerOpener } from '../../../main/groups/peer-handle/peer-handle.ts';
+import type {
+  GroupSettings,
+  SettingsContent,
+} from '../../../main/groups/settings/settings-schema.ts';
+import { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import {
   fakeListsAndTopics,
   fakeMembership,

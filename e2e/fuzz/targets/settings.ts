@@ -6,9 +6,15 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { restorableBounds } from '../../../main/app/window/placement.ts';
-import { NewerSettingsError } from '../../../main/groups/settings-file.ts';
-import { settingsFromJson, type SettingsJson } from '../../../main/groups/settings-schema.ts';
-import { openSettingsStore, type SettingsStore } from '../../../main/groups/settings-store.ts';
+import { NewerSettingsError } from '../../../main/groups/settings/settings-file.ts';
+import {
+  settingsFromJson,
+  type SettingsJson,
+} from '../../../main/groups/settings/settings-schema.ts';
+import {
+  openSettingsStore,
+  type SettingsStore,
+} from '../../../main/groups/settings/settings-store.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import {
   assertInvariant,

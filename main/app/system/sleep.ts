@@ -4,7 +4,7 @@
  */
 import type { Logger } from '../../util/logger.ts';
 import type { ReleaseSleepLock } from './sleep-inhibitor.ts';
-import type { SuspendablePeers } from '../../groups/suspendable-peer.ts';
+import type { SuspendablePeers } from '../../groups/peer-handle/suspendable-peer.ts';
 
 /** The used part of Electron's powerMonitor. */
 export interface PowerMonitor {

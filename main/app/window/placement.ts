@@ -1,5 +1,5 @@
 /** Restores the window's last position, unless its display is gone. Pure. */
-import type { WindowBounds } from '../../groups/settings-schema.ts';
+import type { WindowBounds } from '../../groups/settings/settings-schema.ts';
 
 /** A rectangle in screen coordinates. */
 export interface ScreenRect {

@@ -7,7 +7,7 @@ import type { Settings } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Logger } from '../../util/logger.ts';
 import { contextMenu } from './context-menu.ts';
-import type { SettingsStore } from '../../groups/settings-store.ts';
+import type { SettingsStore } from '../../groups/settings/settings-store.ts';
 import { sendEvent } from '../ipc-server.ts';
 import { minWindowSize, restorableBounds } from './placement.ts';
 import { reloadAfterCrash } from './reload.ts';

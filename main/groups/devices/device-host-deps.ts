@@ -5,8 +5,8 @@ import type { PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 
 /** The pairing's folder, beside the groups' folders. A valid ref has no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';

@@ -4,7 +4,7 @@ import { DEVICE_KINDS, type DeviceId } from '../../../shared/ipc/devices.ts';
 import { integer, key, line, link, message, topic } from '../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { NOTE_BYTES_MAX } from '../../peer/notes/notes.ts';
-import { groupSchema } from '../settings-schema.ts';
+import { groupSchema } from '../settings/settings-schema.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { syncedMutesSchema } from './synced-mutes.ts';
 

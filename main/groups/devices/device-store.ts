@@ -4,7 +4,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
 import { DEVICES_FILE } from './device-host-deps.ts';
 import {

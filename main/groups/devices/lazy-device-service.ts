@@ -12,7 +12,7 @@ import type { Result } from '../../../shared/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { SuspendablePeers } from '../suspendable-peer.ts';
+import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceHostDeps, DEVICES_FILE } from './device-host-deps.ts';

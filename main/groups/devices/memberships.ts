@@ -10,7 +10,7 @@ import {
   type PeerStatus,
 } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
-import type { GroupSettings } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceHostDeps } from './device-host-deps.ts';

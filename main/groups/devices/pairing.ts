@@ -10,7 +10,7 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import type { InviteStore } from '../../peer/keys/invite-store.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../peer/replica-host/membership/ids.ts';
 import { removeFolder } from '../group-folders.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';

@@ -8,7 +8,7 @@ import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import { wallNow } from '../../util/clock.ts';
-import { unreplicatedMessagesOf } from '../unreplicated.ts';
+import { unreplicatedMessagesOf } from '../session/unreplicated.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';
 import { type DeviceDeps, hasLeftAllGroups, type Membership } from './memberships.ts';
 import { sendStateIfDue } from './state-notes.ts';

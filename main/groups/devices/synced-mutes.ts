@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { notificationLevel, integer, topic } from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
 import type { StoredMute } from '../../../shared/mute.ts';
-import type { GroupSettings } from '../settings-schema.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 
 const time = integer(0, TIME_MAX);

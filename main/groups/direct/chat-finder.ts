@@ -13,7 +13,7 @@ import {
   rankedForDelivery,
   type OpenGroupSnapshot,
 } from '../user/open-group-snapshot.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */

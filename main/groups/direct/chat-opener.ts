@@ -14,7 +14,7 @@ import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
 import { joinParams, startParams } from '../opening/opening.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import type { Contact, Received } from './chat-finder.ts';
 
 export interface ChatOpenerDeps {

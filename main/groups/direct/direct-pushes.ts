@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
 /** The least time between two notifications of one person's invitations. */

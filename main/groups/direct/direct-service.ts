@@ -24,7 +24,7 @@ import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import {
   ChatFinder,
   type ChatFinderDeps,

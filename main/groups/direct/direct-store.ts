@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import { alias, block, chatId } from './direct-note.ts';
 
 const invitation = v.object({

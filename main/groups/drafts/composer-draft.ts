@@ -5,7 +5,7 @@
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../shared/model.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 
 /** The draft of one topic, or of a group's view of all topics. */
 export class ComposerDraft {

@@ -12,7 +12,7 @@ import {
   type StoredDraftFile,
 } from '../../../shared/ipc/draft-files.ts';
 import type { Handlers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 
 const schema = v.object(draftFile);
 

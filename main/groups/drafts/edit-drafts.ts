@@ -2,7 +2,7 @@
 import type { GroupEvent } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import type { GroupSession } from '../session/group-session.ts';
 
 /** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */

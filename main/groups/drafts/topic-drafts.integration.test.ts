@@ -7,7 +7,7 @@ import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { err } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
-import { type SettingsStore, openSettingsStore } from '../settings-store.ts';
+import { type SettingsStore, openSettingsStore } from '../settings/settings-store.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
 import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';

@@ -9,7 +9,7 @@ import { ok, type Result } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
-import { ownMemberOf } from '../group-card.ts';
+import { ownMemberOf } from '../session/group-card.ts';
 import { localised, notReady } from '../error-text.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelayProvider } from './relay-provider.ts';

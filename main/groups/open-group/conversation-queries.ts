@@ -9,10 +9,10 @@ import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../shared/view/seq-gap.ts';
 import { pictureReadersOf } from '../../peer/group-info/picture-readers.ts';
 import { type ExportSource, withPending } from '../../peer/view/export-source.ts';
-import type { Conversation } from '../conversation.ts';
+import type { Conversation } from '../conversation/conversation.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupFiles } from './group-files.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export interface ConversationQueriesDeps {
   readonly peer: PeerHandle;

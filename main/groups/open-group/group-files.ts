@@ -12,7 +12,7 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import type { FileImport } from '../../peer/files/import.ts';
 import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
 import { localised, notReady } from '../error-text.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export class GroupFiles {
   readonly #peer: PeerHandle;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../../platform/logger.ts';
-import { openSettingsStore } from '../settings-store.ts';
+import { openSettingsStore } from '../settings/settings-store.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
 import { FakePeer, ready } from '../testing/fake-peer.ts';
 

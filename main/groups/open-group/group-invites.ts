@@ -7,7 +7,7 @@ import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export interface GroupInvitesDeps {
   readonly peer: PeerHandle;

@@ -2,7 +2,7 @@
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isAdmittedMember, type PeerKey } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export interface KeyVerificationDeps {
   readonly peer: PeerHandle;

@@ -2,13 +2,13 @@
 import type { PeerError, TopicId } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import type { Conversation } from '../conversation.ts';
+import type { Conversation } from '../conversation/conversation.ts';
 import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
 import { localised } from '../error-text.ts';
 import { GroupFiles } from './group-files.ts';
 import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
 import { KeyVerification, type KeyVerificationDeps } from './key-verification.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
   Omit<GroupInvitesDeps, 'run'> &

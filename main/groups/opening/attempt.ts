@@ -4,7 +4,7 @@ import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import { JoinProgress } from './join-progress.ts';
 import type { OpenParams } from './opening.ts';
 

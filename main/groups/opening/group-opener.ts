@@ -16,7 +16,7 @@ import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { removeFolder } from '../group-folders.ts';
 import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './opening.ts';
-import type { PeerHandle, PeerOpener } from '../peer-handle.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import { warningText } from '../error-text.ts';
 import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';

@@ -2,7 +2,7 @@
 import { hexOf } from '../../util/bytes.ts';
 import { parseDeviceLink, parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import type { PeerOptions } from '../../peer/replica-host/peer-options.ts';
-import type { StoredJoin } from '../settings-schema.ts';
+import type { StoredJoin } from '../settings/settings-schema.ts';
 
 export type JoinRoute = Pick<PeerOptions, 'code' | 'seeds'> & {
   /** The group id in `link`, hex. */

@@ -12,7 +12,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { hasDeviceInvite } from '../../../shared/invites/link.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import type { ForkRequest } from '../../peer/replica-host/membership/fork.ts';
-import type { GroupSettings, StoredJoin } from '../settings-schema.ts';
+import type { GroupSettings, StoredJoin } from '../settings/settings-schema.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../peer/replica-host/membership/ids.ts';
 import { type JoinRoute, joinRouteOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';

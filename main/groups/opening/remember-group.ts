@@ -2,7 +2,7 @@
 import type { PeerProfile } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
-import { ownMemberOf } from '../group-card.ts';
+import { ownMemberOf } from '../session/group-card.ts';
 import type { SessionContext } from '../session/session-context.ts';
 import type { PeerReadyEvent } from './attempt.ts';
 import type { OpenParams } from './opening.ts';

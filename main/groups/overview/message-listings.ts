@@ -7,8 +7,8 @@ import type { ListedMessage, MessageListing } from '../../../shared/ipc/overview
 import type { Handlers, Args, LISTING_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { Bookmark } from '../settings-schema.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { Bookmark } from '../settings/settings-schema.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import { findInGroup, searchInGroup } from './group-messages.ts';
 
 export interface MessageListingsDeps {

@@ -7,8 +7,8 @@ import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { GroupSettings } from '../settings-schema.ts';
-import type { GroupChange } from '../settings-store.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
+import type { GroupChange } from '../settings/settings-store.ts';
 import type { SessionContext } from '../session/session-context.ts';
 
 export class OverviewState {

@@ -17,8 +17,8 @@ import {
   valueOf,
 } from '../../peer/replica-host/testing/peers.ts';
 import type { NotifiableMessage } from '../notifier.ts';
-import { openSettingsStore } from '../settings-store.ts';
-import { SuspendablePeers } from '../suspendable-peer.ts';
+import { openSettingsStore } from '../settings/settings-store.ts';
+import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
 
 afterEach(() => vi.useRealTimers());

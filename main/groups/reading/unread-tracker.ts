@@ -6,7 +6,7 @@ import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { SentElsewhere } from '../../peer/view/view-messages.ts';
 import type { View } from '../../peer/view/views.ts';
-import type { PendingList } from '../pending-list.ts';
+import type { PendingList } from '../conversation/pending-list.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const COUNT_MS = 50;

@@ -6,7 +6,7 @@ import { personKeyOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { rekeyFolder } from '../../peer/replica-host/membership/rekey.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import { rejectionText, notReady } from '../error-text.ts';
 
 export async function rekeyCopy(

@@ -9,7 +9,7 @@ import { wallNow } from '../../util/clock.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import { groupTitleOf, ownMemberOf } from '../group-card.ts';
+import { groupTitleOf, ownMemberOf } from '../session/group-card.ts';
 import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
 import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';

@@ -11,7 +11,7 @@ import { Reconciler } from '../user/reconciler.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import { notReady } from '../error-text.ts';
 import {
   holdsInvite,

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 
 const covered = v.object({
   /** The keys of the recovery invites that the file has, or can find. */

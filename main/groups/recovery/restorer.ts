@@ -12,7 +12,7 @@ import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
 import { withProvenance } from '../devices/device-note.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import { ownMemberOf } from '../group-card.ts';
+import { ownMemberOf } from '../session/group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';

@@ -5,9 +5,9 @@ import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ClockOffsets } from './clock-offsets.ts';
-import { Conversation, type ConversationDeps } from '../conversation.ts';
-import { ownMemberOf } from '../group-card.ts';
-import type { PeerHandle } from '../peer-handle.ts';
+import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
+import { ownMemberOf } from './group-card.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from './session-context.ts';
 

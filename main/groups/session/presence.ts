@@ -25,7 +25,7 @@ import {
 } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { LastKnownMember } from '../settings-schema.ts';
+import type { LastKnownMember } from '../settings/settings-schema.ts';
 import type { SessionContext } from './session-context.ts';
 
 /** Interval at which the typing indicator is resent while the user types. */

@@ -2,12 +2,12 @@
 import type { GroupEvent, GroupPhase, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isLive, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
-import type { Conversation } from '../conversation.ts';
+import type { Conversation } from '../conversation/conversation.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import type { OpeningAttempt } from '../opening/attempt.ts';
-import type { PeerHandle } from '../peer-handle.ts';
-import type { GroupSettings } from '../settings-schema.ts';
-import type { GroupChange, SettingsStore } from '../settings-store.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
+import type { GroupChange, SettingsStore } from '../settings/settings-store.ts';
 
 export interface SessionContextDeps {
   readonly store: SettingsStore;

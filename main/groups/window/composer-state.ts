@@ -17,7 +17,7 @@ import { ComposerDraft } from '../drafts/composer-draft.ts';
 import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 
 export interface ComposerStateDeps {
   readonly manager: Pick<GroupManager, 'get'>;

@@ -1,7 +1,7 @@
 /** The confirmation shown on quit while the user has messages or files that no other peer has. Pure. */
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { UnreplicatedCounts } from '../unreplicated.ts';
+import type { UnreplicatedCounts } from '../session/unreplicated.ts';
 
 interface ClosingQuestion {
   readonly message: string;

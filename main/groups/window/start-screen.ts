@@ -20,8 +20,8 @@ import type { GroupSession } from '../session/group-session.ts';
 import { type JoinRoute, joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../opening/onboarding-defaults.ts';
 import { joinParams, type OpenParams, startParams } from '../opening/opening.ts';
-import type { StoredJoin } from '../settings-schema.ts';
-import type { SettingsStore } from '../settings-store.ts';
+import type { StoredJoin } from '../settings/settings-schema.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import type { UserState } from '../user-state.ts';
 import type { ComposerState } from './composer-state.ts';
 

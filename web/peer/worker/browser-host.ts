@@ -3,8 +3,11 @@ import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
 import { GroupManager } from '../../../main/groups/group-manager.ts';
 import { RelayProvider } from '../../../main/groups/mailbox/relay-provider.ts';
 import { Notifier } from '../../../main/groups/notifier.ts';
-import { openSettingsStore, type SettingsStore } from '../../../main/groups/settings-store.ts';
-import { SuspendablePeers } from '../../../main/groups/suspendable-peer.ts';
+import {
+  openSettingsStore,
+  type SettingsStore,
+} from '../../../main/groups/settings/settings-store.ts';
+import { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
 import { answerRequest, type RequestHandlers } from '../../../main/groups/window/request-router.ts';
 import {
   WindowSession,

@@ -4,7 +4,7 @@
  * hidden.
  */
 import { Alarm } from '../../../main/util/clock.ts';
-import { FIRST_ROW_GENERATION } from '../../../main/groups/conversation.ts';
+import { FIRST_ROW_GENERATION } from '../../../main/groups/conversation/conversation.ts';
 import { disconnectedStatus } from '../../../main/peer/replica-host/runtime/status.ts';
 import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';

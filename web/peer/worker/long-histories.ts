@@ -1,6 +1,6 @@
 /** Holds the catch-up of a very long history back until the user has agreed to it. The newest messages are shown meanwhile. */
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
-import type { SettingsStore } from '../../../main/groups/settings-store.ts';
+import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { files } from '../platform/files.ts';

@@ -1,5 +1,5 @@
 /** Starts the worker, which is to the page what the main process is to the app's window. */
-import { NewerSettingsError } from '../../../main/groups/settings-file.ts';
+import { NewerSettingsError } from '../../../main/groups/settings/settings-file.ts';
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import { migrate } from '../../../main/peer/storage/migrations/index.ts';
 import { LAST_SCREEN_FILE } from '../last-screen.ts';

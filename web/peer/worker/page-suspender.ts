@@ -1,6 +1,6 @@
 /** Suspends the peers of a hidden page, as the app does before the computer sleeps. A suspended page has no socket and no timer. */
 import type { GroupSession } from '../../../main/groups/session/group-session.ts';
-import type { SuspendablePeers } from '../../../main/groups/suspendable-peer.ts';
+import type { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
 
 /**
  * How long a hidden page keeps its connections, so that a brief switch to another app does not drop them. Also the interval at which

@@ -1,7 +1,7 @@
 /** Gives each group's peer the page's push subscription with the user's choices for that group, and reports removals. */
 import type { GroupListener } from '../../../main/groups/group-manager.ts';
 import type { GroupSession } from '../../../main/groups/session/group-session.ts';
-import type { SettingsStore } from '../../../main/groups/settings-store.ts';
+import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';

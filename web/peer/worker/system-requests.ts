@@ -5,7 +5,7 @@ import { isAnimated } from '../../../main/peer/files/first-frame.ts';
 import { viewableFile } from '../../../main/peer/files/viewable-file.ts';
 import { createDraftFiles } from '../../../main/groups/drafts/draft-files.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
-import type { SettingsStore } from '../../../main/groups/settings-store.ts';
+import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import type { WindowSession } from '../../../main/groups/window/window-session.ts';
 import { portableFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';

@@ -4,14 +4,14 @@
  */
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
-import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.ts';
-import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
-import type { TopicId } from '../../shared/model.ts';
-import { isDeepEqual } from '../util/deep-equal.ts';
-import type { Logger } from '../util/logger.ts';
-import { Alarm } from '../util/clock.ts';
+import type { DraftTarget, GroupRef, Settings } from '../../../shared/ipc/contract.ts';
+import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
+import type { TopicId } from '../../../shared/model.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import type { Logger } from '../../util/logger.ts';
+import { Alarm } from '../../util/clock.ts';
 import { DamageReports } from './damage-reports.ts';
-import { draftKey, movedToShownTopics, topicsWithEntry } from './drafts/draft-keys.ts';
+import { draftKey, movedToShownTopics, topicsWithEntry } from '../drafts/draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
 import type {
   Bookmark,

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { t } from '../../shared/i18n/texts.ts';
-import { until, valueOf } from '../peer/replica-host/testing/peers.ts';
-import { TestApp } from './devices/testing/apps.ts';
-import { answer, invitersAt, meet, writeTo } from './direct/testing/chats.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { until, valueOf } from '../../peer/replica-host/testing/peers.ts';
+import { TestApp } from '../devices/testing/apps.ts';
+import { answer, invitersAt, meet, writeTo } from '../direct/testing/chats.ts';
 
 /** Quits the app, cuts the file off, and starts the app again. Resolves with what is left of the file. */
 async function restartWithTruncated(app: TestApp, name: string): Promise<string> {

@@ -5,11 +5,11 @@
  */
 import * as v from 'valibot';
 import { files } from '#platform/files';
-import type { Settings } from '../../shared/ipc/contract.ts';
-import { draftTarget } from '../../shared/ipc/schemas.ts';
-import type { PeerError } from '../../shared/model.ts';
-import type { Logger } from '../util/logger.ts';
-import { readStateFile, setAsidePaths, type StateFile } from '../util/state-file.ts';
+import type { Settings } from '../../../shared/ipc/contract.ts';
+import { draftTarget } from '../../../shared/ipc/schemas.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import type { Logger } from '../../util/logger.ts';
+import { readStateFile, setAsidePaths, type StateFile } from '../../util/state-file.ts';
 import {
   bookmarkSchema,
   earlySchema,

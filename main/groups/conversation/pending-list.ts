@@ -1,7 +1,7 @@
 /** The messages of a conversation that have no row yet: the pending and detached ones, and final ones until the projection has them. */
-import type { MessageId, PendingMessage, Seq } from '../../shared/model.ts';
-import { type FoldedPending, foldPending } from '../../shared/view/changes.ts';
-import { orderPending, type PendingOrder } from '../../shared/view/pending-order.ts';
+import type { MessageId, PendingMessage, Seq } from '../../../shared/model.ts';
+import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
+import { orderPending, type PendingOrder } from '../../../shared/view/pending-order.ts';
 
 /** The messages in the order in which they are shown, and their rows. */
 interface OrderedPending extends FoldedPending {

@@ -3,9 +3,9 @@
  * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES_IN_CODE}.
  */
 import * as v from 'valibot';
-import type { Inferred } from '../../shared/inferred.ts';
-import { TURNED_AWAY_STATES } from '../../shared/invites/turned-away.ts';
-import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
+import type { Inferred } from '../../../shared/inferred.ts';
+import { TURNED_AWAY_STATES } from '../../../shared/invites/turned-away.ts';
+import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import {
   draftTarget,
   notificationLevel,
@@ -14,7 +14,7 @@ import {
   message,
   settings,
   topic,
-} from '../../shared/ipc/schemas.ts';
+} from '../../../shared/ipc/schemas.ts';
 
 /** The keys of the file and of its groups that have another name in the code. */
 const NAMES_IN_CODE = {

@@ -1,10 +1,10 @@
 /** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. */
-import { hasMailRecipients } from '../../shared/mailbox/availability.ts';
-import { isActiveMember, type PeerStatus, type PendingMessage } from '../../shared/model.ts';
-import type { Row } from '../../shared/view/row.ts';
-import { foldPending } from '../../shared/view/changes.ts';
-import type { OpenGroup } from './open-group/open-group.ts';
-import type { GroupSettings, LastKnownMember } from './settings-schema.ts';
+import { hasMailRecipients } from '../../../shared/mailbox/availability.ts';
+import { isActiveMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
+import type { Row } from '../../../shared/view/row.ts';
+import { foldPending } from '../../../shared/view/changes.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
+import type { GroupSettings, LastKnownMember } from '../settings/settings-schema.ts';
 
 /** Counts of one group's unreplicated messages and files. */
 export interface UnreplicatedCounts {

@@ -1,10 +1,10 @@
 /** Exactly the messages that no other peer has are counted for the quit warning. */
 import { expect, test } from 'vitest';
-import type { PeerView, PendingMessage } from '../../shared/model.ts';
-import { keyOf } from '../../shared/protocol/testing/entries.ts';
-import type { Row } from '../../shared/view/row.ts';
+import type { PeerView, PendingMessage } from '../../../shared/model.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Row } from '../../../shared/view/row.ts';
 import { countUnreplicated, type ReplicationState } from './unreplicated.ts';
-import { statusAt } from './testing/fake-peer.ts';
+import { statusAt } from '../testing/fake-peer.ts';
 
 const self = keyOf(7);
 const ben = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };

@@ -1,7 +1,7 @@
 /** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
-import { partnerOf } from '../../shared/direct.ts';
-import { groupEndingText } from '../../shared/i18n/endings.ts';
-import { t } from '../../shared/i18n/texts.ts';
+import { partnerOf } from '../../../shared/direct.ts';
+import { groupEndingText } from '../../../shared/i18n/endings.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import {
   type ChatColours,
   type FormError,
@@ -11,14 +11,14 @@ import {
   isStuck,
   needsInvitation,
   type NewestMessage,
-} from '../../shared/ipc/contract.ts';
-import { isActiveMember, type MemberDevice, type PeerStatus } from '../../shared/model.ts';
-import { isMutedForNow } from '../../shared/mute.ts';
-import { personsOf, personKeyOf } from '../../shared/persons.ts';
-import type { MessageSummary } from './reading/incoming-messages.ts';
-import type { Conversation } from './conversation.ts';
-import type { JoinRoute } from './opening/join-route.ts';
-import type { GroupSettings } from './settings-schema.ts';
+} from '../../../shared/ipc/contract.ts';
+import { isActiveMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
+import { isMutedForNow } from '../../../shared/mute.ts';
+import { personsOf, personKeyOf } from '../../../shared/persons.ts';
+import type { MessageSummary } from '../reading/incoming-messages.ts';
+import type { Conversation } from '../conversation/conversation.ts';
+import type { JoinRoute } from '../opening/join-route.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
 
 /** Most names in a title; further members are only counted. */
 const NAMED_MAX = 3;

@@ -1,5 +1,5 @@
 /** The warnings about the app's damaged files, until the user dismisses them. Some are reported before any window exists. */
-import type { PeerError } from '../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 
 export class DamageReports {
   #warnings: readonly PeerError[] = [];
