@@ -4,37 +4,31 @@
  */
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
-import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import type { DeliveryReport } from '../../../shared/mailbox/machine.ts';
 import {
   BACKLOG_MS,
   type MailboxStatus,
   type MailDelivery,
   type RelayProbe,
-  type RelayStatus,
 } from '../../../shared/mailbox/status.ts';
-import {
-  isCurrentMember,
-  type MessageId,
-  type PeerError,
-  type PeerKey,
-} from '../../../shared/model.ts';
+import type { MessageId, PeerError, PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import { encodeCheckpointRecord, encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { CHECKPOINT, MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
+import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { uncommittedInReplica } from '../replica-host/history.ts';
-import { votersIn } from '../replica-host/runtime/status.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import { MailTopology } from './mail-topology.ts';
 import type { MailServiceDeps } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
+import { mailboxStatusOf } from './mailbox-status.ts';
 import type { OpenRinging } from './ringing.ts';
 import { ServerCommands } from './server-commands.ts';
+import { VoterCheckpoints } from './voter-checkpoints.ts';
 
 /** How long a peer that quits waits for its last posts. */
 const FLUSH_MS = 2_000;
@@ -47,6 +41,7 @@ export class Mailbox {
   readonly servers: ServerCommands;
   readonly #deps: MailboxDeps;
   readonly #topology: MailTopology;
+  readonly #checkpoints: VoterCheckpoints;
   #state: MailStore | null = null;
   #service: MailService | null = null;
   #switching: Promise<void> = Promise.resolve();
@@ -58,14 +53,13 @@ export class Mailbox {
   #hasWithdrawn = false;
   #hasAskedForRefill = false;
   #isClosed = false;
-  /** The keys that have been voters, for the CHECKPOINT records. */
-  readonly #voters = new Set<PeerKey>();
   #status: MailboxStatus | null = null;
   #reported = { status: 'null', deliveries: '[]' };
 
   constructor(deps: MailboxDeps) {
     this.#deps = deps;
     this.#topology = new MailTopology(deps);
+    this.#checkpoints = new VoterCheckpoints(deps);
     this.servers = new ServerCommands(deps, this.#topology);
   }
 
@@ -153,20 +147,6 @@ export class Mailbox {
     return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
   }
 
-  /** Whether some member's browser peer can't send push notifications, according to its HELLO or else its newest letter. */
-  get #phonesNeedComputer(): boolean {
-    const { online, status } = this.#deps;
-    return status
-      .current()
-      .members.filter(isCurrentMember)
-      .some(({ features = 0, key, learner }) => {
-        if (learner !== true) return false;
-        if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);
-        const known = this.#state?.data.members[key];
-        return known !== undefined && known.letterAt > 0 && known.push?.canRing !== true;
-      });
-  }
-
   /** Called when the user's read mark has advanced. The next receipt reports it. */
   trackReadMark(): void {
     this.#service?.trackReadMark();
@@ -243,7 +223,7 @@ export class Mailbox {
     const deliveries = this.#state?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
     for (const entry of committed) {
-      if (entry.kind === 'voters') this.#checkpointNewVoters(entry);
+      if (entry.kind === 'voters') this.#checkpoints.onVoterSet(entry, this.isOn);
       else if (entry.author === this.#deps.group.self) deliveries?.committed(entry);
     }
     if (status !== null) this.#state?.trackQuorum(status.established);
@@ -260,18 +240,6 @@ export class Mailbox {
     if (this.#state === null || this.#hasAskedForRefill) return;
     this.#hasAskedForRefill = true;
     this.#state.requireReceipt('refill');
-  }
-
-  /**
-   * A reader of mail trusts only the checkpoints of voters that it knows. So the leader writes a CHECKPOINT record for each voter set
-   * that adds a voter.
-   */
-  #checkpointNewVoters(entry: Entry): void {
-    const { group, outbox } = this.#deps;
-    const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
-    for (const { key } of fresh) this.#voters.add(key);
-    if (fresh.length > 0 && entry.author === group.self && this.isOn)
-      void outbox.trySendAutomatic(CHECKPOINT, encodeCheckpointRecord(entry));
   }
 
   async close(): Promise<void> {
@@ -296,12 +264,12 @@ export class Mailbox {
   }
 
   async #loadState(): Promise<MailStore | null> {
-    const { core, folder, group, logger } = this.#deps;
+    const { folder, group, logger } = this.#deps;
     const { id } = group;
     if (this.#state !== null || id === null) return this.#state;
     const { MailStore } = await import('./mail-store.ts');
     const state = await MailStore.load(folder, id, logger);
-    for (const [key, { bound }] of core.known) if (bound) this.#voters.add(key);
+    this.#checkpoints.trackStoredVoters();
     if (this.#state === null && state.damage !== null) this.#recover(state, state.damage);
     this.#state ??= state;
     return this.#state;
@@ -422,49 +390,9 @@ export class Mailbox {
   }
 
   #currentStatus(unposted: number): MailboxStatus | null {
-    const [data, service] = [this.#state?.data, this.#service];
-    if (data === undefined || !(this.isOn || this.#shouldRun)) return null;
-    const { joining, withoutQuorumSince } = data;
-    const urls = this.isOn ? this.#topology.relays : (joining?.relays ?? []);
-    const markReplaced = (relay: RelayStatus): RelayStatus =>
-      urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
-    const [blobs, choice] = [service?.blobs.status, this.#topology.fileServerChoice];
-    const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
-    const relays = this.#takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [];
-    const mayAnswer = relays.some(({ state }) => state === 'connecting' || state === 'ok');
-    return {
-      state: !this.#takesPart ? 'opted-out' : this.isOn ? 'on' : 'joining',
-      relays,
-      unreachable: this.#topology.unreachable,
-      ...blobs,
-      unposted: this.#takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
-      ...(choice !== null && { fileServers: choice.servers }),
-      ...(this.#mayLackExpiredMail && { mayLackExpiredMail: true }),
-      ...(this.#isFetching && mayAnswer && { isFetching: true }),
-      ...(this.#phonesNeedComputer && { phonesNeedComputer: true }),
-      ...(withoutQuorumSince !== null && { withoutQuorumSince }),
-      ...this.#joinStatus(),
-    };
-  }
-
-  get #mayLackExpiredMail(): boolean {
-    return (
-      this.#service?.joiner?.hasMissedWelcome === true ||
-      this.#state?.machine.mayLackExpiredMail(this.#topology.absent, wallNow()) === true
-    );
-  }
-
-  #joinStatus(): Partial<MailboxStatus> {
-    const [joining, joiner] = [this.#state?.data.joining, this.#service?.joiner];
-    const preview = joiner?.preview;
-    const otherGreetings = joiner?.otherGreetings ?? [];
-    return {
-      ...(!this.isOn && joining?.isRefused === true && { isRequestRefused: true }),
-      ...(!this.isOn && joining?.notified && { notified: joining.notified }),
-      ...(joiner?.isUnanswered === true && { isUnanswered: true }),
-      ...(otherGreetings.length > 0 && { otherGreetings }),
-      ...(preview && { teaser: preview }),
-      ...(!this.isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
-    };
+    if (this.#state === null || !(this.isOn || this.#shouldRun)) return null;
+    const parts = { ...this.#deps, topology: this.#topology, service: this.#service };
+    const flags = { isOn: this.isOn, takesPart: this.#takesPart, isFetching: this.#isFetching };
+    return mailboxStatusOf({ ...parts, ...flags, state: this.#state, unposted });
   }
 }

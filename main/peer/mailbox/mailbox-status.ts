@@ -1,0 +1,71 @@
+/** Builds the mailbox's part of a peer's status. */
+import { FEATURE, hasFeature } from '../../../shared/features.ts';
+import type { MailboxStatus, RelayStatus } from '../../../shared/mailbox/status.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { GroupParts } from '../replica-host/group-parts.ts';
+import type { MailService } from './mail-service.ts';
+import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
+
+interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
+  readonly state: MailStore;
+  readonly topology: MailTopology;
+  readonly service: MailService | null;
+  readonly isOn: boolean;
+  readonly takesPart: boolean;
+  readonly isFetching: boolean;
+  readonly unposted: number;
+}
+
+export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
+  const { isFetching, isOn, service, state, takesPart, topology, unposted } = sources;
+  const { joining, withoutQuorumSince } = state.data;
+  const urls = isOn ? topology.relays : (joining?.relays ?? []);
+  const markReplaced = (relay: RelayStatus): RelayStatus =>
+    urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
+  const [blobs, choice] = [service?.blobs.status, topology.fileServerChoice];
+  const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
+  const relays = takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [];
+  const mayAnswer = relays.some((relay) => relay.state === 'connecting' || relay.state === 'ok');
+  const mayLackExpiredMail =
+    service?.joiner?.hasMissedWelcome === true ||
+    state.machine.mayLackExpiredMail(topology.absent, wallNow());
+  return {
+    state: !takesPart ? 'opted-out' : isOn ? 'on' : 'joining',
+    relays,
+    unreachable: topology.unreachable,
+    ...blobs,
+    unposted: takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
+    ...(choice !== null && { fileServers: choice.servers }),
+    ...(mayLackExpiredMail && { mayLackExpiredMail }),
+    ...(isFetching && mayAnswer && { isFetching: true }),
+    ...(phonesNeedComputer(sources) && { phonesNeedComputer: true }),
+    ...(withoutQuorumSince !== null && { withoutQuorumSince }),
+    ...joinStatusOf(sources),
+  };
+}
+
+/** Whether some member's browser peer can't send push notifications, according to its HELLO or else its newest letter. */
+function phonesNeedComputer({ online, state, status }: StatusSources): boolean {
+  const members = status.current().members.filter(isCurrentMember);
+  return members.some(({ features = 0, key, learner }) => {
+    if (learner !== true) return false;
+    if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);
+    const { letterAt = 0, push } = state.data.members[key] ?? {};
+    return letterAt > 0 && push?.canRing !== true;
+  });
+}
+
+function joinStatusOf({ isOn, service, state }: StatusSources): Partial<MailboxStatus> {
+  const { joining } = state.data;
+  const { isUnanswered, otherGreetings = [], preview } = service?.joiner ?? {};
+  return {
+    ...(!isOn && joining?.isRefused === true && { isRequestRefused: true }),
+    ...(!isOn && joining?.notified && { notified: joining.notified }),
+    ...(isUnanswered === true && { isUnanswered: true }),
+    ...(otherGreetings.length > 0 && { otherGreetings }),
+    ...(preview && { teaser: preview }),
+    ...(!isOn && { isRequestPosted: (joining?.requestedAt ?? 0) > 0 }),
+  };
+}

@@ -1,0 +1,29 @@
+/** A reader of mail trusts only the checkpoints of voters that it knows. So the leader writes a CHECKPOINT record for each voter set that adds one. */
+import type { PeerKey } from '../../../shared/model.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { encodeCheckpointRecord } from '../../../shared/record/mailbox.ts';
+import { CHECKPOINT } from '../../../shared/record/record-types.ts';
+import type { GroupParts } from '../replica-host/group-parts.ts';
+import { votersIn } from '../replica-host/runtime/status.ts';
+
+export class VoterCheckpoints {
+  readonly #deps: Pick<GroupParts, 'core' | 'group' | 'outbox'>;
+  /** The keys that have been voters. */
+  readonly #voters = new Set<PeerKey>();
+
+  constructor(deps: Pick<GroupParts, 'core' | 'group' | 'outbox'>) {
+    this.#deps = deps;
+  }
+
+  trackStoredVoters(): void {
+    for (const [key, { bound }] of this.#deps.core.known) if (bound) this.#voters.add(key);
+  }
+
+  onVoterSet(entry: Entry, isMailboxOn: boolean): void {
+    const { group, outbox } = this.#deps;
+    const fresh = votersIn(entry).filter(({ key }) => key !== group.self && !this.#voters.has(key));
+    for (const { key } of fresh) this.#voters.add(key);
+    if (fresh.length > 0 && entry.author === group.self && isMailboxOn)
+      void outbox.trySendAutomatic(CHECKPOINT, encodeCheckpointRecord(entry));
+  }
+}
