@@ -123,7 +123,7 @@ export class Roster {
     else this.#devices.set(who, { person, from, until: Infinity });
   }
 
-  /** Announcing a name cancels a device's departure, as in `GroupProfile`. */
+  /** Announcing a name cancels a device's departure, as in `GroupProfile`. Unlike there, pending records don't count, and a repeated departure does. */
   #applyDeparture(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isDepartureOrReturn =
