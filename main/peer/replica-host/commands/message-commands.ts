@@ -1,6 +1,7 @@
 /**
  * The user's message commands. Each validates its input and encodes a record: text, file, list, edit, link preview,
- * reaction, deletion or hiding.
+ * reaction, deletion or hiding. An edit, a deletion or a link preview is written without a check of the message's author,
+ * since every peer ignores one from another person. The JSON and terminal interfaces check, in order to report an error.
  */
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../../shared/features.ts';
