@@ -494,7 +494,7 @@ export interface FileState {
   readonly holders: readonly PeerKey[];
   /** The browsers known to have had the complete file. They don't count as `holders`, since their storage can vanish. */
   readonly browsers?: readonly PeerKey[];
-  /** The local user sent the file, no other person has received all of it yet, and no upload has left it on a file server. */
+  /** The local user sent the file, and only their own devices have it: no other person has all of it, and no file server. */
   readonly isUndelivered: boolean;
   /** How often the file was found corrupt and repaired since the group was opened. */
   readonly repairs: number;

@@ -83,7 +83,7 @@ export class UserState implements GroupListener {
    */
   async announceAndLeave(session: GroupSession): Promise<void> {
     const isDirect = session.status?.direct !== undefined;
-    const toDevices = this.devices.linked?.announceLeaving(session.ref);
+    const toDevices = this.devices.loaded?.announceLeaving(session.ref);
     const toPartner = isDirect
       ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(session))
       : undefined;
@@ -130,7 +130,7 @@ export class UserState implements GroupListener {
   onGroupsChanged(): void {
     this.devices.scheduleReconcile();
     for (const { loaded } of [this.#direct, this.#recovery])
-      if (loaded?.isWaiting) loaded.reconcile();
+      if (loaded?.needsReconcile) loaded.reconcile();
   }
 
   /** Removes the card of a group that has refused a device link. */
@@ -139,17 +139,17 @@ export class UserState implements GroupListener {
     const link = failure?.deviceLink ?? null;
     if (failure === null || link === null) return;
     void this.#manager.drop(session);
-    this.devices.linked?.linking.onOpenFailed(link, failure.error);
+    this.devices.loaded?.linking.onOpenFailed(link, failure.error);
     void this.#recovery.tryLoad(this.#logger).then((recovery) => recovery?.onOpenFailed(link));
   }
 
   onRemoved(ref: GroupRef): void {
-    this.devices.linked?.forget(ref);
+    this.devices.loaded?.forget(ref);
     for (const { loaded } of [this.#direct, this.#recovery]) loaded?.reconcile();
   }
 
   beforeShutdown(): Promise<void> | undefined {
-    return this.devices.linked?.close();
+    return this.devices.loaded?.close();
   }
 }
 

@@ -132,7 +132,7 @@ export class MailMachine {
     return relaysInUse(this.#state, this.#group);
   }
 
-  #known(device: MailPeer): Correspondent {
+  #correspondent(device: MailPeer): Correspondent {
     return correspondentOfDevice(this.#state, this.#group, device);
   }
 
@@ -144,16 +144,17 @@ export class MailMachine {
     if (device === undefined) return;
     this.#deposits.served(relay, id, createdAt, now);
     if (device.member.key === this.#group.self) this.onStored(createdAt);
-    else if (tag === null) this.#known(device).isIn = true;
+    else if (tag === null) this.#correspondent(device).isIn = true;
     else this.#trackRequest(device, relay, createdAt, now);
   }
 
   /** Records a join request. Until a device has joined, it posts no other events. */
   #trackRequest(device: MailPeer, relay: string, createdAt: number, { wall }: Now): void {
-    const known = this.#known(device);
-    if (createdAt === known.askedAt) known.askedOn = [...new Set([...known.askedOn, relay])];
-    if (known.isIn || createdAt <= known.askedAt) return;
-    Object.assign(known, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
+    const correspondent = this.#correspondent(device);
+    if (createdAt === correspondent.askedAt)
+      correspondent.askedOn = [...new Set([...correspondent.askedOn, relay])];
+    if (correspondent.isIn || createdAt <= correspondent.askedAt) return;
+    Object.assign(correspondent, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
     const recipient = recipientOf(device.member.key);
     for (const one of this.#state.deposits) {
       if (one.isWelcome && one.to.includes(recipient) && one.createdAt < wall - WELCOME_LOST_MS)
@@ -202,19 +203,21 @@ export class MailMachine {
     const { push, receipt, recipients, sender, sentAt } = letter;
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
-    const known = correspondentOf(state, sender.key, seen);
+    const correspondent = correspondentOf(state, sender.key, seen);
     const current = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
-    known.knows = [...new Set([...known.knows.filter((one) => current.has(one)), ...recipients])];
-    if (sentAt <= known.letterAt && known.letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
-    Object.assign(known, { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true });
-    known.push =
+    const { knows, letterAt } = correspondent;
+    correspondent.knows = [...new Set([...knows.filter((one) => current.has(one)), ...recipients])];
+    if (sentAt <= letterAt && letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
+    const update = { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true };
+    Object.assign(correspondent, update);
+    correspondent.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
     // Another returning device's bare request for a refill is no answer.
     const isAnswer = !wantsRefill || recordsIn(letter).length > 0;
     if (isAnswer && sentAt > state.returnedAt) state.returnedAt = 0;
-    if (wantsRefill) known.refillAt = now.wall;
+    if (wantsRefill) correspondent.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
-    known.missedUpTo = Math.max(known.missedUpTo, missedUpTo);
+    correspondent.missedUpTo = Math.max(correspondent.missedUpTo, missedUpTo);
     const own = heads.find(({ author }) => author === this.#group.self);
     this.deliveries.received(sender.key, commit, own ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
@@ -249,8 +252,9 @@ export class MailMachine {
     this.#deposits.opened(events, contents);
     if (letter.welcome === null) return;
     for (const device of this.#group.devices) {
-      const known = contents.to.includes(recipientOf(device.member.key)) && this.#known(device);
-      if (known && !known.isIn) known.seen = letter.receipt.commit;
+      const correspondent =
+        contents.to.includes(recipientOf(device.member.key)) && this.#correspondent(device);
+      if (correspondent && !correspondent.isIn) correspondent.seen = letter.receipt.commit;
     }
   }
 
@@ -274,9 +278,10 @@ export class MailMachine {
 
   /** A connected device has reported its commit index. */
   onHeartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
-    const known = correspondentOf(this.#state, key, commit);
-    const seen = Math.max(known.seen, commit);
-    Object.assign(known, { commit, seen, heardAt: wall, isIn: known.isIn || commit > 0 });
+    const correspondent = correspondentOf(this.#state, key, commit);
+    const seen = Math.max(correspondent.seen, commit);
+    const isIn = correspondent.isIn || commit > 0;
+    Object.assign(correspondent, { commit, seen, heardAt: wall, isIn });
   }
 
   /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
@@ -318,7 +323,7 @@ export class MailMachine {
   /** Whether this device has all that the unexpired receipts acknowledge, one of which is from a device that asks for nothing. */
   #hasCaughtUp({ committed, now, pending }: Situation): boolean {
     const receipts = this.#group.absent
-      .map((device) => this.#known(device))
+      .map((device) => this.#correspondent(device))
       .filter(({ letterAt }) => now.wall - letterAt < RETENTION_MS);
     const held = new Set([...committed, ...pending.map(({ id }) => id)]);
     return (
@@ -344,7 +349,7 @@ export class MailMachine {
     const group = this.#group;
     const absent = group.devices.filter(({ member }) => member.key !== group.self);
     const lacked = subscriptionsOf(this.#state, group).filter((one) =>
-      absent.some((device) => lacksSubscription(this.#known(device), one)),
+      absent.some((device) => lacksSubscription(this.#correspondent(device), one)),
     );
     if (lacked.length === 0) return { fresh: [], repair: [] };
     const needs = new Needs(this.#state, { ...group, absent }, wall);
@@ -376,7 +381,7 @@ export class MailMachine {
       ...Object.values(this.#state.subscriptions).map(subscriptionIdOf),
       ...this.deliveries.undelivered(others.map(({ member }) => member.key)),
     ]);
-    const seen = Math.min(commit, ...others.map((one) => this.#known(one).seen));
+    const seen = Math.min(commit, ...others.map((one) => this.#correspondent(one).seen));
     const firstSeq = Math.max(seen + 1, commit - REFILL_ENTRIES_MAX);
     this.#deposits.prune((id) => kept.has(id) || detached.has(id), firstSeq, now.wall);
   }
@@ -387,7 +392,7 @@ export class MailMachine {
     if (state.clock > wall + 2 * CLOCK_ERROR_MS) {
       // This device's clock was far off, and so are the letter times that it has noted.
       Object.assign(state, { clock: 0, deposits: [] });
-      for (const known of Object.values(state.members)) known.missedUpTo = 0;
+      for (const correspondent of Object.values(state.members)) correspondent.missedUpTo = 0;
     }
     state.clock = Math.max(wall, state.clock + 1);
     if (!this.#isForAll(job)) return { sentAt: state.clock, wantsRefill: false };

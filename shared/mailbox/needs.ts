@@ -51,7 +51,7 @@ export type Need =
 interface Reader {
   readonly device: MailPeer;
   readonly relays: readonly string[];
-  readonly known: Correspondent;
+  readonly correspondent: Correspondent;
   readonly recipient: number;
   /** The deposits that were sealed for the device, including expired and lost ones. */
   readonly offered: ReadonlySet<Deposit>;
@@ -80,13 +80,13 @@ const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
  * Whether `reader` is known to have the mail keys of `sender`, and so to fetch its letters. Either the reader's log reaches the sender's
  * key record, or the reader has addressed a letter to the sender.
  */
-function knowsSender(reader: MailPeer, known: Correspondent, sender: MailPeer): boolean {
+function knowsSender(reader: MailPeer, correspondent: Correspondent, sender: MailPeer): boolean {
   // Until a device that was admitted by mail reports, it has only what its welcome holds.
-  const hasLog = reader.publishedBy === reader.member.key || known.commit > 0;
+  const hasLog = reader.publishedBy === reader.member.key || correspondent.commit > 0;
   return (
     sender.member.key === reader.member.key ||
-    (hasLog && (sender.seq ?? Infinity) <= known.seen) ||
-    known.knows.includes(recipientOf(sender.member.key))
+    (hasLog && (sender.seq ?? Infinity) <= correspondent.seen) ||
+    correspondent.knows.includes(recipientOf(sender.member.key))
   );
 }
 
@@ -130,16 +130,16 @@ export class Needs {
 
   #readerOf(device: MailPeer, relays: readonly string[], wall: number): Reader {
     const { key } = device.member;
-    const known = correspondentOfDevice(this.#state, this.#group, device);
+    const correspondent = correspondentOfDevice(this.#state, this.#group, device);
     const recipient = recipientOf(key);
     const offered = this.#state.deposits.filter(({ to }) => to.includes(recipient));
-    const isJoining = device.publishedBy !== key && !known.isIn;
-    const askedOn = isJoining && known.askedOn.length > 0 ? known.askedOn : relays;
+    const isJoining = device.publishedBy !== key && !correspondent.isIn;
+    const askedOn = isJoining && correspondent.askedOn.length > 0 ? correspondent.askedOn : relays;
     const live = offered.filter(
       (one) =>
         isOnRelay(one, wall) &&
         (isOnList(one, relays) || (one.isWelcome && isOnList(one, askedOn))) &&
-        one.sentAt > known.missedUpTo &&
+        one.sentAt > correspondent.missedUpTo &&
         (one.from === null
           ? one.isWelcome
           : one.from === this.#self || this.#senders.has(one.from)),
@@ -148,17 +148,17 @@ export class Needs {
       live.some((one) => one.isWelcome && isOnList(one, list));
     const lacksWelcome = isJoining && !hasWelcomeOn(askedOn);
     const fetchable = new Set(
-      lacksWelcome ? [] : this.#fromKnownSenders(device, known, live, wall),
+      lacksWelcome ? [] : this.#fromKnownSenders(device, correspondent, live, wall),
     );
     const served = new Set(
       live.filter((one) => fetchable.has(one) || one.isWelcome || one.from === this.#self),
     );
-    const isAwaited = known.heardAt > 0 && wall - known.heardAt < REPOST_WINDOW_MS;
+    const isAwaited = correspondent.heardAt > 0 && wall - correspondent.heardAt < REPOST_WINDOW_MS;
     const isRecent = isAwaited || wall - device.publishedAt < REPOST_WINDOW_MS;
     return {
       device,
       relays,
-      known,
+      correspondent,
       recipient,
       offered: new Set(offered),
       fetchable,
@@ -173,14 +173,14 @@ export class Needs {
   /** A device fetches the letters of the senders that it knows, and those letters may introduce further senders. */
   #fromKnownSenders(
     device: MailPeer,
-    known: Correspondent,
+    correspondent: Correspondent,
     live: readonly Deposit[],
     wall: number,
   ): Deposit[] {
     // A device accepts a welcome from an unknown sender only while joining. If its request is old, it may have joined, and its first
     // letter expired unseen.
-    const isWaiting = !known.isIn && wall - known.askedAt < CLOCK_ERROR_MS;
-    let strangers = this.#group.devices.filter((one) => !knowsSender(device, known, one));
+    const isWaiting = !correspondent.isIn && wall - correspondent.askedAt < CLOCK_ERROR_MS;
+    let strangers = this.#group.devices.filter((one) => !knowsSender(device, correspondent, one));
     for (;;) {
       const unknown = new Set<number | null>(
         strangers.map(({ member }) => recipientOf(member.key)),
@@ -229,8 +229,8 @@ export class Needs {
     const indexes = new Map(pending.map(({ id }, index) => [id, index]));
     const indexOf = (id: MessageId): number =>
       indexes.get(id) ?? (committed.has(id) ? -1 : Infinity);
-    const held = this.#readers.map(({ known }) => {
-      const ranges = known.heads.map(
+    const held = this.#readers.map(({ correspondent }) => {
+      const ranges = correspondent.heads.map(
         ({ author, first, last }) =>
           [author, { from: first === null ? -1 : indexOf(first), to: indexOf(last) }] as const,
       );
@@ -247,7 +247,9 @@ export class Needs {
 
   ofSubscription(subscription: SignedSubscription): Need {
     const id = subscriptionIdOf(subscription);
-    const lacking = this.#readers.filter(({ known }) => lacksSubscription(known, subscription));
+    const lacking = this.#readers.filter((one) =>
+      lacksSubscription(one.correspondent, subscription),
+    );
     return this.#needOf(lacking, this.#byId.get(id) ?? [], false);
   }
 
@@ -256,7 +258,7 @@ export class Needs {
     return Math.min(this.#group.commit + 1, ...this.#readers.map((one) => this.#firstSeqOf(one)));
   }
 
-  #firstSeqOf({ known: { refillAt, seen } }: Reader): Seq {
+  #firstSeqOf({ correspondent: { refillAt, seen } }: Reader): Seq {
     const { commit } = this.#group;
     const isRefilled = refillAt > 0 && commit - seen <= REFILL_ENTRIES_MAX;
     return isRefilled ? seen + 1 : Math.max(seen, commit - WINDOW_ENTRIES) + 1;
@@ -292,7 +294,7 @@ export class Needs {
   /** Whether an absent device lacks this record of the user, and the record is not on enough relays yet. */
   isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
     const lacking = this.#readers.filter(
-      ({ known, recipient }) => (seq ?? Infinity) > known.seen && !deliveredTo.includes(recipient),
+      (one) => (seq ?? Infinity) > one.correspondent.seen && !deliveredTo.includes(one.recipient),
     );
     if (lacking.length === 0) return false;
     const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));

@@ -27,15 +27,15 @@ export function relayListsOf(
 ): readonly RelayList[] {
   if (group.replaced.length === 0) return [group.relays];
   const { key } = device.member;
-  const known = state.members[key];
-  if (device.publishedBy !== key && known?.isIn !== true)
+  const correspondent = state.members[key];
+  if (device.publishedBy !== key && correspondent?.isIn !== true)
     return listsOfLink(group, group.invitedAt(key));
   return listsAfter(
     group,
     ({ author, ids, seq }) =>
       author === key ||
-      (seq !== null && seq <= (known?.seen ?? device.seq ?? 0)) ||
-      known?.heads.some(({ first, last }) => first === null && ids.includes(last)) === true,
+      (seq !== null && seq <= (correspondent?.seen ?? device.seq ?? 0)) ||
+      correspondent?.heads.some(({ first, last }) => first === null && ids.includes(last)) === true,
   );
 }
 

@@ -169,21 +169,22 @@ export function sendSubmit(s: ReplicaState, to: PeerId, message: Message): void 
 export function broadcastPosition(
   s: ReplicaState,
   run: ProvisionalRun,
-  n: number,
+  provisionalSeq: number,
   message: Message,
 ): boolean {
   const out = s.out as OutputBuffer;
   out.tentativeBytes += message.body.length;
   if (out.tentativeBytes > s.config.windowBytes) return false;
   const { tentative } = out;
-  const goesOn = tentative?.run === run && tentative.from + tentative.messages.length === n;
+  const goesOn =
+    tentative?.run === run && tentative.from + tentative.messages.length === provisionalSeq;
   const small = goesOn && tentative.messages.length < 64 && message.body.length <= 1_024;
   if (small) {
     // The last broadcast queued the same object for every peer, so one push reaches all of them.
     (tentative.messages as Message[]).push(message);
     return true;
   }
-  out.tentative = { kind: 'tentative', run, from: n, messages: [message] };
+  out.tentative = { kind: 'tentative', run, from: provisionalSeq, messages: [message] };
   broadcast(s, out.tentative);
   return true;
 }

@@ -70,7 +70,7 @@ import type { PeerState } from './peers.ts';
 import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
 import { isGroupActivity, isGroupIdle, trackGroupActivity } from './election/idle.ts';
 import type { Disconnect, Input, Inspection, ConnectedPeer, Ready, ReplicaStart } from './ready.ts';
-import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/sequencer.ts';
+import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/leader.ts';
 import {
   nextElectionTimer,
   trackEpochRaise,

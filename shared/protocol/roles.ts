@@ -12,7 +12,7 @@ export interface FollowerProgress {
   /** Match index: everything up to here is durable on the follower and equal to the leader's log (S1). */
   matched: Seq;
   /** Known to match on the follower, though perhaps not durable yet; the send window starts here. */
-  known: Seq;
+  reportedSeq: Seq;
   /** Commit index last sent to the follower. */
   commitIndexSent: Seq;
   /** In-flight frames, oldest first, with the last seq and the size of each. */

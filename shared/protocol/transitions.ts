@@ -5,7 +5,7 @@
  * heartbeats.
  */
 import { assert } from '../assert.ts';
-import { appendOwn } from './replication/append.ts';
+import { appendAsLeader } from './replication/append.ts';
 import {
   resetRequestTimers,
   resetEvictionTimers,
@@ -27,7 +27,7 @@ import {
   clearElectionDelay,
 } from './election/candidacy.ts';
 import { type ReplicaState, entryId, wallNow } from './state.ts';
-import { orderOwn } from './replication/order-messages.ts';
+import { orderHeld } from './replication/order-messages.ts';
 import { forgetOrder, resubmit } from './replication/submission.ts';
 import { type Epoch, type PeerId, compareEpochs } from './types.ts';
 
@@ -132,7 +132,7 @@ export function becomeLeading(s: ReplicaState, epoch: Epoch): void {
   changeRole(s, role);
   for (const peer of s.peers.values()) if (peer.hasConnection) startProgress(s, role, peer.id);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'established', epoch } });
-  appendOwn(s, role, {
+  appendAsLeader(s, role, {
     kind: 'leader',
     id: entryId(s),
     author: s.self.key,
@@ -140,7 +140,7 @@ export function becomeLeading(s: ReplicaState, epoch: Epoch): void {
     sentAt: wallNow(s),
     body: new Uint8Array(0),
   });
-  orderOwn(s);
+  orderHeld(s);
 }
 
 /** Starts replicating to a peer, from the end of the log until the peer reports its position. */
@@ -148,7 +148,7 @@ export function startProgress(s: ReplicaState, role: Leading, peer: PeerId): voi
   role.progress.set(peer, {
     next: s.log.last.seq + 1,
     matched: 0,
-    known: 0,
+    reportedSeq: 0,
     commitIndexSent: -1,
     inflight: [],
     inflightBytes: 0,
@@ -168,7 +168,7 @@ export function becomeLeadingProvisionally(s: ReplicaState, resumable: Leading |
   };
   changeRole(s, role);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'provisional', run: role.run } });
-  orderOwn(s);
+  orderHeld(s);
 }
 
 /** Resumes an epoch after a brief loss of the quorum, during which nothing higher was promised. */
@@ -182,7 +182,7 @@ export function resumeLeading(s: ReplicaState, role: Leading): void {
   afterWrites(s, { kind: 'own-stored', epoch: role.epoch, seq: s.log.last.seq });
   for (const peer of s.peers.values()) if (peer.hasConnection) startProgress(s, role, peer.id);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'established', epoch: role.epoch } });
-  orderOwn(s);
+  orderHeld(s);
 }
 
 /**

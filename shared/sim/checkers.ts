@@ -63,7 +63,7 @@ export class Checkers {
   readonly #lastFinal = new Map<string, number>();
   /** The provisional positions, by run. */
   readonly #runs = new Map<string, ObservedRun>();
-  readonly #partings: SimDepartures;
+  readonly #departures: SimDepartures;
   /** Keys removed by a final message. */
   readonly #removed = new Set<PeerKey>();
   /** Lost data folders, by their owner's key. */
@@ -76,13 +76,13 @@ export class Checkers {
     group: {
       readonly chainHash: ChainHash;
       readonly groupHash: Uint8Array;
-      readonly partings: SimDepartures;
+      readonly departures: SimDepartures;
     },
   ) {
     this.#hosts = hosts;
     this.#chainHash = group.chainHash;
     this.#groupHash = group.groupHash;
-    this.#partings = group.partings;
+    this.#departures = group.departures;
   }
 
   /** Starts the history with the group's first voter set, which needs no votes. */
@@ -208,7 +208,7 @@ export class Checkers {
   }
 
   #trackRemoval(id: MessageId): void {
-    const removed = this.#partings.removedBy(id);
+    const removed = this.#departures.removedBy(id);
     if (removed !== null) this.#removed.add(removed);
   }
 

@@ -17,35 +17,35 @@ export class SimDepartures {
   readonly #said = new Map<MessageId, SimDeparture>();
 
   /** Registers the meaning of a message. */
-  track(id: MessageId, parting: SimDeparture): void {
-    this.#said.set(id, parting);
+  track(id: MessageId, departure: SimDeparture): void {
+    this.#said.set(id, departure);
   }
 
   /** The key that this message removes, if any. */
   removedBy(id: MessageId): PeerKey | null {
-    const parting = this.#said.get(id);
-    return parting?.kind === 'removal' ? parting.who : null;
+    const departure = this.#said.get(id);
+    return departure?.kind === 'removal' ? departure.who : null;
   }
 
   /** Loads the departures on a starting process's disk. */
   onStart(host: Host): void {
     const stored = [...this.#said].filter(([id]) => host.disk.holds(id));
-    host.partings = stored.map(([, parting]) => parting);
+    host.departures = stored.map(([, departure]) => departure);
   }
 
   /** Applies the departures among these messages; true if any is new to the host. */
   hear(host: Host, messages: readonly Pick<Message, 'id'>[]): boolean {
     if (this.#said.size === 0) return false;
     const news = messages.flatMap(({ id }) => this.#said.get(id) ?? []);
-    const unheard = news.filter((parting) => !host.partings.includes(parting));
+    const unheard = news.filter((departure) => !host.departures.includes(departure));
     if (unheard.length === 0) return false;
-    host.partings = [...host.partings, ...unheard];
+    host.departures = [...host.departures, ...unheard];
     return true;
   }
 
   /** True if the departure of `who` is final. */
   isFinal(who: PeerKey, { finalIds }: Pick<Checkers, 'finalIds'>): boolean {
-    return [...this.#said].some(([id, parting]) => parting.who === who && finalIds.has(id));
+    return [...this.#said].some(([id, departure]) => departure.who === who && finalIds.has(id));
   }
 
   /**
@@ -60,21 +60,21 @@ export class SimDepartures {
     const left = hosts.filter(
       ({ ownFolder, self }) => !departed.has((ownFolder?.self ?? self).key),
     );
-    const stands = ([id, parting]: (typeof said)[number]): boolean =>
+    const stands = ([id, departure]: (typeof said)[number]): boolean =>
       left.some(
-        ({ disk, ownFolder, partings, running }) =>
-          (ownFolder?.disk ?? disk).holds(id) || (running && partings.includes(parting)),
+        ({ disk, ownFolder, departures, running }) =>
+          (ownFolder?.disk ?? disk).holds(id) || (running && departures.includes(departure)),
       );
     return new Set([...departed, ...said.filter(stands).map(([, { who }]) => who)]);
   }
 }
 
 /** True if this host knows that an admin removed this key, and so refuses its connections. */
-export function isRemoved({ partings }: Host, key: PeerKey): boolean {
-  return partings.some(({ kind, who }) => kind === 'removal' && who === key);
+export function isRemoved({ departures }: Host, key: PeerKey): boolean {
+  return departures.some(({ kind, who }) => kind === 'removal' && who === key);
 }
 
 /** The keys that this host knows to have departed or been removed. */
-export function formerMembersAt({ partings }: Host): ReadonlySet<PeerKey> {
-  return new Set(partings.map(({ who }) => who));
+export function formerMembersAt({ departures }: Host): ReadonlySet<PeerKey> {
+  return new Set(departures.map(({ who }) => who));
 }

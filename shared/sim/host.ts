@@ -96,7 +96,7 @@ export class Host {
   seeds: readonly PeerId[] = [];
   wants: ReadonlySet<PeerId> = new Set();
   /** The departures and removals known to the process. */
-  partings: readonly SimDeparture[] = [];
+  departures: readonly SimDeparture[] = [];
   outlook = new ForkDetector(0);
   /** Outgoing directions of the connections that were reported to the process. */
   readonly links = new Map<PeerId, NetworkDirection>();

@@ -88,7 +88,7 @@ export abstract class SimCluster {
   readonly queue = new EventQueue<Actor>();
   readonly hosts: Host[] = [];
   readonly network: SimNetwork;
-  readonly partings = new SimDepartures();
+  readonly departures = new SimDepartures();
   readonly learners = new LearnerRecords();
   readonly checkers: Checkers;
   readonly chainHash: ChainHash;
@@ -304,8 +304,8 @@ export abstract class SimCluster {
       this.#testify(host, traceStart(host.self, { ...durable, log: host.disk.log }, readText));
     }
     this.network.hostUp(host);
-    this.partings.onStart(host);
-    if (host.partings.length > 0) this.#heed(host);
+    this.departures.onStart(host);
+    if (host.departures.length > 0) this.#heed(host);
     if (host.replica === null) return;
     this.#tellLearners(host);
     this.give(host, { kind: 'tick', wall: this.wall(host) });
@@ -370,13 +370,13 @@ export abstract class SimCluster {
   submit(
     host: Host,
     message: { readonly id: MessageId; readonly body: Uint8Array },
-    parting: SimDeparture | null = null,
+    departure: SimDeparture | null = null,
   ): void {
     if (host.state !== 'up') return;
     this.checkers.onSubmit(host, message);
     this.coverage.submitted++;
-    if (parting !== null) {
-      this.partings.track(message.id, parting);
+    if (departure !== null) {
+      this.departures.track(message.id, departure);
       this.hear(host, [message]);
     }
     this.give(host, { kind: 'submit', sentAt: this.wall(host), ...message });
@@ -392,7 +392,7 @@ export abstract class SimCluster {
 
   /** Scans messages for departures and removals before the core sees them. */
   hear(host: Host, messages: readonly Pick<Message, 'id'>[]): void {
-    if (this.partings.hear(host, messages)) this.#heed(host);
+    if (this.departures.hear(host, messages)) this.#heed(host);
   }
 
   /**

@@ -80,11 +80,11 @@ export class Simulation extends SimCluster {
   }
 
   /** Submits a message that announces a member's departure or removal. */
-  part(host: Host, parting: SimDeparture): void {
+  part(host: Host, departure: SimDeparture): void {
     if (host.state !== 'up') return;
     this.#messages += 1;
-    const body = encodeUtf8(`${parting.kind} ${this.#messages}`);
-    this.submit(host, { id: messageId(this.#messages), body }, parting);
+    const body = encodeUtf8(`${departure.kind} ${this.#messages}`);
+    this.submit(host, { id: messageId(this.#messages), body }, departure);
   }
 
   /** Submits a user's message: this text, or a unique generated payload. */

@@ -12,7 +12,7 @@ export interface OfferedParcel {
 }
 
 /** Facts about the browser and the site that only the page knows, and passes to the worker. */
-export interface PageFacts {
+export interface PageInfo {
   /** Changes with the code of the worker. */
   readonly build: string;
   /** The invite link in the page's address. */
@@ -61,7 +61,7 @@ export type WorkerCall =
 
 export type PageMessage =
   | PushTargetMessage
-  | { readonly kind: 'start'; readonly facts: PageFacts }
+  | { readonly kind: 'start'; readonly facts: PageInfo }
   | { readonly kind: 'question'; readonly id: number; readonly question: WorkerCall }
   | { readonly kind: 'webrtc'; readonly event: HostEvent }
   /** The page is on screen again, or the device has a network again. */

@@ -41,20 +41,20 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   /** Null until the multi-device code is loaded. */
-  get linked(): DeviceService | null {
+  get loaded(): DeviceService | null {
     return this.#service.loaded;
   }
 
   async #load(): Promise<DeviceService> {
-    const isNew = this.linked === null;
-    const linked = await this.#service.load();
+    const isNew = this.loaded === null;
+    const loaded = await this.#service.load();
     if (isNew) this.#deps.manager.changed();
-    return linked;
+    return loaded;
   }
 
   view(): DevicesView {
     const routes = this.#routes();
-    if (this.linked !== null) return { ...this.linked.view(), routes };
+    if (this.loaded !== null) return { ...this.loaded.view(), routes };
     const { defaultName: name, kind } = this.#deps;
     const self = {
       id: '',
@@ -80,7 +80,7 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Whether the thief of a device may have fabricated this group. See trust.ts. */
   isUntrusted(ref: GroupRef): boolean {
-    return this.linked?.isUntrusted(ref) ?? false;
+    return this.loaded?.isUntrusted(ref) ?? false;
   }
 
   /** See `Linking.withholdGroups`. */
@@ -99,7 +99,7 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {
-    await this.linked?.linking.confirm(number);
+    await this.loaded?.linking.confirm(number);
     return null;
   }
 
@@ -108,17 +108,17 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
-    await this.linked?.linking.accept(this.#nameFrom(name));
+    await this.loaded?.linking.accept(this.#nameFrom(name));
     return null;
   }
 
   async endDeviceLink(): Promise<null> {
-    await this.linked?.linking.end();
+    await this.loaded?.linking.end();
     return null;
   }
 
   shareGroups(): null {
-    this.linked?.shareGroups();
+    this.loaded?.shareGroups();
     return null;
   }
 
@@ -138,7 +138,7 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
   async sendReadMarks(): Promise<boolean> {
-    return (await this.linked?.sync.sendReadMarks()) ?? false;
+    return (await this.loaded?.sync.sendReadMarks()) ?? false;
   }
 
   /** Wraps `peers`, so that the read marks are sent before they are suspended. */
@@ -147,7 +147,7 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return {
       suspend: async () => {
         isAsleep = true;
-        if (this.linked !== null) await withTimeout(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
+        if (this.loaded !== null) await withTimeout(this.sendReadMarks(), SLEEP_DELAY_MAX_MS);
         if (isAsleep) await peers.suspend();
       },
       resume: async () => {
@@ -168,7 +168,7 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   scheduleReconcile(): void {
     const hasSibling = ({ readTracker }: GroupSession): boolean => readTracker.sync.hasOtherDevice;
-    if (this.linked !== null) this.linked.sync.scheduleReconcile();
+    if (this.loaded !== null) this.loaded.sync.scheduleReconcile();
     else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
   }
 

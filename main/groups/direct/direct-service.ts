@@ -108,7 +108,7 @@ export class DirectService {
   }
 
   /** Whether a chat waits to be replaced by another, until the user has sent their draft. */
-  get isWaiting(): boolean {
+  get needsReconcile(): boolean {
     return this.#isMerging;
   }
 

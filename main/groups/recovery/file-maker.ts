@@ -20,7 +20,7 @@ import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
 /** How many other groups carry the note about a newer group. */
 const CARRIERS = 3;
 
-type Devices = Pick<LazyDeviceService, 'linked'>;
+type Devices = Pick<LazyDeviceService, 'loaded'>;
 
 export class FileMaker {
   readonly #store: RecoveryStore;
@@ -108,6 +108,6 @@ async function inviteTo(
   const title = groupTitleOf(status) || session.card().name;
   const name = ownMemberOf(status)?.name ?? '';
   const { key, link } = made.value;
-  const offeredBy = [...(devices.linked?.offeredBy(session.ref) ?? [])];
+  const offeredBy = [...(devices.loaded?.offeredBy(session.ref) ?? [])];
   return { invite: key, entry: { group: origin, title, name, link, offeredBy } };
 }

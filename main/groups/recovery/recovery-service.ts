@@ -28,7 +28,7 @@ import type { Restorer } from './restorer.ts';
 export interface RecoveryDeps {
   readonly manager: GroupManager;
   readonly settings: SettingsStore;
-  readonly devices: Pick<LazyDeviceService, 'joinGroups' | 'linked' | 'withholdGroups'>;
+  readonly devices: Pick<LazyDeviceService, 'joinGroups' | 'loaded' | 'withholdGroups'>;
   readonly logger: Logger;
 }
 
@@ -68,7 +68,7 @@ export class RecoveryService {
   }
 
   /** Whether a restore is under way. */
-  get isWaiting(): boolean {
+  get needsReconcile(): boolean {
     return this.#store.data.restoring !== null;
   }
 
@@ -82,7 +82,7 @@ export class RecoveryService {
   }
 
   onOpenFailed(link: string): void {
-    if (this.isWaiting)
+    if (this.needsReconcile)
       void this.#reconciler.command(async () => (await this.#restorer()).onOpenFailed(link));
   }
 
@@ -166,7 +166,7 @@ export class RecoveryService {
       ).rekeyCopy(session, this.#deps.settings);
       if (!adopted.ok) return adopted;
       // The device id is renewed only once, not for each group.
-      if (this.#store.data.isCopy !== true) this.#deps.devices.linked?.renewId();
+      if (this.#store.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
       this.#store.data.isCopy = true;
       // If that fails, the group's card says why.
       await session.opener.reopen();
@@ -196,7 +196,7 @@ export class RecoveryService {
 
   async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.hasEnded) return;
-    if (this.isWaiting && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
+    if (this.needsReconcile && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
     const { file, restoring } = this.#store.data;
     if (file === null) return;
     const all = this.#all();

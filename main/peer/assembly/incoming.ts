@@ -30,7 +30,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       online.onConnected(peer, features);
       files.onConnected(peer);
       recent.onConnected(peer, features);
-      core.input({ kind: 'link-up', peer });
+      core.queueAndSchedule({ kind: 'link-up', peer });
       clockMonitor.sendTime(peer.id);
       const receipt = deps.readReceipts.own;
       if (!isEmptyReceipt(receipt)) network.sendEphemeral(receipt, peer.id);
@@ -43,10 +43,10 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
         forkOffers.onDisconnected(key);
         clockMonitor.onDisconnected(key);
       }
-      core.input({ kind: 'link-down', peer, refused });
+      core.queueAndSchedule({ kind: 'link-down', peer, refused });
     },
-    unreached: (peer) => core.input({ kind: 'unreached', peer }),
-    bytes: (from) => core.input({ kind: 'bytes', from }),
+    unreached: (peer) => core.queueAndSchedule({ kind: 'unreached', peer }),
+    bytes: (from) => core.queueAndSchedule({ kind: 'bytes', from }),
     message: (from, message, key) => onMessage(deps, from, key, message),
     ephemeral: (from, frame) => onEphemeral(deps, from, frame),
     refused: (refused) => onRefused(deps, refused),
@@ -87,7 +87,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
     deps.status.invalidate();
   if ('commitIndex' in verified && !wasNeverVoter)
     deps.recent.trackCommit(from, verified.commitIndex);
-  core.input({ kind: 'message', from, message: verified });
+  core.queueAndSchedule({ kind: 'message', from, message: verified });
 }
 
 /** False if the frame is malformed. */

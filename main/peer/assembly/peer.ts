@@ -40,7 +40,7 @@ export async function openPeer(
       folder: options.data,
       tail: { entries: tailEntries, bytes: tailBytes },
       handlers: {
-        persisted: (upTo) => peer?.core.persisted(upTo),
+        persisted: (upTo) => peer?.core.onPersisted(upTo),
         failed: (error) => peer?.shutdown.storeFailed(error),
       },
     });

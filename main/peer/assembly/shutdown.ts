@@ -110,7 +110,7 @@ export class Shutdown {
     if (core.replica === null || this.#closing !== null) return;
     await new Promise<void>((resolve) => {
       this.#onLeft = resolve;
-      core.input({ kind: 'leave' });
+      core.queueAndSchedule({ kind: 'leave' });
     });
   }
 

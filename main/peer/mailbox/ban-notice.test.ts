@@ -18,7 +18,7 @@ test.each([
           notices.receive({ tag, content, author: 'ada', createdAt: Date.now() + 90_000 }),
       },
       topology: { others: [{ nostr: 'ada' }] },
-      state: { data: { clock: 0, members: { ada: { letterAt: Date.now() + offset } } } },
+      mailStore: { data: { clock: 0, members: { ada: { letterAt: Date.now() + offset } } } },
     });
     notices.post();
     notices.report();

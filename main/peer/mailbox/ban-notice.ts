@@ -39,7 +39,7 @@ export interface BanNoticesDeps {
   readonly lifecycle: Pick<Lifecycle, 'emit'>;
   readonly notices: Pick<NoticePoster, 'post'>;
   readonly topology: MailTopology;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
 }
 
 export class BanNotices {
@@ -76,9 +76,9 @@ export class BanNotices {
    * is over.
    */
   report(): void {
-    const { group, lifecycle, state } = this.#deps;
+    const { group, lifecycle, mailStore } = this.#deps;
     const noticedAt = this.#noticedAt;
-    const { joining, members } = state.data;
+    const { joining, members } = mailStore.data;
     if (noticedAt === null) return;
     this.#noticedAt = null;
     const outdatedAt =
@@ -99,13 +99,13 @@ export class BanNotices {
   }
 
   post(): void {
-    const { groupId, notices, state } = this.#deps;
+    const { groupId, notices, mailStore } = this.#deps;
     const id = groupId();
     if (id === null || monotonicNow() - this.#postedAt < NOTICE_INTERVAL_MS) return;
     this.#postedAt = monotonicNow();
     // In a burst of posts the Nostr event's timestamp runs ahead of the clock, so it can't be compared with a letter's `sentAt`.
     const w = new ByteWriter();
-    w.u53(Math.max(wallNow(), state.data.clock));
+    w.u53(Math.max(wallNow(), mailStore.data.clock));
     w.bytes(secureRandomBytes(NOTICE_BYTES - w.length));
     notices.post(banTagOf(id), w.take());
   }

@@ -20,7 +20,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
     pendingMessage: (id) => pending.find((one) => one.id === id),
   };
   return new LetterComposer({
-    core: { replica: { inspect: () => log }, durable: () => Promise.resolve() },
+    core: { replica: { inspect: () => log }, whenDurable: () => Promise.resolve() },
     detached: { all: () => detached, flush },
     group: {
       devicesErasedBy: () => [],
@@ -31,7 +31,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
     network: {},
     readReceipts: { own: { seq: 0 } },
     topology: { devices: [] },
-    state: { data: { seen: 500, checkpoint: null } },
+    mailStore: { data: { seen: 500, checkpoint: null } },
   });
 }
 

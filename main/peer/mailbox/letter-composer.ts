@@ -43,7 +43,7 @@ export interface LetterComposerDeps extends Pick<
 > {
   readonly readReceipts: Pick<ReadReceipts, 'own'>;
   readonly topology: MailTopology;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
 }
 
 /** A consistent, durable view of the replica. */
@@ -64,12 +64,12 @@ export class LetterComposer {
 
   /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
   async snapshot(): Promise<ReplicaSnapshot | null> {
-    const { core, detached, group, network, readReceipts, topology, state } = this.#deps;
+    const { core, detached, group, network, readReceipts, topology, mailStore } = this.#deps;
     const [log, current] = [core.replica?.inspect(), group.known];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
     const pending = withoutDeletedContent(uncommittedInReplica(log), detached.all(), group);
-    const seen = Math.max(commit, state.data.seen);
+    const seen = Math.max(commit, mailStore.data.seen);
     const heads = headsOf(pending, detached.all(), seen > commit);
     const receipt = {
       commit,
@@ -97,14 +97,14 @@ export class LetterComposer {
       welcome: null,
       ...(pendingReads && { pendingReads }),
     };
-    await Promise.all([core.durable(), detached.flush()]);
+    await Promise.all([core.whenDurable(), detached.flush()]);
     return { commit, pending, blank };
   }
 
   /** The newest checkpoint of another voter, and this peer's own for `claim` if it is or was a voter. */
   checkpointsAt(groupId: Uint8Array, claim: CheckpointRecord | null): readonly SignedCheckpoint[] {
-    const { core, group, identity, state } = this.#deps;
-    const stored = state.data.checkpoint;
+    const { core, group, identity, mailStore } = this.#deps;
+    const stored = mailStore.data.checkpoint;
     const forwarded =
       stored === null
         ? []
@@ -124,9 +124,9 @@ export class LetterComposer {
 
   /** The evidence of this group's fork. Letters carry it until every other device has posted a letter under the fork's id. */
   #forkEvidence(): Uint8Array {
-    const { group, topology, state } = this.#deps;
+    const { group, topology, mailStore } = this.#deps;
     const isUnheard = ({ member }: MailDevice): boolean =>
-      (state.data.members[member.key]?.letterAt ?? 0) === 0;
+      (mailStore.data.members[member.key]?.letterAt ?? 0) === 0;
     const isNeeded = group.forks.length > 0 && topology.others.some(isUnheard);
     return (isNeeded ? group.known?.forkEvidence.encode() : undefined) ?? new Uint8Array(0);
   }
@@ -136,9 +136,9 @@ export class LetterComposer {
     { blank, commit, pending }: ReplicaSnapshot,
     given: Pick<Situation, 'hasBlobNews' | 'isFlushing' | 'relays' | 'ringDuty'>,
   ): Promise<Decision> {
-    const { detached, topology, state, store } = this.#deps;
-    const heads = (pending.length === 0 && state.data.returnedAt === 0 ? [] : topology.absent)
-      .flatMap(({ member }) => state.data.members[member.key]?.heads ?? [])
+    const { detached, topology, mailStore, store } = this.#deps;
+    const heads = (pending.length === 0 && mailStore.data.returnedAt === 0 ? [] : topology.absent)
+      .flatMap(({ member }) => mailStore.data.members[member.key]?.heads ?? [])
       .flatMap(({ first, last }) => [last, first ?? last]);
     const committed = new Set(heads.length === 0 ? [] : await store.findIds([...new Set(heads)]));
     const overhead =
@@ -151,15 +151,15 @@ export class LetterComposer {
     const room = (size?: number): number =>
       envelopeCapacity(blank.recipients.length + 1, size) - overhead;
     const { hasQuorum, isPoster, view } = topology;
-    state.machine.onGroup({ ...view, commit });
-    const planning = state.machine.plan({
+    mailStore.machine.onGroup({ ...view, commit });
+    const planning = mailStore.machine.plan({
       ...given,
       now: now(),
       pending,
       committed,
       hasQuorum,
       isPoster,
-      canWelcome: commit > 0 && commit >= state.data.seen,
+      canWelcome: commit > 0 && commit >= mailStore.data.seen,
       readTo: blank.receipt.readTo,
       detached: new Set(detached.all().map(({ id }) => id)),
       space: { bytes: room(), fillBytes: room(FILLED_ENVELOPE_BYTES) },

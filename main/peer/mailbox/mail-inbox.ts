@@ -19,7 +19,7 @@ const BATCH_LETTERS_MAX = 1_000;
 export interface MailInboxDeps extends Pick<ServiceParts, 'core' | 'directories' | 'group'> {
   readonly keys: MailIdentity;
   readonly sealer: Sealer;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   readonly topology: MailTopology;
   readonly reader: MailReader;
   /** Binds this peer to the group of a welcome, and starts its replica. */
@@ -40,9 +40,9 @@ export class MailInbox {
   #hasUnapplied = false;
 
   constructor(deps: MailInboxDeps) {
-    const { group, state, topology } = deps;
+    const { group, mailStore, topology } = deps;
     this.#deps = deps;
-    this.#welcomes = new WelcomeSightings({ group, machine: state.machine, topology });
+    this.#welcomes = new WelcomeSightings({ group, machine: mailStore.machine, topology });
   }
 
   /** Whether an event has arrived that {@link endBatch} has not covered. */
@@ -52,14 +52,14 @@ export class MailInbox {
 
   /** The tag under which this device's welcome is posted; null unless it is joining. */
   get welcomeTag(): string | null {
-    const { group, keys, state } = this.#deps;
-    return state.data.joining === null || group.id === null
+    const { group, keys, mailStore } = this.#deps;
+    return mailStore.data.joining === null || group.id === null
       ? null
       : welcomeTagOf(group.id, keys.box);
   }
 
   receive(item: RelayItem): void {
-    const { group, reader, sealer, state } = this.#deps;
+    const { group, reader, sealer, mailStore } = this.#deps;
     this.#hasUnapplied = true;
     if (this.#deps.receiveOther(item)) return;
     const opened = sealer.open(item.content);
@@ -72,10 +72,10 @@ export class MailInbox {
     // Events under this device's welcome tag hold no cursor back: that tag is always read from its beginning, and any stranger can post
     // under it.
     const hasOwnTag = item.tag !== null && item.tag === this.welcomeTag;
-    if (!hasOwnTag) state.machine.cursors.hold(item);
+    if (!hasOwnTag) mailStore.machine.cursors.hold(item);
     const received = this.#assembler.add(item, opened.value);
     if (received === null) return;
-    state.machine.cursors.release(received.events);
+    mailStore.machine.cursors.release(received.events);
     const { recipients, sender, sentAt, welcome } = received.letter;
     // A welcome must have a tag, and any other letter must have none.
     if ((welcome === null) !== (item.tag === null)) return;
@@ -93,11 +93,11 @@ export class MailInbox {
 
   /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
   #onUnreadable({ author, createdAt }: RelayItem): void {
-    const { directories, group, state, topology } = this.#deps;
+    const { directories, group, mailStore, topology } = this.#deps;
     const sender = topology.others.find(({ nostr }) => nostr === author);
     const own = directories.mail.deviceOf(group.self);
     if (sender !== undefined && own !== null && createdAt > own.publishedAt)
-      state.trackUnreadableEnvelope(createdAt);
+      mailStore.trackUnreadableEnvelope(createdAt);
   }
 
   /** Applies the collected letters. For a joining peer, the first welcome among them starts the replica. */
@@ -125,11 +125,11 @@ export class MailInbox {
 
   /** Saves the cursors, unless more letters have arrived meanwhile. `isSynced`: the relays have served all that they had stored. */
   endBatch(isSynced: boolean): void {
-    const { state } = this.#deps;
+    const { mailStore } = this.#deps;
     this.#hasUnapplied = this.#letters.length > 0;
     if (!this.#hasUnapplied) {
-      state.machine.cursors.save();
-      state.scheduleSave();
+      mailStore.machine.cursors.save();
+      mailStore.scheduleSave();
     }
     this.#welcomes.report(isSynced);
   }

@@ -42,7 +42,7 @@ export interface MailServiceDeps extends Pick<ServiceParts,
 export interface MailServiceOwner {
   readonly relays: Relays;
   readonly topology: MailTopology;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   readonly ringing: Ringing;
   /** This device's push subscription: null if it has none, and undefined until the page has reported which is the case. */
   readonly subscription: () => Subscription | null | undefined;
@@ -62,7 +62,7 @@ interface Scheduler {
 }
 
 interface CommonDeps
-  extends MailServiceDeps, Pick<MailServiceOwner, 'relays' | 'state' | 'topology'> {
+  extends MailServiceDeps, Pick<MailServiceOwner, 'relays' | 'mailStore' | 'topology'> {
   readonly keys: MailIdentity;
   readonly sealer: Sealer;
 }
@@ -94,15 +94,15 @@ export function assembleMail(
   { joiner, onInboxFull, wake }: Scheduler,
 ): MailParts {
   const { identity, network, readReceipts } = deps;
-  const { onChange, relays, ringing, state, topology } = owner;
+  const { onChange, relays, ringing, mailStore, topology } = owner;
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
-  const common: CommonDeps = { ...deps, keys, relays, sealer, state, topology };
+  const common: CommonDeps = { ...deps, keys, relays, sealer, mailStore, topology };
 
   const pushSubscriptions = new SubscriptionStore(common);
   const composer = new LetterComposer(common);
   const relaySubscription = new MailSubscription({
-    machine: state.machine,
+    machine: mailStore.machine,
     relays,
     onItem: (item) => {
       wake();

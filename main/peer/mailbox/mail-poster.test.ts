@@ -21,7 +21,7 @@ test('a post is not cancelled for want of the token that it has taken itself', a
     },
     ringing: { duty: async () => 'none' },
     topology: { relays: ['a'] },
-    state: {
+    mailStore: {
       machine: {
         relays: ['a'],
         pacing: { failed: vi.fn(), planAt: () => 1e9 },

@@ -31,7 +31,7 @@ export interface MailPosterDeps {
   readonly ringing: Ringing;
   readonly topology: MailTopology;
   readonly sealer: Sealer;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   readonly viewOf: (relay: string) => RelayView;
   /** A letter is on a relay. */
   readonly onStored: () => void;
@@ -85,7 +85,7 @@ export class MailPoster {
     this.#isWoken = true;
     if (this.#isMisdirected) this.#currentPost?.abort.abort();
     if (this.#running === null && !this.#abort.signal.aborted)
-      this.#alarm.set(this.#deps.state.machine.pacing.planAt(monotonicNow()));
+      this.#alarm.set(this.#deps.mailStore.machine.pacing.planAt(monotonicNow()));
   }
 
   /**
@@ -133,7 +133,7 @@ export class MailPoster {
 
   async #postAll(): Promise<void> {
     this.#alarm.clear();
-    const checks = this.#deps.state.machine.relays.map((relay) => this.#check(relay));
+    const checks = this.#deps.mailStore.machine.relays.map((relay) => this.#check(relay));
     this.#checking = Promise.all([this.#checking, ...checks]).then(() => undefined);
     for (let isMore = true; isMore && !this.#abort.signal.aborted;) {
       this.#isWoken = false;
@@ -146,12 +146,12 @@ export class MailPoster {
 
   /** Asks a relay whether it still has what this peer relies on. */
   async #check(relay: string): Promise<void> {
-    const { onChange, relays, state } = this.#deps;
-    const event = state.machine.toCheck(relay, now());
+    const { onChange, relays, mailStore } = this.#deps;
+    const event = mailStore.machine.toCheck(relay, now());
     if (event === null || (await relays.holds(relay, event)) !== false) return;
     if (this.#abort.signal.aborted) return;
-    state.machine.onLost(relay, event);
-    state.scheduleSave();
+    mailStore.machine.onLost(relay, event);
+    mailStore.scheduleSave();
     onChange();
     this.wake();
     await this.#check(relay);
@@ -159,11 +159,11 @@ export class MailPoster {
 
   /** A post is planned again once it has taken its tokens. These still count as available, as in its `first` plan. */
   async #plan(first?: Planned): Promise<Planned | null> {
-    const { composer, ringing, topology, state, viewOf } = this.#deps;
+    const { composer, ringing, topology, mailStore, viewOf } = this.#deps;
     const ringDuty = await ringing.duty();
     const snapshot = topology.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
-    const relays = state.machine.relays.map(viewOf).map((view) => ({
+    const relays = mailStore.machine.relays.map(viewOf).map((view) => ({
       ...view,
       tokens: first?.relays.find(({ url }) => url === view.url)?.tokens ?? view.tokens,
     }));
@@ -182,7 +182,7 @@ export class MailPoster {
   /** Waits for the relays' rate limit, then posts what is due. Resolves with whether every one of its envelopes is on a relay. */
   async #post(planned: Planned): Promise<boolean> {
     const { task, relays } = planned.job;
-    const { onStored, topology, state } = this.#deps;
+    const { onStored, topology, mailStore } = this.#deps;
     const built: { outgoing: Outgoing | null } = { outgoing: null };
     const events: PostedEvent[] = [];
     const abort = new AbortController();
@@ -210,8 +210,8 @@ export class MailPoster {
     this.#currentPost = null;
     const { outgoing } = built;
     if (outgoing === null) return false;
-    const isStored = state.machine.finish(outgoing.job, outgoing.letter, events, now());
-    state.scheduleSave();
+    const isStored = mailStore.machine.finish(outgoing.job, outgoing.letter, events, now());
+    mailStore.scheduleSave();
     if (!isStored) return false;
     this.#deps.blobs.onPosted(outgoing.letter);
     onStored();
@@ -219,22 +219,22 @@ export class MailPoster {
   }
 
   async #prepare(first: Planned): Promise<Outgoing | null> {
-    const { keys, ringing, topology, state } = this.#deps;
+    const { keys, ringing, topology, mailStore } = this.#deps;
     const planned = await this.#plan(first);
     if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
     const composed = await this.#compose(planned);
     if (composed === null) {
-      state.machine.pacing.failed(job.task, monotonicNow());
+      mailStore.machine.pacing.failed(job.task, monotonicNow());
       return null;
     }
     const { claim, onStored: ring } = await ringing.claim(job, composed);
     const push = {
       ...claim,
-      ...state.machine.subscriptionsFor(job, now()),
+      ...mailStore.machine.subscriptionsFor(job, now()),
       canRing: ringing.canRing,
     };
-    const { sentAt, wantsRefill } = state.machine.begin(job, now());
+    const { sentAt, wantsRefill } = mailStore.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
     const letter = this.#deps.blobs.addSection(
       { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } },

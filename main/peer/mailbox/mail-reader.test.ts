@@ -64,14 +64,14 @@ test.each([
   const inputs: Input[] = [];
   const replica = { inspect: () => ({ commitIndex: 0 }), trustsCheckpointBy: () => true };
   const nothing = (): void => undefined;
-  const state = await MailStore.load(temporaryFolder(), current.id, SILENT);
+  const mailStore = await MailStore.load(temporaryFolder(), current.id, SILENT);
   const reader = new MailReader({
     core: {
       replica,
       commitIndex: 0,
-      input: (input: Input) => inputs.push(input),
+      queueAndSchedule: (input: Input) => inputs.push(input),
       drain: nothing,
-      durable: nothing,
+      whenDurable: nothing,
       isBound: () => false,
     },
     group: { known: current, self: '', isIntact: () => true, roster: { removed: new Map() } },
@@ -79,11 +79,11 @@ test.each([
     detached: { flush: nothing },
     onLetter: () => undefined,
     onReceipt: nothing,
-    topology: { view: state.machine.group },
-    state,
+    topology: { view: mailStore.machine.group },
+    mailStore,
   } as unknown as MailReaderDeps);
   await reader.apply([historyBy(signer, welcome)]);
-  await state.save();
+  await mailStore.save();
   expect(
     inputs.some(
       (input) =>

@@ -39,7 +39,7 @@ export interface MailReaderDeps extends Pick<
   'access' | 'core' | 'detached' | 'directories' | 'forkOffers' | 'group' | 'store'
 > {
   readonly topology: Pick<MailTopology, 'view'>;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   /**
    * Called with each letter, in the same tick in which its records are applied. `isNewest`: the letter has another member's newest
    * receipt.
@@ -85,22 +85,22 @@ export class MailReader {
     this.#applyRecords(letters);
     // The state machine learns of the letters before the next await. A plan that saw the records without their deposits would post them
     // again.
-    this.#deps.state.machine.onGroup(this.#deps.topology.view);
+    this.#deps.mailStore.machine.onGroup(this.#deps.topology.view);
     for (const one of kept) this.#trackLetter(one);
-    await Promise.all([this.#deps.core.durable(), this.#deps.detached.flush()]);
+    await Promise.all([this.#deps.core.whenDurable(), this.#deps.detached.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);
   }
 
   /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
   #isOfGroup(letter: Letter): boolean {
-    const { forkOffers, group, state } = this.#deps;
+    const { forkOffers, group, mailStore } = this.#deps;
     if (group.known !== null && bytesEqual(letter.group, group.known.id)) return true;
     if (
       group.known !== null &&
       letter.fork.length > 0 &&
       group.known.forkEvidence.refusalFor(letter.group) === null
     ) {
-      state.keepForkEvidence(letter.fork);
+      mailStore.keepForkEvidence(letter.fork);
       forkOffers.receive(letter.fork);
     }
     return false;
@@ -144,43 +144,43 @@ export class MailReader {
   }
 
   #applyLetter(letter: Letter): void {
-    const { core, state } = this.#deps;
+    const { core, mailStore } = this.#deps;
     const { receipt, sender, welcome } = letter;
-    core.input({
+    core.queueAndSchedule({
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
     for (const { by, hash, seq, signature } of letter.checkpoints)
       if (core.isBound(by))
-        state.keepCheckpoint({ by, seq, hash: hexOf(hash), signature: hexOf(signature) });
+        mailStore.keepCheckpoint({ by, seq, hash: hexOf(hash), signature: hexOf(signature) });
     for (const checkpoint of [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))])
       this.#entries.addCheckpoint(checkpoint);
     if (welcome?.hasHistory === true)
       for (const { by } of letter.checkpoints) this.#welcomeSigners.add(by);
-    if (welcome?.hasHistory === false) state.skipGapTo(receipt.commit);
+    if (welcome?.hasHistory === false) mailStore.skipGapTo(receipt.commit);
   }
 
   /** Any member can forge a run of entries, so its seqs count only as far as this peer's log or a trusted checkpoint reaches. */
   #trackLetter({ events, letter, postedAt }: ReceivedLetter): void {
-    const { core, onLetter, state } = this.#deps;
+    const { core, onLetter, mailStore } = this.#deps;
     const { checkpoints, run } = letter;
     const trusted = (run === null ? [] : checkpoints).filter(
       ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
     );
     const final = Math.max(this.#deps.core.commitIndex, ...trusted.map(({ seq }) => seq));
-    const isNewest = state.machine.onLetter(letter, events, final, now());
+    const isNewest = mailStore.machine.onLetter(letter, events, final, now());
     if (run !== null) this.#advanceSeen(run, final);
     onLetter(letter, isNewest, postedAt);
   }
 
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */
   #advanceSeen({ entries, prev }: EntryRun, final: Seq): void {
-    const { data } = this.#deps.state;
+    const { data } = this.#deps.mailStore;
     const commit = this.#deps.core.commitIndex;
     const isFollowing = data.seen > commit && prev.seq <= data.seen;
     const end = Math.min(prev.seq + entries.length, final);
     if (isFollowing || Math.min(prev.seq, end) - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX)
-      this.#deps.state.skipGapTo(end);
+      this.#deps.mailStore.skipGapTo(end);
   }
 
   /** The valid CHECKPOINT records among these. */
@@ -260,7 +260,7 @@ export class MailReader {
   }
 
   #step(mail: Mail): void {
-    this.#deps.core.input({ kind: 'mail', mail });
+    this.#deps.core.queueAndSchedule({ kind: 'mail', mail });
     this.#deps.core.drain();
   }
 
@@ -272,17 +272,18 @@ export class MailReader {
     letters: readonly Letter[],
     fresh: ReadonlySet<MessageId>,
   ): Promise<void> {
-    const { core, state, store } = this.#deps;
+    const { core, mailStore, store } = this.#deps;
     const open = [...fresh].filter((id) => core.pendingMessage(id) === undefined);
     const isDetached = open.length > 0 && (await store.findIds(open)).length < open.length;
-    const seen = Math.max(this.#deps.core.commitIndex, state.data.seen);
+    const { data } = mailStore;
+    const seen = Math.max(core.commitIndex, data.seen);
     const isBehind = letters.some(
       ({ run, sender, sentAt }) =>
-        run !== null && run.prev.seq > seen && state.data.members[sender.key]?.letterAt === sentAt,
+        run !== null && run.prev.seq > seen && data.members[sender.key]?.letterAt === sentAt,
     );
-    if (isDetached || (isBehind && state.data.receipt !== 'none')) state.requireReceipt('refill');
-    else if (fresh.size > 0) state.requireReceipt('due');
-    state.scheduleSave();
+    if (isDetached || (isBehind && data.receipt !== 'none')) mailStore.requireReceipt('refill');
+    else if (fresh.size > 0) mailStore.requireReceipt('due');
+    mailStore.scheduleSave();
   }
 }
 

@@ -52,7 +52,7 @@ export class MailService {
       joiner: () => this.#joiner,
     });
     this.#joiner = joinerOf(deps, owner, this.#parts.keys);
-    const { fork } = owner.state.data;
+    const { fork } = owner.mailStore.data;
     if (fork !== '') deps.forkOffers.receive(bytesOfHex(fork));
     this.#subscribe();
     this.renewSubscription();
@@ -82,9 +82,9 @@ export class MailService {
    * gets a seq, and the state machine makes the receipt due.
    */
   trackReadMark(): void {
-    const { topology, state } = this.#owner;
+    const { topology, mailStore } = this.#owner;
     const reads = JSON.stringify(this.#deps.readReceipts.own.pending);
-    if (reads !== this.#pendingReads && !topology.hasQuorum) state.requireReceipt('due');
+    if (reads !== this.#pendingReads && !topology.hasQuorum) mailStore.requireReceipt('due');
     this.#pendingReads = reads;
     this.wake();
   }
@@ -115,7 +115,7 @@ export class MailService {
     const { notices, poster, previewPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
-    await core.durable();
+    await core.whenDurable();
     core.drain();
     await this.#joiner?.flush();
     await this.#refresh(true);
@@ -137,17 +137,18 @@ export class MailService {
     this.#parts.signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#parts.relaySubscription.close();
-    await this.#owner.state.save();
+    await this.#owner.mailStore.save();
   }
 
   #subscribe(): void {
-    const { topology, state } = this.#owner;
+    const { topology, mailStore } = this.#owner;
     const { admitter, bans, inbox, relaySubscription, signalling } = this.#parts;
     const { welcomeTag } = inbox;
     const wasSynced = relaySubscription.isSynced;
-    state.machine.onGroup(topology.view);
+    const { data, machine } = mailStore;
+    machine.onGroup(topology.view);
     relaySubscription.update({
-      relays: [...new Set([...state.machine.relays, ...(state.data.joining?.relays ?? [])])],
+      relays: [...new Set([...machine.relays, ...(data.joining?.relays ?? [])])],
       authors: [...new Set(topology.devices.map(({ nostr }) => nostr))],
       tags: [
         ...admitter.tags(),
@@ -205,13 +206,13 @@ export class MailService {
   }
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {
-    const { onBacklogApplied, onChange, state } = this.#owner;
+    const { onBacklogApplied, onChange, mailStore } = this.#owner;
     const { admitter, bans, blobs, poster, previewPoster, reader, refusals } = this.#parts;
     onBacklogApplied();
     reader.adopt();
     this.#syncWithGroup();
     bans.trackBan();
-    const admitAt = await admitter.admit(isForced || state.machine.pacing.isPageHidden);
+    const admitAt = await admitter.admit(isForced || mailStore.machine.pacing.isPageHidden);
     if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
     refusals.post();
     blobs.wake();
@@ -226,7 +227,7 @@ export class MailService {
     const { replica } = core;
     if (this.#hasRecoveredSeqs || replica === null) return;
     this.#hasRecoveredSeqs = true;
-    const { data, machine } = this.#owner.state;
+    const { data, machine } = this.#owner.mailStore;
     const { commitIndex } = replica.inspect();
     // The log has no index on ids. An author's records are in order, so each search begins at the previous one.
     let from = 1;
@@ -244,7 +245,7 @@ export class MailService {
   /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
   #syncWithGroup(): void {
     const { core, directories, group, network, outbox, status } = this.#deps;
-    const { topology, state } = this.#owner;
+    const { topology, mailStore } = this.#owner;
     const { peers, progress } = status.current();
     const own = directories.mail.deviceOf(group.self);
     if (topology.relays.length === 0) return;
@@ -252,30 +253,30 @@ export class MailService {
     // A letter may have brought back a version of this device's own push subscription that it had lost, which the current one must
     // supersede.
     this.renewSubscription();
-    if (own !== null) state.endJoin();
-    else if (!this.#hasPublishedKeys && progress === null && !state.data.isOut) {
+    if (own !== null) mailStore.endJoin();
+    else if (!this.#hasPublishedKeys && progress === null && !mailStore.data.isOut) {
       this.#hasPublishedKeys = true;
       void outbox.trySendAutomatic(
         MAILBOX_KEY,
         encodeMailKeys(signedMailKeys(this.#parts.keys, network.member)),
       );
     }
-    if (group.known?.roots.fork?.by === group.self) state.announceForkOnce();
+    if (group.known?.roots.fork?.by === group.self) mailStore.announceForkOnce();
     const unknownMembers = topology.others
       .map(({ member }) => member)
-      .filter(({ key }) => !core.known.has(key) && !this.#introduced.has(key));
+      .filter(({ key }) => !core.knownPeers.has(key) && !this.#introduced.has(key));
     for (const { key } of unknownMembers) this.#introduced.add(key);
     if (unknownMembers.length > 0)
-      core.input({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
+      core.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
     for (const { commit, key } of peers) {
       if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
       this.#heartbeats.set(key, commit);
-      state.machine.onHeartbeat(key, commit, now());
+      mailStore.machine.onHeartbeat(key, commit, now());
     }
     // Receipts are applied again, because one may cover records whose seqs this peer has learned only after reading it.
-    for (const [key, { commit }] of Object.entries(state.data.members)) {
-      state.machine.deliveries.received(key, commit, null);
+    for (const [key, { commit }] of Object.entries(mailStore.data.members)) {
+      mailStore.machine.deliveries.received(key, commit, null);
     }
-    state.scheduleSave();
+    mailStore.scheduleSave();
   }
 }

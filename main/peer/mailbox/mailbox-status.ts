@@ -9,7 +9,7 @@ import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
 interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   readonly topology: MailTopology;
   readonly service: MailService | null;
   readonly isOn: boolean;
@@ -19,8 +19,8 @@ interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
 }
 
 export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
-  const { isFetching, isOn, service, state, takesPart, topology, unposted } = sources;
-  const { joining, withoutQuorumSince } = state.data;
+  const { isFetching, isOn, service, mailStore, takesPart, topology, unposted } = sources;
+  const { joining, withoutQuorumSince } = mailStore.data;
   const urls = isOn ? topology.relays : (joining?.relays ?? []);
   const markReplaced = (relay: RelayStatus): RelayStatus =>
     urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
@@ -30,7 +30,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   const mayAnswer = relays.some((relay) => relay.state === 'connecting' || relay.state === 'ok');
   const mayLackExpiredMail =
     service?.joiner?.hasMissedWelcome === true ||
-    state.machine.mayLackExpiredMail(topology.absent, wallNow());
+    mailStore.machine.mayLackExpiredMail(topology.absent, wallNow());
   return {
     state: !takesPart ? 'opted-out' : isOn ? 'on' : 'joining',
     relays,
@@ -47,18 +47,18 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
 }
 
 /** Whether some member's browser peer can't send push notifications, according to its HELLO or else its newest letter. */
-function phonesNeedComputer({ online, state, status }: StatusSources): boolean {
+function phonesNeedComputer({ online, mailStore, status }: StatusSources): boolean {
   const members = status.current().members.filter(isCurrentMember);
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
     if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);
-    const { letterAt = 0, push } = state.data.members[key] ?? {};
+    const { letterAt = 0, push } = mailStore.data.members[key] ?? {};
     return letterAt > 0 && push?.canRing !== true;
   });
 }
 
-function joinStatusOf({ isOn, service, state }: StatusSources): Partial<MailboxStatus> {
-  const { joining } = state.data;
+function joinStatusOf({ isOn, service, mailStore }: StatusSources): Partial<MailboxStatus> {
+  const { joining } = mailStore.data;
   const { isUnanswered, otherGreetings = [], preview } = service?.joiner ?? {};
   return {
     ...(!isOn && joining?.isRefused === true && { isRequestRefused: true }),

@@ -42,7 +42,7 @@ export class Mailbox {
   readonly #deps: MailboxDeps;
   readonly #topology: MailTopology;
   readonly #checkpoints: VoterCheckpoints;
-  #state: MailStore | null = null;
+  #mailStore: MailStore | null = null;
   #service: MailService | null = null;
   #switching: Promise<void> = Promise.resolve();
   #isSwitching = false;
@@ -80,10 +80,10 @@ export class Mailbox {
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */
   async setOptedOut({ isOut }: { readonly isOut: boolean }): Promise<void> {
-    const state = await this.#loadState();
-    if (state === null || state.data.isOut === isOut) return;
-    state.updateSettings({ isOut });
-    await state.save();
+    const mailStore = await this.#loadMailStore();
+    if (mailStore === null || mailStore.data.isOut === isOut) return;
+    mailStore.updateSettings({ isOut });
+    await mailStore.save();
     await this.#startOrStop();
   }
 
@@ -119,14 +119,14 @@ export class Mailbox {
   }
 
   #deliveryReport(): DeliveryReport {
-    const machine = this.#state?.machine;
+    const machine = this.#mailStore?.machine;
     if (machine === undefined) return { deliveries: [], unposted: 0 };
     return machine.deliveryReport(this.#topology.view, wallNow());
   }
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
-    if (this.#state !== null) this.#state.machine.pacing.isPageHidden = isHidden;
+    if (this.#mailStore !== null) this.#mailStore.machine.pacing.isPageHidden = isHidden;
     if (isHidden) this.#service?.onHidden();
     this.#service?.wake();
   }
@@ -143,7 +143,7 @@ export class Mailbox {
 
   /** Whether a device's mail shows that its app takes push subscriptions from letters. */
   readsSubscriptions(key: PeerKey): boolean {
-    const data = this.#state?.data;
+    const data = this.#mailStore?.data;
     return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
   }
 
@@ -180,13 +180,13 @@ export class Mailbox {
     const isWanted =
       options !== null &&
       (inviteRelays.length > 0 || (options.choose ?? []).length > 0 || mayBeJoining);
-    const state = this.isOn || isWanted ? await this.#loadState() : null;
-    if (state === null) return false;
+    const mailStore = this.isOn || isWanted ? await this.#loadMailStore() : null;
+    if (mailStore === null) return false;
     if (invite !== null && inviteRelays.length > 0) {
-      state.beginJoin(invite.ticket.invite.key, inviteRelays);
+      mailStore.beginJoin(invite.ticket.invite.key, inviteRelays);
       // Once the group is stored, a start has no invite link to take the relays from.
-      await state.save();
-    } else if (mayBeJoining) state.rewind(wallNow());
+      await mailStore.save();
+    } else if (mayBeJoining) mailStore.rewind(wallNow());
     this.#isFetching = this.isOn && this.#takesPart;
     this.#report();
     void this.#startOrStop();
@@ -198,35 +198,33 @@ export class Mailbox {
   /** Called once the replica has started and the outbox is open. */
   afterStart(): void {
     this.#restoreCheckpoint();
-    if (this.#state !== null) this.servers.applyOptions(this.#state);
+    if (this.#mailStore !== null) this.servers.applyOptions(this.#mailStore);
   }
 
   /** The replica forgets at a restart that it is behind a checkpoint (M6), and the relays may have lost that letter. */
   #restoreCheckpoint(): void {
-    const stored = this.#state?.data.checkpoint ?? null;
+    const stored = this.#mailStore?.data.checkpoint ?? null;
     if (stored === null) return;
     const { by, hash, seq } = stored;
-    this.#deps.core.input({
-      kind: 'mail',
-      mail: { kind: 'checkpoint', by, seq, hash: bytesOfHex(hash), promised: null, run: null },
-    });
+    const checkpoint = { by, seq, hash: bytesOfHex(hash), promised: null, run: null };
+    this.#deps.core.queueAndSchedule({ kind: 'mail', mail: { kind: 'checkpoint', ...checkpoint } });
   }
 
   /** Called after each turn of the replica. What is due depends on the whole status, also on the parts that the replica does not know. */
   afterTurn({ committed, events, status }: Ready, hasStatusChanged: boolean): void {
-    if (this.#deps.directories.mail.isEmpty && this.#state === null) return;
+    if (this.#deps.directories.mail.isEmpty && this.#mailStore === null) return;
     // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
     // the next check, because a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
     const service = this.#service;
-    const deliveries = this.#state?.machine.deliveries;
+    const deliveries = this.#mailStore?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
     for (const entry of committed) {
       if (entry.kind === 'voters') this.#checkpoints.onVoterSet(entry, this.isOn);
       else if (entry.author === this.#deps.group.self) deliveries?.committed(entry);
     }
-    if (status !== null) this.#state?.trackQuorum(status.established);
+    if (status !== null) this.#mailStore?.trackQuorum(status.established);
     if (status?.stale === true) this.#askForRefill();
     if (service !== null && this.#shouldRun) service.wake();
     else if (!this.#isSwitching) void this.#startOrStop();
@@ -237,51 +235,52 @@ export class Mailbox {
    * not repost them for days.
    */
   #askForRefill(): void {
-    if (this.#state === null || this.#hasAskedForRefill) return;
+    if (this.#mailStore === null || this.#hasAskedForRefill) return;
     this.#hasAskedForRefill = true;
-    this.#state.requireReceipt('refill');
+    this.#mailStore.requireReceipt('refill');
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     if (this.#backlogTimer !== null) clearTimeout(this.#backlogTimer);
     await this.#service?.close();
-    await this.#state?.save();
+    await this.#mailStore?.save();
   }
 
   get #takesPart(): boolean {
     return (
       this.#deps.options !== null &&
-      this.#state?.data.isOut !== true &&
+      this.#mailStore?.data.isOut !== true &&
       !this.#deps.lifecycle.isReadOnly
     );
   }
 
   get #shouldRun(): boolean {
     const isJoining =
-      (this.#state?.data.joining ?? null) !== null && this.#deps.core.commitIndex === 0;
+      (this.#mailStore?.data.joining ?? null) !== null && this.#deps.core.commitIndex === 0;
     return this.#takesPart && (this.isOn || isJoining);
   }
 
-  async #loadState(): Promise<MailStore | null> {
+  async #loadMailStore(): Promise<MailStore | null> {
     const { folder, group, logger } = this.#deps;
     const { id } = group;
-    if (this.#state !== null || id === null) return this.#state;
+    if (this.#mailStore !== null || id === null) return this.#mailStore;
     const { MailStore } = await import('./mail-store.ts');
-    const state = await MailStore.load(folder, id, logger);
+    const mailStore = await MailStore.load(folder, id, logger);
     this.#checkpoints.trackStoredVoters();
-    if (this.#state === null && state.damage !== null) this.#recover(state, state.damage);
-    this.#state ??= state;
-    return this.#state;
+    if (this.#mailStore === null && mailStore.damage !== null)
+      this.#recover(mailStore, mailStore.damage);
+    this.#mailStore ??= mailStore;
+    return this.#mailStore;
   }
 
   /**
    * Restores cautious settings after `mailbox.json` was damaged. The device takes part only if its published keys show that it did
    * before. The options' `choose` lists count as applied, so that they can't override an admin's later choice.
    */
-  #recover(state: MailStore, damage: PeerError): void {
+  #recover(mailStore: MailStore, damage: PeerError): void {
     const { directories, group, lifecycle, options } = this.#deps;
-    state.updateSettings({
+    mailStore.updateSettings({
       isOut: this.isOn && directories.mail.deviceOf(group.self) === null,
       chosen: [...(options?.choose ?? [])],
       chosenServers: [...(options?.fileServers?.choose ?? [])],
@@ -301,13 +300,13 @@ export class Mailbox {
   }
 
   async #switchNow(): Promise<void> {
-    const state = this.isOn ? await this.#loadState() : this.#state;
-    if (state === null || this.#isClosed) return;
-    this.servers.applyOptions(state);
+    const mailStore = this.isOn ? await this.#loadMailStore() : this.#mailStore;
+    if (mailStore === null || this.#isClosed) return;
+    this.servers.applyOptions(mailStore);
     if (!this.#takesPart) await this.#withdrawKeys();
     // The group may switch again while the service starts or stops.
     while (!this.#isClosed && (this.#service !== null) !== this.#shouldRun)
-      await (this.#service === null ? this.#start(state) : this.#stop(this.#service));
+      await (this.#service === null ? this.#start(mailStore) : this.#stop(this.#service));
     this.#report();
   }
 
@@ -317,13 +316,13 @@ export class Mailbox {
     this.#service = null;
   }
 
-  async #start(state: MailStore): Promise<void> {
+  async #start(mailStore: MailStore): Promise<void> {
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
       this.#deps.openRinging({
         topology: this.#topology,
-        state,
+        mailStore,
         wake: () => this.#service?.wake(),
       }),
     ]);
@@ -332,12 +331,12 @@ export class Mailbox {
       relays,
       ringing,
       topology: this.#topology,
-      state,
+      mailStore,
       subscription: () => this.#pushSubscription,
       onChange: () => this.#report(),
       onBacklogApplied: () => {
         this.#releaseReplica();
-        const { cursors, relays: urls } = state.machine;
+        const { cursors, relays: urls } = mailStore.machine;
         if (!this.#isFetching || !urls.some((url) => cursors.isSynced(url))) return;
         this.#isFetching = false;
         this.#report();
@@ -367,7 +366,7 @@ export class Mailbox {
     if (this.#backlogTimer === null) return;
     clearTimeout(this.#backlogTimer);
     this.#backlogTimer = null;
-    this.#deps.core.input({ kind: 'mail', mail: { kind: 'read' } });
+    this.#deps.core.queueAndSchedule({ kind: 'mail', mail: { kind: 'read' } });
   }
 
   /** Emits the status and the deliveries, each only if it has changed. */
@@ -390,9 +389,9 @@ export class Mailbox {
   }
 
   #currentStatus(unposted: number): MailboxStatus | null {
-    if (this.#state === null || !(this.isOn || this.#shouldRun)) return null;
+    if (this.#mailStore === null || !(this.isOn || this.#shouldRun)) return null;
     const parts = { ...this.#deps, topology: this.#topology, service: this.#service };
     const flags = { isOn: this.isOn, takesPart: this.#takesPart, isFetching: this.#isFetching };
-    return mailboxStatusOf({ ...parts, ...flags, state: this.#state, unposted });
+    return mailboxStatusOf({ ...parts, ...flags, mailStore: this.#mailStore, unposted });
   }
 }

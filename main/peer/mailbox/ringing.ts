@@ -44,7 +44,7 @@ export interface Ringing {
 
 export interface RingingHost {
   readonly topology: MailTopology;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   /** The duty may have changed. */
   readonly wake: () => void;
 }

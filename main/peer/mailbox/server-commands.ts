@@ -58,15 +58,15 @@ export class ServerCommands {
   }
 
   /** Applies the `choose` lists of the options, each only when it has changed. */
-  applyOptions(state: MailStore): void {
+  applyOptions(mailStore: MailStore): void {
     const { group, options, outbox } = this.#deps;
     if (!group.isAdmin) return;
     const storeIfChanged = (
       field: 'chosen' | 'chosenServers',
       urls: readonly string[],
     ): boolean => {
-      if (urls.length === 0 || state.data[field].join() === urls.join()) return false;
-      state.updateSettings({ [field]: [...urls] });
+      if (urls.length === 0 || mailStore.data[field].join() === urls.join()) return false;
+      mailStore.updateSettings({ [field]: [...urls] });
       return true;
     };
     const [relays = [], servers = []] = [options?.choose, options?.fileServers?.choose];

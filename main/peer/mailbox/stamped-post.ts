@@ -6,11 +6,11 @@ import type { PostRequest, Relays } from '../network/nostr-relays.ts';
 
 export interface StampedPostDeps {
   readonly relays: Pick<Relays, 'post'>;
-  readonly state: Pick<MailStore, 'scheduleSave' | 'machine'>;
+  readonly mailStore: Pick<MailStore, 'scheduleSave' | 'machine'>;
 }
 
 export async function postStamped(
-  { relays, state }: StampedPostDeps,
+  { relays, mailStore }: StampedPostDeps,
   request: PostRequest,
 ): Promise<PostedEvent | null> {
   let createdAt = 0;
@@ -18,14 +18,14 @@ export async function postStamped(
     ...request,
     build: async () => {
       const item = await request.build();
-      createdAt = state.machine.stamp(wallNow());
+      createdAt = mailStore.machine.stamp(wallNow());
       return item && { ...item, createdAt };
     },
   });
   if (result === null) return null;
   if (result.storedAt.length > 0) {
-    state.machine.onStored(createdAt);
-    state.scheduleSave();
+    mailStore.machine.onStored(createdAt);
+    mailStore.scheduleSave();
   }
   return { ...result, createdAt };
 }

@@ -8,7 +8,7 @@ function device() {
     group: { roster: { isMember: () => true, removed } },
     identity,
     directories: { profile: { departed: new Set() } },
-    state: { data, scheduleSave: vi.fn() },
+    mailStore: { data, scheduleSave: vi.fn() },
   });
   const sign = (subscription) =>
     store.setOwn(subscription) && data.subscriptions[identity.publicKey];

@@ -14,7 +14,7 @@ export interface SubscriptionStoreDeps {
   readonly group: Pick<GroupState, 'roster'>;
   readonly identity: Identity;
   readonly directories: Pick<Directories, 'profile'>;
-  readonly state: Pick<MailStore, 'scheduleSave' | 'data'>;
+  readonly mailStore: Pick<MailStore, 'scheduleSave' | 'data'>;
 }
 
 export class SubscriptionStore {
@@ -26,22 +26,22 @@ export class SubscriptionStore {
 
   /** Signs this device's subscription if it has changed. Returns whether it did. */
   setOwn(subscription: Subscription | null): boolean {
-    const { identity, state } = this.#deps;
+    const { identity, mailStore } = this.#deps;
     const owner = identity.publicKey;
-    const before = state.data.subscriptions[owner];
+    const before = mailStore.data.subscriptions[owner];
     const content = (subscription && decodeUtf8(encodeSubscription(subscription, owner))) ?? '';
     if (content === (before?.content ?? '')) return false;
     const unsigned = { owner, content, version: Math.max(wallNow(), (before?.version ?? 0) + 1) };
     const signature = hexOf(identity.sign(subscriptionSignedBytes(unsigned)));
-    state.data.subscriptions[owner] = { ...unsigned, signature };
-    state.scheduleSave();
+    mailStore.data.subscriptions[owner] = { ...unsigned, signature };
+    mailStore.scheduleSave();
     return true;
   }
 
   /** A subscription may arrive before its owner's admission, so those of strangers are kept while there is room. */
   merge(received: readonly SignedSubscription[]): void {
-    const { group, state } = this.#deps;
-    const { subscriptions } = state.data;
+    const { group, mailStore } = this.#deps;
+    const { subscriptions } = mailStore.data;
     for (const one of received) {
       const { owner, signature, version } = one;
       const hasRoom =
@@ -49,14 +49,14 @@ export class SubscriptionStore {
       if (!hasRoom || version <= (subscriptions[owner]?.version ?? 0)) continue;
       if (!verifySignature(owner, subscriptionSignedBytes(one), bytesOfHex(signature))) continue;
       subscriptions[owner] = one;
-      state.scheduleSave();
+      mailStore.scheduleSave();
     }
   }
 
   /** Forgets the subscriptions of former members. */
   prune(): void {
-    const { directories, group, state } = this.#deps;
-    const { subscriptions } = state.data;
+    const { directories, group, mailStore } = this.#deps;
+    const { subscriptions } = mailStore.data;
     for (const owner of Object.keys(subscriptions))
       if (group.roster.removed.has(owner) || directories.profile.departed.has(owner))
         Reflect.deleteProperty(subscriptions, owner);

@@ -16,7 +16,7 @@ export class VoterCheckpoints {
   }
 
   trackStoredVoters(): void {
-    for (const [key, { bound }] of this.#deps.core.known) if (bound) this.#voters.add(key);
+    for (const [key, { bound }] of this.#deps.core.knownPeers) if (bound) this.#voters.add(key);
   }
 
   onVoterSet(entry: Entry, isMailboxOn: boolean): void {

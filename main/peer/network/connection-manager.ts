@@ -46,9 +46,9 @@ import {
   versionRefusal,
 } from './connection/handshake.ts';
 import {
-  FAR_PROBE_MS,
-  FAR_KEEP_ALIVE_MS,
-  FAR_IDLE_TIMEOUT_MS,
+  INDIRECT_PROBE_MS,
+  INDIRECT_KEEP_ALIVE_MS,
+  INDIRECT_IDLE_TIMEOUT_MS,
   RELAY_BUFFER_BYTES_MAX,
   PROBE_MS,
   KEEP_ALIVE_MS,
@@ -207,7 +207,7 @@ export class ConnectionManager {
 
   /** The round-trip time to a connected peer, milliseconds, including the send queue; null if it does not answer. */
   async ping(to: PeerId): Promise<number | null> {
-    return (await this.#established.get(to)?.connection.probe(FAR_PROBE_MS)) ?? null;
+    return (await this.#established.get(to)?.connection.probe(INDIRECT_PROBE_MS)) ?? null;
   }
 
   /** Sends an ephemeral frame to one connected peer, or to all. */
@@ -246,7 +246,7 @@ export class ConnectionManager {
     this.#outbound.moved();
     for (const { connection } of this.#established.values()) {
       if (connection.route().kind === 'direct') continue;
-      void connection.probe(FAR_PROBE_MS).then((answeredMs) => {
+      void connection.probe(INDIRECT_PROBE_MS).then((answeredMs) => {
         if (answeredMs === null) connection.destroy('lost in another network');
       });
     }
@@ -635,9 +635,10 @@ export class ConnectionManager {
     if (late) return;
     for (const { connection } of this.#established.values()) {
       const silence = now - connection.lastReadAt;
-      const isNear = connection.route().kind === 'direct';
-      if (silence > (isNear ? IDLE_TIMEOUT_MS : FAR_IDLE_TIMEOUT_MS)) connection.destroy('silent');
-      else if (silence > (isNear ? KEEP_ALIVE_MS : FAR_KEEP_ALIVE_MS)) connection.ping();
+      const isDirect = connection.route().kind === 'direct';
+      if (silence > (isDirect ? IDLE_TIMEOUT_MS : INDIRECT_IDLE_TIMEOUT_MS))
+        connection.destroy('silent');
+      else if (silence > (isDirect ? KEEP_ALIVE_MS : INDIRECT_KEEP_ALIVE_MS)) connection.ping();
     }
   }
 }

@@ -7,8 +7,8 @@ import { Dialler, type DialTarget } from './dialler.ts';
 import {
   REDIAL_AWAY_EACH_MS,
   REDIAL_AWAY_MAX_MS,
-  REDIAL_FAR_FIRST_MS,
-  REDIAL_FAR_MAX_MS,
+  REDIAL_INDIRECT_FIRST_MS,
+  REDIAL_INDIRECT_MAX_MS,
   REDIAL_FIRST_MS,
   REDIAL_MAX_MS,
   REDIAL_REFUSED_MS,
@@ -96,14 +96,17 @@ describe('a peer that does not answer', () => {
     const made = dialler();
     const key = dhtAddress(keyOf(2)).host;
     made.setPeers([member(2, `a:1,${key}:1`)]);
-    vi.advanceTimersByTime(REDIAL_FAR_FIRST_MS - 1);
+    vi.advanceTimersByTime(REDIAL_INDIRECT_FIRST_MS - 1);
     expect(places()).toEqual(['a:1']);
     vi.advanceTimersByTime(1);
     expect(places()).toEqual(['a:1', `${key}:1`]);
     const alone = dialler();
     alone.setPeers([member(3, `${key}:1`)]);
     const waits = failUntil(alone, 100_000).slice(1);
-    expect([waits[0], Math.max(...waits)]).toEqual([REDIAL_FAR_FIRST_MS, REDIAL_FAR_MAX_MS]);
+    expect([waits[0], Math.max(...waits)]).toEqual([
+      REDIAL_INDIRECT_FIRST_MS,
+      REDIAL_INDIRECT_MAX_MS,
+    ]);
   });
 
   test('but refuses with a reason gets the long delay', () => {

@@ -17,8 +17,8 @@ import {
   REDIAL_AWAY_EACH_MS,
   REDIAL_AWAY_MAX_MS,
   REDIAL_AWAY_SHARE,
-  REDIAL_FAR_FIRST_MS,
-  REDIAL_FAR_MAX_MS,
+  REDIAL_INDIRECT_FIRST_MS,
+  REDIAL_INDIRECT_MAX_MS,
   REDIAL_FIRST_MS,
   REDIAL_MAX_MS,
   REDIAL_REFUSED_MS,
@@ -231,7 +231,7 @@ export class Dialler {
     if (state.attempts % count !== 0) return 0;
     const rounds = Math.max(0, Math.min(state.attempts / count, 16) - 1);
     const [first, longest] = state.addresses.some(isDhtAddress)
-      ? [REDIAL_FAR_FIRST_MS, REDIAL_FAR_MAX_MS]
+      ? [REDIAL_INDIRECT_FIRST_MS, REDIAL_INDIRECT_MAX_MS]
       : [REDIAL_FIRST_MS, REDIAL_MAX_MS];
     const away = this.#offlineDelayMs(state);
     state.isResting = away > longest;
@@ -252,7 +252,7 @@ export class Dialler {
 
   #schedule(
     state: DialState,
-    waitMs = state.addresses.some(isDhtAddress) ? REDIAL_FAR_FIRST_MS : 0,
+    waitMs = state.addresses.some(isDhtAddress) ? REDIAL_INDIRECT_FIRST_MS : 0,
   ): void {
     if (!this.#running || state.busy || state.timer !== null) return;
     // An attempt may end after its peer was taken off the list.

@@ -242,7 +242,7 @@ export const COALESCE_BYTES_MAX = 128 * 1024;
 export const PROBE_MS = 500;
 
 /** How long a connection through the DHT or a relay may take to answer a ping after a network change. */
-export const FAR_PROBE_MS = 1_500;
+export const INDIRECT_PROBE_MS = 1_500;
 
 /**
  * How often activity on a connection is reported to the core, milliseconds. Each report wakes it, and a file transfer
@@ -264,8 +264,8 @@ export const IDLE_TIMEOUT_MS = 6_000;
  * without notice, as on a train. Heartbeats come at least once a second and pings are answered at once, so these are
  * long enough.
  */
-export const FAR_KEEP_ALIVE_MS = 1_500;
-export const FAR_IDLE_TIMEOUT_MS = 3_000;
+export const INDIRECT_KEEP_ALIVE_MS = 1_500;
+export const INDIRECT_IDLE_TIMEOUT_MS = 3_000;
 
 /** The first redial delay; doubles up to {@link REDIAL_MAX_MS}. */
 export const REDIAL_FIRST_MS = 50;
@@ -289,8 +289,8 @@ export const REDIAL_AWAY_MAX_MS = 5 * 60_000;
  * The first and the longest delay for the DHT, milliseconds. An attempt there costs kilobytes, and TCP gets a head
  * start because it is the better route where it works.
  */
-export const REDIAL_FAR_FIRST_MS = 300;
-export const REDIAL_FAR_MAX_MS = 20_000;
+export const REDIAL_INDIRECT_FIRST_MS = 300;
+export const REDIAL_INDIRECT_MAX_MS = 20_000;
 
 /** The delay after a refusal that only a user can resolve. */
 export const REDIAL_REFUSED_MS = 10_000;

@@ -71,8 +71,8 @@ export class PushSender implements Ringing {
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, { topology, state, wake }: RingingHost) {
-    const { data: mail, machine } = state;
+  constructor(deps: PushSenderDeps, { topology, mailStore, wake }: RingingHost) {
+    const { data: mail, machine } = mailStore;
     const { identity, lifecycle, logger, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
     this.#deps = deps;

@@ -267,7 +267,7 @@ export class LogDatabase {
       state.last_own = null;
     state.self_id = metadata.selfId;
     state.identity_seed = new Uint8Array(metadata.privateKey);
-    // The seal must cover the strings as SQLite returns them: UTF-8 replaces lone surrogates.
+    // The row's checksum must cover the strings as SQLite returns them: UTF-8 replaces lone surrogates.
     state.name = decodeUtf8(encodeUtf8(metadata.name));
     state.host = decodeUtf8(encodeUtf8(metadata.host));
     state.port = metadata.port;

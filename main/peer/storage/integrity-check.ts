@@ -40,7 +40,7 @@ export function checkPages(db: SqlDatabase): string | null {
   return found === 'ok' ? null : found;
 }
 
-/** Checks the `state` row against its seal and against the log. */
+/** Checks the `state` row against its checksum and against the log. */
 export function checkState(db: SqlDatabase): string | null {
   const state = db.prepare('SELECT * FROM state').get() as StateRow | undefined;
   if (state === undefined) return 'the state is missing';

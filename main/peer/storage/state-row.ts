@@ -1,6 +1,6 @@
 /**
- * The single row of the `state` table and its seal: a SHA-256 checksum of the other columns, updated in every
- * transaction. It reveals a corrupted promise, commit index or key before the peer acts on it. The seal also covers the
+ * The single row of the `state` table and its checksum, the column `seal`: a SHA-256 of the other columns, updated in every
+ * transaction. It reveals a corrupted promise, commit index or key before the peer acts on it. The checksum also covers the
  * number of pending messages and known peers, because a per-row CRC cannot reveal a missing row.
  */
 import { sha256 } from '../keys/identity.ts';
@@ -27,7 +27,7 @@ export interface StateRow {
   /** Null once the journal of an older layout is replayed (legacy-journal.ts). */
   journal_key: number | null;
   stale: Staleness | null;
-  /** Not covered by the seal: it differs between the database file and its WAL (checkpointer.ts). */
+  /** Not covered by the row's checksum: it differs between the database file and its WAL (checkpointer.ts). */
   readonly needs_wal: number;
   /** Null until the first write. */
   readonly seal: Uint8Array | null;
@@ -39,7 +39,7 @@ export interface RowCounts {
   readonly known: number;
 }
 
-/** The hash over everything but the seal itself and `needs_wal`. */
+/** The hash over everything but the checksum itself and `needs_wal`. */
 export function stateChecksumOf(state: StateRow, { pending, known }: RowCounts): Uint8Array {
   const hex = (bytes: Uint8Array | null): string | null => (bytes === null ? null : hexOf(bytes));
   // Fixed order. JSON encodes strings, numbers and null unambiguously.
@@ -60,14 +60,14 @@ export function stateChecksumOf(state: StateRow, { pending, known }: RowCounts):
     state.created_at,
     pending,
     known,
-    // Omitted while null, so that the seals of older layouts stay valid.
+    // Omitted while null, so that the checksums of older layouts stay valid.
     ...(state.journal_key === null ? [] : [state.journal_key]),
     ...(state.stale === null ? [] : [state.stale]),
   ];
   return sha256(encodeUtf8(JSON.stringify(content)));
 }
 
-/** Whether nothing was ever written: the only case in which the seal may be missing. */
+/** Whether nothing was ever written: the only case in which the row's checksum may be missing. */
 export function isUntouched(state: StateRow): boolean {
   const { mark, promised_number: promised, last_own, group_id, self_id } = state;
   return mark === 0 && promised === 0 && last_own === null && group_id === null && self_id === null;

@@ -13,7 +13,7 @@ import { observeEpochNumber } from './promise.ts';
 import { considerProvisional } from './provisional.ts';
 import type { Following } from '../roles.ts';
 import { isGroupIdle, trackGroupActivity } from './idle.ts';
-import { probe } from '../replication/sequencer.ts';
+import { probe } from '../replication/leader.ts';
 import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
 import {
   type ReplicaState,

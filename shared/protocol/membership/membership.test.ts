@@ -14,7 +14,7 @@ import {
 } from './membership.ts';
 import type { PeerState } from '../peers.ts';
 import type { Leading } from '../roles.ts';
-import { onAck } from '../replication/sequencer.ts';
+import { onAck } from '../replication/leader.ts';
 import { ReplicaState, newestVoterSet } from '../state.ts';
 import {
   chain,

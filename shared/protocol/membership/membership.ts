@@ -6,7 +6,7 @@
  * removes itself. Joins are limited so that the connected old voters are a quorum of the new set (E8).
  */
 import { VOTERS_MAX } from '../../model.ts';
-import { appendOwn } from '../replication/append.ts';
+import { appendAsLeader } from '../replication/append.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { leadWaitMs } from '../config.ts';
 import { keyBoundTo } from './known-peers.ts';
@@ -215,7 +215,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
   if (!mayChange && isSelfCurrent(s, voterSet.voters)) return;
   const members = compose(s, role, voterSet.voters);
   if (members === null) return;
-  appendOwn(s, role, {
+  appendAsLeader(s, role, {
     kind: 'voters',
     id: entryId(s),
     author: s.self.key,

@@ -37,7 +37,7 @@ export type Adoption =
   | 'damaged';
 
 /** Appends a new entry as leader and returns it. */
-export function appendOwn(
+export function appendAsLeader(
   s: ReplicaState,
   role: Leading,
   content: Omit<UnhashedEntry, 'seq' | 'epoch'>,

@@ -14,7 +14,7 @@ import type { PeerState } from '../peers.ts';
 import { raisePromise } from '../election/promise.ts';
 import { considerProvisional } from '../election/provisional.ts';
 import type { Following } from '../roles.ts';
-import { advanceCommit } from './sequencer.ts';
+import { advanceCommit } from './leader.ts';
 import { endStalenessAt } from './stale.ts';
 import { type ReplicaState, hasHistory, isConnected } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';

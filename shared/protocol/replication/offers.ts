@@ -132,10 +132,11 @@ export function onWant(s: ReplicaState, from: PeerId, want: Want): void {
   for (const id of want.ids) {
     const message = findMessage(s, id, aboveSeq);
     if (message === undefined) continue;
-    const n = run === null ? null : (s.ordering.positions.get(id) ?? null);
+    const provisionalSeq = run === null ? null : (s.ordering.positions.get(id) ?? null);
     bytes += framedBytes(message.body);
-    if (messages.length === 0) first = n;
-    else if (bytes > s.config.batchBytes || n !== positionAfter(first, messages.length)) break;
+    const isNext = provisionalSeq === positionAfter(first, messages.length);
+    if (messages.length === 0) first = provisionalSeq;
+    else if (bytes > s.config.batchBytes || !isNext) break;
     messages.push(message);
     if (messages.length === s.config.batchEntries) break;
   }

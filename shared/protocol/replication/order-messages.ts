@@ -5,7 +5,7 @@
  * order holds on every path, and a peer that holds a message also holds its predecessors (V1). Ids evicted from memory
  * are looked up on disk.
  */
-import { appendOwn } from './append.ts';
+import { appendAsLeader } from './append.ts';
 import { type Submission, defer, lookUp, release, setProvisionalPosition } from './ordering.ts';
 import { broadcastPosition, emit, send, write } from '../output.ts';
 import type { Leading, LeadingProvisionally } from '../roles.ts';
@@ -22,7 +22,7 @@ export function uncommittedMessages({ log, commitIndex }: ReplicaState): readonl
  * A new leader first orders the messages that it holds. A provisional leader includes its uncommitted log entries,
  * which no other connected peer may have.
  */
-export function orderOwn(s: ReplicaState): void {
+export function orderHeld(s: ReplicaState): void {
   const uncommitted = s.role.kind === 'leading-provisionally' ? uncommittedMessages(s) : [];
   if (s.orderBacklog !== undefined) {
     // Ordered without disk lookups, whose results could change this order. None is needed: this peer holds the predecessors (I11).
@@ -30,11 +30,11 @@ export function orderOwn(s: ReplicaState): void {
     for (const message of backlog) orderAttached(s, message);
     return;
   }
-  const own = [...uncommitted, ...s.pending.sendable()];
-  if (own.length === 0) return;
+  const held = [...uncommitted, ...s.pending.sendable()];
+  if (held.length === 0) return;
   orderSubmissions(
     s,
-    own.map((message) => ({ message, from: s.self.id, n: null })),
+    held.map((message) => ({ message, from: s.self.id, n: null })),
   );
 }
 
@@ -44,7 +44,7 @@ export function isFinal({ log, commitIndex }: ReplicaState, id: MessageId): bool
 }
 
 /** Whether a message is a duplicate, can be ordered now, lacks its predecessor, or needs a disk lookup. */
-type Orderability = 'ordered' | 'fits' | 'lacks-predecessor' | 'unknown';
+type Orderability = 'ordered' | 'orderable' | 'lacks-predecessor' | 'unknown';
 
 /**
  * Classifies a message from memory alone. Fast path: if `after` is the author's last message in the log, the message
@@ -54,11 +54,11 @@ export function orderabilityOf(s: ReplicaState, message: Message): Orderability 
   const { log } = s;
   const { id, author, after } = message;
   // Without a quorum, an uncommitted log entry also gets a provisional position. All its predecessors are here.
-  if (log.has(id)) return s.role.kind === 'leading' || isFinal(s, id) ? 'ordered' : 'fits';
-  if (after === log.headOf(author) || (after !== null && log.has(after))) return 'fits';
-  if (after !== null && precedes(s, after)) return 'fits';
+  if (log.has(id)) return s.role.kind === 'leading' || isFinal(s, id) ? 'ordered' : 'orderable';
+  if (after === log.headOf(author) || (after !== null && log.has(after))) return 'orderable';
+  if (after !== null && precedes(s, after)) return 'orderable';
   if (log.first !== 1) return 'unknown';
-  return after === null ? 'fits' : 'lacks-predecessor';
+  return after === null ? 'orderable' : 'lacks-predecessor';
 }
 
 /**
@@ -78,7 +78,7 @@ export function orderSubmissions(s: ReplicaState, submissions: readonly Submissi
     switch (orderabilityOf(s, sub.message)) {
       case 'ordered':
         break;
-      case 'fits':
+      case 'orderable':
         orderByRole(s, sub);
         work.push(...release(s, sub.message.id));
         break;
@@ -144,16 +144,16 @@ export function orderByRole(s: ReplicaState, sub: Submission): void {
 
 function sequence(s: ReplicaState, role: Leading, message: Message): void {
   const { id, author, after, sentAt, body } = message;
-  appendOwn(s, role, { kind: 'message', id, author, after, sentAt, body });
+  appendAsLeader(s, role, { kind: 'message', id, author, after, sentAt, body });
 }
 
 function orderProvisionally(s: ReplicaState, role: LeadingProvisionally, message: Message): void {
   if (s.ordering.positions.has(message.id)) return;
-  const n = role.next;
+  const provisionalSeq = role.next;
   role.next += 1;
-  keepPending(s, message, n);
+  keepPending(s, message, provisionalSeq);
   // If the burst exceeds the send window, offer the whole run to all followers instead.
-  if (!broadcastPosition(s, role.run, n, message)) {
+  if (!broadcastPosition(s, role.run, provisionalSeq, message)) {
     for (const peer of s.peers.values()) peer.offered = null;
   }
 }
@@ -162,12 +162,12 @@ function keep(s: ReplicaState, sub: Submission): void {
   keepPending(s, sub.message, sub.n);
 }
 
-export function keepPending(s: ReplicaState, message: Message, n: number | null): void {
+export function keepPending(s: ReplicaState, message: Message, position: number | null): void {
   if (!s.pending.has(message.id) && !s.log.has(message.id)) {
     s.pending.add(message, true);
     write(s, { kind: 'add-pending', messages: [message], at: 'back' });
   }
-  if (n === null) return;
-  setProvisionalPosition(s, message.id, n);
-  emit(s, { kind: 'provisional', message, n });
+  if (position === null) return;
+  setProvisionalPosition(s, message.id, position);
+  emit(s, { kind: 'provisional', message, n: position });
 }

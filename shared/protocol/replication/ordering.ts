@@ -95,8 +95,8 @@ export function takeStrangerTokens(
 }
 
 /** Records a message's position in the current provisional run. */
-export function setProvisionalPosition(s: ReplicaState, id: MessageId, n: number): void {
-  (s.ordering as Ordering).positions.set(id, n);
+export function setProvisionalPosition(s: ReplicaState, id: MessageId, position: number): void {
+  (s.ordering as Ordering).positions.set(id, position);
 }
 
 /** Discards all provisional positions at the end of a run. */

@@ -171,7 +171,7 @@ export function onIdsFound(s: ReplicaState, request: number, found: readonly Mes
     const { id, after } = sub.message;
     if (inLog.has(id) || s.log.has(id)) continue;
     const verdict = orderabilityOf(s, sub.message);
-    if (verdict === 'fits' || after === null || inLog.has(after)) {
+    if (verdict === 'orderable' || after === null || inLog.has(after)) {
       orderByRole(s, sub);
       orderSubmissions(s, release(s, id));
     } else {

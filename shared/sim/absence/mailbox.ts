@@ -57,7 +57,7 @@ export class SimMailbox {
     this.#detached.clear();
     // A removal that no remaining host has counts as never made, so it must not arrive later.
     const isVoid = ({ id }: Message): boolean => {
-      const who = this.#sim.partings.removedBy(id);
+      const who = this.#sim.departures.removedBy(id);
       return who !== null && !gone.has(who);
     };
     for (const [host, inbox] of this.#inboxes) {

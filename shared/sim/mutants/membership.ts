@@ -106,7 +106,7 @@ export const membershipMutants: readonly Mutant[] = [
     script: 'membership/second-voter-is-stored-first.txt',
     edits: [
       {
-        file: 'replication/sequencer.ts',
+        file: 'replication/leader.ts',
         find: 'return isWriting ? revertible.seq - 1 : s.log.last.seq;',
         replace: 'return s.log.last.seq;',
       },

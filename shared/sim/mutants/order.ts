@@ -9,7 +9,7 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/order-messages.ts',
-        find: "if (log.has(id)) return s.role.kind === 'leading' || isFinal(s, id) ? 'ordered' : 'fits';",
+        find: "if (log.has(id)) return s.role.kind === 'leading' || isFinal(s, id) ? 'ordered' : 'orderable';",
         replace: '',
       },
       {
@@ -32,12 +32,12 @@ export const orderMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/order-messages.ts',
-        find: "return after === null ? 'fits' : 'lacks-predecessor';",
-        replace: "return 'fits';",
+        find: "return after === null ? 'orderable' : 'lacks-predecessor';",
+        replace: "return 'orderable';",
       },
       {
         file: 'replication/submission.ts',
-        find: "if (verdict === 'fits' || after === null || inLog.has(after)) {",
+        find: "if (verdict === 'orderable' || after === null || inLog.has(after)) {",
         replace: "if (verdict !== 'in-log') {",
       },
     ],

@@ -184,7 +184,7 @@ export const safetyMutants: readonly Mutant[] = [
     script: 'safety/leaders-own-copy.txt',
     edits: [
       {
-        file: 'replication/sequencer.ts',
+        file: 'replication/leader.ts',
         find: 'if (member.id === s.self.id) return role.ownStored;',
         replace: 'if (member.id === s.self.id) return s.log.last.seq;',
       },
@@ -331,7 +331,7 @@ export const safetyMutants: readonly Mutant[] = [
     script: 'commit/entry-of-an-older-epoch.txt',
     edits: [
       {
-        file: 'replication/sequencer.ts',
+        file: 'replication/leader.ts',
         find: '|| seq < role.leaderSeq) return;',
         replace: ') return;',
       },
@@ -358,7 +358,7 @@ export const safetyMutants: readonly Mutant[] = [
     script: 'commit/ack-of-an-older-epoch.txt',
     edits: [
       {
-        file: 'replication/sequencer.ts',
+        file: 'replication/leader.ts',
         find: 'if (progress === undefined || compareEpochs(ack.epoch, role.epoch) !== 0) return;',
         replace: 'if (progress === undefined) return;',
       },
@@ -412,7 +412,7 @@ export const safetyMutants: readonly Mutant[] = [
     edits: [
       {
         file: '../sim/departures.ts',
-        find: "return partings.some(({ kind, who }) => kind === 'removal' && who === key);",
+        find: "return departures.some(({ kind, who }) => kind === 'removal' && who === key);",
         replace: 'return false;',
       },
     ],

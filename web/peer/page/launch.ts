@@ -5,7 +5,7 @@
 import { isIphoneTab, isWebView } from '../../../renderer/browser-kind.ts';
 import { isDeviceOrPairingLink } from '../../../shared/invites/pairing-link.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
-import type { PageFacts } from '../messages.ts';
+import type { PageInfo } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { hasHeldTexts } from './held-requests.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
@@ -24,7 +24,7 @@ import { WorkerClient } from './worker-client.ts';
 const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
 export type Decision = (typeof DECISIONS)[number];
 
-type Arrival = Pick<PageFacts, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
+type Arrival = Pick<PageInfo, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
 
 /** This chunk's name has a hash of its content, which includes the hash of the worker. */
 const BUILD = import.meta.url;

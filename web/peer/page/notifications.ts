@@ -34,7 +34,7 @@ interface Stored {
 const PAGE = new URL('.', location.href).href;
 const STORAGE_KEY = `lockstep push ${PAGE}`;
 
-/** See `PageFacts.forwarder`. */
+/** See `PageInfo.forwarder`. */
 export const FORWARDER =
   document.querySelector<HTMLMetaElement>('meta[name=forwarder]')?.content ?? null;
 

@@ -26,7 +26,7 @@ import { setAppLanguage, enableDeviceWording, t } from '../../../shared/i18n/tex
 import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';
 import { type GroupRef, NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import type { RequestName } from '../../../shared/ipc/requests.ts';
-import type { PageFacts, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
+import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
 import { consoleLogger } from './console-logger.ts';
@@ -44,7 +44,7 @@ import { UserState } from '../../../main/groups/user-state.ts';
 import { describeBrowser } from './browser-name.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
-const PATIENCE_MS = 1_000;
+const FIRST_GROUP_TIMEOUT_MS = 1_000;
 /** The other groups open once the page has had its first snapshot, and after this time at the latest; milliseconds. */
 const FIRST_SCREEN_MS = 2_000;
 
@@ -90,7 +90,7 @@ export class BrowserHost {
   #onSnapshot = nothing;
 
   constructor(
-    facts: PageFacts,
+    pageInfo: PageInfo,
     storage: MountedStorage & { readonly screenFile: CacheFile | null },
     post: (message: WorkerMessage) => void,
   ) {
@@ -100,9 +100,9 @@ export class BrowserHost {
     this.#store = store;
     storage.tree.onUnsaved = () =>
       store.damage.report({ code: 'DISK', message: t.errors.notSaved, fatal: false });
-    this.#push = new PushSubscriptions(store, post, facts.forwarder !== null);
+    this.#push = new PushSubscriptions(store, post, pageInfo.forwarder !== null);
     enableDeviceWording();
-    const applyLanguage = (): void => setAppLanguage(store.settings().language, facts.language);
+    const applyLanguage = (): void => setAppLanguage(store.settings().language, pageInfo.language);
     applyLanguage();
     const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
     this.#histories = new LongHistories({
@@ -114,16 +114,16 @@ export class BrowserHost {
     const allowed = LOOPBACK.test(location.origin) ? LOOPBACK : [];
     this.#mailbox = new RelayProvider({
       allowed,
-      candidates: facts.relays,
-      fileServers: { allowed, candidates: facts.fileServers, isMetered },
+      candidates: pageInfo.relays,
+      fileServers: { allowed, candidates: pageInfo.fileServers, isMetered },
       folder: store.folder,
       logger: this.#logger,
     });
-    const { manager, peers, user } = this.#openGroups(storage, quota, facts);
+    const { manager, peers, user } = this.#openGroups(storage, quota, pageInfo);
     this.#manager = manager;
     this.#user = user;
     manager.subscribe(this.#push);
-    this.#lastScreen = this.#keepLastScreen(storage.screenFile, facts.build);
+    this.#lastScreen = this.#keepLastScreen(storage.screenFile, pageInfo.build);
     this.#suspender = new PageSuspender({
       peers: user.devices.withReadMarkFlush(peers),
       demands: () =>
@@ -137,16 +137,16 @@ export class BrowserHost {
       store,
       version,
       discovery: NO_DISCOVERY,
-      region: facts.language,
-      prefill: facts.acceptedAs === null ? {} : { name: facts.acceptedAs },
+      region: pageInfo.language,
+      prefill: pageInfo.acceptedAs === null ? {} : { name: pageInfo.acceptedAs },
       capabilities: {
         ...BROWSER_CAPABILITIES,
         retention: storage.retention,
-        records: facts.records,
+        records: pageInfo.records,
         // Creating a group needs relays and a persistent log: others reach a browser founder only through the mailbox, and at
         // first the founder has the only copy of the log.
-        startsGroups: facts.relays.length > 0 && storage.retention === 'everything',
-        notifies: facts.notifies,
+        startsGroups: pageInfo.relays.length > 0 && storage.retention === 'everything',
+        notifies: pageInfo.notifies,
         hasFileServers: this.#mailbox.fileServers.candidates.length > 0,
       },
       // The page offers updates itself.
@@ -165,10 +165,11 @@ export class BrowserHost {
     };
     const system = createSystemHandlers({ applySettings, manager, quota, store, windowSession });
     this.#handlers = { groups: manager, user, windowSession, system };
-    const shown = this.#showFirst(facts, storage.retention);
+    const shown = this.#showFirst(pageInfo, storage.retention);
     this.#shown = shown;
     // An empty form must not show while an accepted invite is being used.
-    windowSession.wait(facts.acceptedAs === null ? withTimeout(shown, PATIENCE_MS) : shown);
+    const hasAccepted = pageInfo.acceptedAs !== null;
+    windowSession.wait(hasAccepted ? shown : withTimeout(shown, FIRST_GROUP_TIMEOUT_MS));
     void shown
       .then(() => this.#untilFirstScreen())
       .then(() => setTimeout(() => void manager.openAll()));
@@ -264,7 +265,7 @@ export class BrowserHost {
   #openGroups(
     { retention, tree }: MountedStorage,
     quota: DiskQuota,
-    { forwarder, hasWebRtc, relays, site }: PageFacts,
+    { forwarder, hasWebRtc, relays, site }: PageInfo,
   ): Pick<WindowSessionDeps, 'manager' | 'user'> & {
     peers: SuspendablePeers;
   } {
@@ -349,7 +350,7 @@ export class BrowserHost {
   }
 
   /** In order: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
-  async #showFirst({ acceptedAs, invite, tapped }: PageFacts, retention: Retention): Promise<void> {
+  async #showFirst({ acceptedAs, invite, tapped }: PageInfo, retention: Retention): Promise<void> {
     // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
     if (invite !== null && acceptedAs !== null && retention === 'everything')
       return this.#session.startScreen.joinWithName(invite, acceptedAs);

@@ -29,7 +29,7 @@ const PERIODIC: ReadonlySet<GroupEvent['kind']> = new Set([
 ]);
 
 export interface ScreenSource {
-  /** See `PageFacts.build`. */
+  /** See `PageInfo.build`. */
   readonly build: string;
   readonly app: () => AppView;
   /** Most recently opened first. */

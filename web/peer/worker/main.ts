@@ -3,7 +3,7 @@ import { NewerSettingsError } from '../../../main/groups/settings/settings-file.
 import { createIdentity, verifySignature } from '../../../main/peer/keys/identity.ts';
 import { migrate } from '../../../main/peer/storage/migrations/index.ts';
 import { LAST_SCREEN_FILE } from '../last-screen.ts';
-import type { PageFacts, PageMessage, WorkerMessage } from '../messages.ts';
+import type { PageInfo, PageMessage, WorkerMessage } from '../messages.ts';
 import { sql } from '../platform/sql.ts';
 import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
@@ -37,22 +37,22 @@ function warmUp(): void {
   db.close();
 }
 
-async function start(facts: PageFacts): Promise<BrowserHost | null> {
+async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
   try {
     const storage = await mount((obstacle) => post({ kind: 'stopped', obstacle }), sqlite);
     const screenFile =
       storage.retention === 'everything' ? await openCacheFile(LAST_SCREEN_FILE) : null;
-    if (await staysRetired(storage.tree, facts.resumes)) {
+    if (await staysRetired(storage.tree, pageInfo.resumes)) {
       post({ kind: 'retired' });
       return null;
     }
-    if (facts.parcel !== null && !(await importHandOver(storage.tree, facts.parcel))) {
+    if (pageInfo.parcel !== null && !(await importHandOver(storage.tree, pageInfo.parcel))) {
       post({ kind: 'stopped', obstacle: { kind: 'bad-parcel' } });
       return null;
     }
-    const host = new BrowserHost(facts, { ...storage, screenFile }, postWhenSaved(storage));
+    const host = new BrowserHost(pageInfo, { ...storage, screenFile }, postWhenSaved(storage));
     post({ kind: 'started' });
-    if (facts.invite !== null) setTimeout(warmUp);
+    if (pageInfo.invite !== null) setTimeout(warmUp);
     return host;
   } catch (error) {
     const kind = error instanceof NewerSettingsError ? 'newer-data' : 'no-storage';

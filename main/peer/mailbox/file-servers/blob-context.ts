@@ -16,7 +16,7 @@ export interface BlobContext extends JobPoolOwner {
   readonly directory: BlobDirectory;
   readonly topology: MailTopology;
   readonly self: PeerKey;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   readonly isOwnDevice: (key: PeerKey) => boolean;
   readonly isClosed: () => boolean;
   /** Whether a transfer of this size that the user has not asked for should wait for an unmetered connection. */

@@ -36,7 +36,7 @@ type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'un
 
 export interface BlobServiceDeps
   extends
-    Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'state'>,
+    Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
     Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
     Pick<HistorySenderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
@@ -75,20 +75,20 @@ export class BlobService implements FileMailer {
   #isClosed = false;
 
   constructor(deps: BlobServiceDeps) {
-    const { directories, folder, group, identity, logger, options, topology, state } = deps;
+    const { directories, folder, group, identity, logger, options, topology, mailStore } = deps;
     const { allowed = [], isMetered } = options?.fileServers ?? {};
     this.#deps = deps;
     this.#context = {
       logger,
       topology,
-      state,
+      mailStore,
       client: new BlossomClient(allowed, identity.privateKey),
       directory: directories.blobs,
       self: group.self,
       announce: () => {
         this.#news.made++;
         // The mail state stores that a receipt is due, so the announcement is posted even after a restart.
-        state.requireReceipt('due');
+        mailStore.requireReceipt('due');
       },
       isOwnDevice: (key) => group.isOwnPerson(key),
       isClosed: () => this.#isClosed,
@@ -137,12 +137,12 @@ export class BlobService implements FileMailer {
 
   /** Adds the blob section to a letter. `isForAll`: every device will get the letter. */
   addSection(letter: Letter, isForAll: boolean): Letter {
-    const { topology, state } = this.#deps;
+    const { topology, mailStore } = this.#deps;
     const recent = topology.fileServers.length === 0 ? [] : (this.#files?.sender.recent ?? []);
     const blobs: BlobSection = {
       has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
-      wants: state.data.blobs.wants,
-      triedOffer: state.data.blobs.triedOffer,
+      wants: mailStore.data.blobs.wants,
+      triedOffer: mailStore.data.blobs.triedOffer,
       offer: isForAll ? this.#historySender.offer : null,
     };
     this.#news.composed = isForAll ? this.#news.made : this.#news.posted;
@@ -163,7 +163,7 @@ export class BlobService implements FileMailer {
     this.#historySender.onOffer(letter);
     if (!isNewest) return;
     this.#historySender.onReceipt(letter);
-    const device = deviceStateIn(this.#deps.state.data.blobs, letter.sender.key);
+    const device = deviceStateIn(this.#deps.mailStore.data.blobs, letter.sender.key);
     const { has = [], wants = [] } = letter.blobs ?? {};
     if (wants.some((id) => !device.wants.includes(id)) || ageOf(device.wantedAt) > HOUR_MS)
       device.wantedAt = wallNow();
@@ -183,9 +183,9 @@ export class BlobService implements FileMailer {
 
   /** A file counts as received even if its reader has removed the local copy since. */
   #trackHeld(key: PeerKey, ids: readonly number[]): void {
-    const device = deviceStateIn(this.#deps.state.data.blobs, key);
+    const device = deviceStateIn(this.#deps.mailStore.data.blobs, key);
     device.has = [...new Set([...device.has, ...ids])].slice(-HAS_MAX);
-    this.#deps.state.scheduleSave();
+    this.#deps.mailStore.scheduleSave();
   }
 
   onFileChanged(): void {
@@ -206,10 +206,10 @@ export class BlobService implements FileMailer {
 
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
   async reachesAllDevices(message: MessageId): Promise<boolean> {
-    const { topology, state } = this.#deps;
+    const { topology, mailStore } = this.#deps;
     if (
       topology.others.some(
-        ({ member }) => deviceStateIn(state.data.blobs, member.key).isAble !== true,
+        ({ member }) => deviceStateIn(mailStore.data.blobs, member.key).isAble !== true,
       )
     )
       return false;
@@ -221,13 +221,13 @@ export class BlobService implements FileMailer {
   /** Runs the uploads and deletions that are due, and resolves with whether that may have made a letter due. The caller needs a timeout. */
   async flush(): Promise<boolean> {
     await this.#attaching;
-    const { receipt } = this.#deps.state.data;
+    const { receipt } = this.#deps.mailStore.data;
     let hasWorked = false;
     for (this.#step(true); this.#sending.length > 0; this.#step(true)) {
       await Promise.race(this.#sending);
       hasWorked = true;
     }
-    return hasWorked || this.isSectionDue || receipt !== this.#deps.state.data.receipt;
+    return hasWorked || this.isSectionDue || receipt !== this.#deps.mailStore.data.receipt;
   }
 
   close(): void {
@@ -286,7 +286,7 @@ export class BlobService implements FileMailer {
     const { self } = this.#context;
     const own = recent.filter(({ author }) => author === self);
     if (recent.some(({ author, message }) => author !== self && this.#had?.has(message) === false))
-      this.#deps.state.requireReceipt('due');
+      this.#deps.mailStore.requireReceipt('due');
     this.#had = new Set(recent.map(({ message }) => message));
     for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);
     const before = this.#reportedMail;

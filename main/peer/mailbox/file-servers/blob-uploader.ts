@@ -46,7 +46,7 @@ export class BlobUploader {
    * one copy early; the next one also starts when a server stalls. Resolves with whether there are enough copies.
    */
   async upload(upload: UploadState, source: BlobSource): Promise<boolean> {
-    const { isClosed, topology, state } = this.#context;
+    const { isClosed, topology, mailStore } = this.#context;
     const partsAt = (server: string): number => upload.served[server] ?? 0;
     const progress = (): number => Object.values(upload.served).reduce((a, b) => a + b, 0);
     const copying: Promise<void>[] = [];
@@ -64,13 +64,13 @@ export class BlobUploader {
     await Promise.all(copying);
     if (isClosed()) return false;
     if (copies > 0) upload.checkedAt = wallNow();
-    state.scheduleSave();
+    mailStore.scheduleSave();
     return copies > 0 && copies >= this.copiesNeeded;
   }
 
   /** Copies a blob to one server. While a part is sent, the previous one is read back and the next one is sealed. */
   async #copyTo(server: string, upload: UploadState, source: BlobSource): Promise<boolean> {
-    const { client, isClosed, state } = this.#context;
+    const { client, isClosed, mailStore } = this.#context;
     const sealedPart = withReadAhead(source.partCount, async (index) => {
       const part = await source.sealedPart(index);
       if (part !== null) upload.parts[index] ??= await hashOfPart(part);
@@ -81,7 +81,7 @@ export class BlobUploader {
       const result = sent === 'present' ? 'keeps' : await client.readBack(server, hash, sent);
       if (result !== 'keeps' || isClosed()) return false;
       upload.served[server] = Math.max(index + 1, upload.served[server] ?? 0);
-      state.scheduleSave();
+      mailStore.scheduleSave();
       source.onProgress();
       return true;
     };
@@ -101,7 +101,7 @@ export class BlobUploader {
     upload: UploadState,
     source: BlobSource,
   ): Promise<Uint8Array | 'failed' | 'present'> {
-    const { client, isClosed, topology, state } = this.#context;
+    const { client, isClosed, topology, mailStore } = this.#context;
     let part = index < upload.parts.length ? undefined : await source.sealedPart(index);
     const hash = upload.parts[index];
     if (hash === undefined || !topology.fileServers.includes(server)) return 'failed';
@@ -113,32 +113,34 @@ export class BlobUploader {
     if (isThere !== false) return isThere === true ? 'present' : 'failed';
     upload.served[server] = Math.min(index, upload.served[server] ?? 0);
     if (!upload.sentTo.includes(server)) upload.sentTo.push(server);
-    state.scheduleSave();
+    mailStore.scheduleSave();
     part ??= await source.sealedPart(index);
     return part !== null && (await client.upload(server, hash, part)) === null ? part : 'failed';
   }
 
   /** Queues the deletion of a blob whose upload has ended. */
   discard({ parts, sentTo }: Pick<UploadState, 'parts' | 'sentTo'>): void {
-    const { state } = this.#context;
-    state.data.blobs.deletions.push(...sentTo.map((server) => ({ server, parts, at: wallNow() })));
-    state.scheduleSave();
+    const { mailStore } = this.#context;
+    const { deletions } = mailStore.data.blobs;
+    deletions.push(...sentTo.map((server) => ({ server, parts, at: wallNow() })));
+    mailStore.scheduleSave();
   }
 
   /** Starts the deletions that are due. */
   step(): void {
-    for (const deletion of this.#context.state.data.blobs.deletions)
+    for (const deletion of this.#context.mailStore.data.blobs.deletions)
       this.jobs.offer(deletion.server, '', () => this.#delete(deletion));
   }
 
   async #delete(deletion: BlobState['deletions'][number]): Promise<boolean> {
-    const { client, state } = this.#context;
+    const { client, mailStore } = this.#context;
     for (const hash of deletion.parts) {
       if (await client.delete(deletion.server, hash)) deletion.parts = deletion.parts.slice(1);
       else if (ageOf(deletion.at) < RETENTION_MS) return false;
     }
-    state.data.blobs.deletions = state.data.blobs.deletions.filter((one) => one !== deletion);
-    state.scheduleSave();
+    const { blobs } = mailStore.data;
+    blobs.deletions = blobs.deletions.filter((one) => one !== deletion);
+    mailStore.scheduleSave();
     return true;
   }
 }

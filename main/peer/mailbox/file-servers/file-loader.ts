@@ -58,12 +58,13 @@ export class FileLoader {
 
   /** Starts the downloads that are due, the smallest first. */
   step(): void {
-    const { announce, files, topology, state } = this.#deps;
+    const { announce, files, topology, mailStore } = this.#deps;
     const servers = topology.fileServers;
     const wanted = (servers.length === 0 ? [] : files.exchange.wanted)
       .flatMap((digest) => this.#messagesOf(digest)[0] ?? [])
       .sort((a, b) => a.size - b.size);
-    const newestLetter = Math.max(...Object.values(state.data.members).map((one) => one.letterAt));
+    const { members } = mailStore.data;
+    const newestLetter = Math.max(...Object.values(members).map((one) => one.letterAt));
     const wants: SentFile[] = [];
     for (const file of wanted) {
       const { digest, sentAt } = file;
@@ -72,7 +73,7 @@ export class FileLoader {
       const isAskedFor = files.index.files.get(digest)?.isAskedFor === true;
       const isMissing =
         kind === 'gone' || (kind === 'not-uploaded' && (isAskedFor || ageOf(sentAt) > UPLOAD_MS));
-      if (isMissing || state.data.blobs.wants.includes(id)) wants.push(file);
+      if (isMissing || mailStore.data.blobs.wants.includes(id)) wants.push(file);
       if (isMissing && !this.#announced.has(id)) {
         this.#announced.add(id);
         announce();
@@ -81,7 +82,7 @@ export class FileLoader {
       const inputs = [...servers, this.#candidatesOf(digest).length, isAskedFor, newestLetter];
       this.jobs.offer(digest, inputs.join(), () => this.#load(digest));
     }
-    state.data.blobs.wants = wants
+    mailStore.data.blobs.wants = wants
       .sort((a, b) => b.sentAt - a.sentAt)
       .slice(0, WANTS_MAX)
       .map(({ message }) => shortIdOf(message));

@@ -93,13 +93,13 @@ export class FileSender {
 
   /** Starts the uploads that are due, the smallest first. Returns {@link recent}, which the same scan yields. */
   step(): readonly SentFile[] {
-    const { files, topology, self, state } = this.#deps;
+    const { files, topology, self, mailStore } = this.#deps;
     for (const message of files.index.deleted) this.#discard(message);
     const servers = topology.fileServers;
     if (servers.length === 0) return this.recent;
     const wantedAt = new Map<number, number>();
     for (const { member } of topology.others) {
-      const { wantedAt: at, wants } = deviceStateIn(state.data.blobs, member.key);
+      const { wantedAt: at, wants } = deviceStateIn(mailStore.data.blobs, member.key);
       for (const id of ageOf(at) < RETENTION_MS ? wants : [])
         wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
     }
@@ -122,22 +122,22 @@ export class FileSender {
 
   /** Called at the start: forgets old uploads, and discards those whose messages were deleted just before the last stop. */
   async pruneUploads(): Promise<void> {
-    const { files, history, state } = this.#deps;
-    for (const [message, { checkedAt }] of Object.entries(state.data.blobs.files)) {
+    const { files, history, mailStore } = this.#deps;
+    for (const [message, { checkedAt }] of Object.entries(mailStore.data.blobs.files)) {
       const file = files.index.sent.get(message);
       if (file === undefined && (await history.isErased(message))) this.#discard(message);
       else if (ageOf(Math.max(checkedAt, file?.sentAt ?? 0)) > RETENTION_MS)
-        delete state.data.blobs.files[message];
+        delete mailStore.data.blobs.files[message];
     }
   }
 
   #discard(message: MessageId): void {
-    const { directory, topology, self, state, uploader } = this.#deps;
+    const { directory, topology, self, mailStore, uploader } = this.#deps;
     if (this.#discarded.has(message) || this.jobs.isRunning(message)) return;
     this.#discarded.add(message);
-    const upload = state.data.blobs.files[message];
+    const upload = mailStore.data.blobs.files[message];
     const own = directory.pointersTo(message, self).find(({ record }) => record.author === self);
-    delete state.data.blobs.files[message];
+    delete mailStore.data.blobs.files[message];
     if (upload !== undefined && upload.sentTo.length > 0) uploader.discard(upload);
     else if (own !== undefined)
       uploader.discard({ parts: [...own.parts], sentTo: [...topology.fileServers] });
@@ -159,7 +159,7 @@ export class FileSender {
   }
 
   #supportsBlobs(device: PeerKey): boolean {
-    return deviceStateIn(this.#deps.state.data.blobs, device).isAble !== false;
+    return deviceStateIn(this.#deps.mailStore.data.blobs, device).isAble !== false;
   }
 
   #isLacked(file: SentFile, devices: readonly PeerKey[]): boolean {
@@ -167,15 +167,15 @@ export class FileSender {
   }
 
   #has(device: PeerKey, { author, digest, message }: SentFile): boolean {
-    const { files, state } = this.#deps;
+    const { files, mailStore } = this.#deps;
     return (
-      deviceStateIn(state.data.blobs, device).has.includes(shortIdOf(message)) ||
+      deviceStateIn(mailStore.data.blobs, device).has.includes(shortIdOf(message)) ||
       files.holders.of(digest, [author]).includes(device)
     );
   }
 
   #uploadOf({ message }: SentFile): UploadState | undefined {
-    return this.#deps.state.data.blobs.files[message];
+    return this.#deps.mailStore.data.blobs.files[message];
   }
 
   /** Whether an upload of the file has run to its end, with or without success. */
@@ -219,17 +219,18 @@ export class FileSender {
 
   /** Whether the blob's pointer has reached a relay or another member. Until then, no other device can find the blob. */
   #isPointerPublished({ message }: SentFile): boolean {
-    const { directory, self, state } = this.#deps;
+    const { directory, self, mailStore } = this.#deps;
     const id = directory.pointersTo(message, self)[0]?.record.id;
     if (id === undefined) return false;
-    const isOnlyHere = state.data.own.some((one) => one.id === id && one.deliveredTo.length === 0);
-    return !isOnlyHere || state.data.deposits.some(({ ids }) => ids.includes(id));
+    const { deposits, own } = mailStore.data;
+    const isOnlyHere = own.some((one) => one.id === id && one.deliveredTo.length === 0);
+    return !isOnlyHere || deposits.some(({ ids }) => ids.includes(id));
   }
 
   async #upload(file: SentFile, wantedAt: number): Promise<boolean> {
-    const { announce, files, outbox, self, state, uploader, wakeWithin } = this.#deps;
+    const { announce, files, outbox, self, mailStore, uploader, wakeWithin } = this.#deps;
     const { author, message, size } = file;
-    const upload = (state.data.blobs.files[message] ??= newUpload());
+    const upload = (mailStore.data.blobs.files[message] ??= newUpload());
     const { checkedAt } = upload;
     let pointing: Promise<boolean> | undefined;
     const isStored = await uploader.upload(upload, {

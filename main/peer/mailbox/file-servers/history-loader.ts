@@ -58,15 +58,15 @@ export class HistoryLoader {
 
   /** See `MailboxStatus.historyFraction`. */
   get fraction(): number | null {
-    const { offers, triedOffer } = this.#deps.state.data.blobs;
+    const { offers, triedOffer } = this.#deps.mailStore.data.blobs;
     return (
       this.#fraction ?? (offers.some(({ offer }) => offerIdOf(offer) !== triedOffer) ? 0 : null)
     );
   }
 
   onLetter({ blobs: section, checkpoints, sender, welcome }: Letter): void {
-    const { self, state } = this.#deps;
-    const { blobs } = state.data;
+    const { self, mailStore } = this.#deps;
+    const { blobs } = mailStore.data;
     if (welcome !== null)
       blobs.welcomedBy = [
         ...new Set([...blobs.welcomedBy, sender.key, ...checkpoints.map(({ by }) => by)]),
@@ -79,8 +79,8 @@ export class HistoryLoader {
   }
 
   step(): void {
-    const { core, topology, spool, state } = this.#deps;
-    const { blobs } = state.data;
+    const { core, topology, spool, mailStore } = this.#deps;
+    const { blobs } = mailStore.data;
     const servers = topology.fileServers.join();
     blobs.offers = blobs.offers.filter(
       (one) => servers !== '' && ageOf(one.receivedAt) < RETENTION_MS,
@@ -99,21 +99,21 @@ export class HistoryLoader {
   }
 
   async #load(received: ReceivedOffer): Promise<boolean> {
-    const { announce, group, isClosed, reader, spool, state } = this.#deps;
+    const { announce, group, isClosed, reader, spool, mailStore } = this.#deps;
     const { from, offer } = received;
     const isOfUse =
       offer.checkpoint.seq > this.#deps.core.commitIndex && group.roster.isMember(from);
     const verified = isOfUse ? await this.#verify(offer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
-    const { data } = state;
+    const { data } = mailStore;
     if (
       received.trustedTo === offer.checkpoint.seq &&
       this.#deps.core.commitIndex >= received.trustedTo
     ) {
-      state.keepCheckpoint(offer.checkpoint);
+      mailStore.keepCheckpoint(offer.checkpoint);
       reader.adopt();
-      state.closeGap(this.#deps.core.commitIndex);
+      mailStore.closeGap(this.#deps.core.commitIndex);
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
     // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
@@ -121,7 +121,7 @@ export class HistoryLoader {
     if (isKept) data.blobs.offers.push(received);
     if (!isKept || data.blobs.triedOffer !== offerIdOf(offer)) announce();
     data.blobs.triedOffer = offerIdOf(offer);
-    state.scheduleSave();
+    mailStore.scheduleSave();
     return !isKept && spool.clear();
   }
 
@@ -183,8 +183,8 @@ export class HistoryLoader {
    * must be the founder, the sender of a welcome to this device, or the signer of a checkpoint in such a welcome.
    */
   #trusts(signer: PeerKey, sender: PeerKey): boolean {
-    const { core, group, state } = this.#deps;
-    const anchors = [group.known?.roots.founder, ...state.data.blobs.welcomedBy];
+    const { core, group, mailStore } = this.#deps;
+    const anchors = [group.known?.roots.founder, ...mailStore.data.blobs.welcomedBy];
     const mayBegin = anchors.includes(signer) || anchors.includes(sender);
     return (
       (this.#deps.core.commitIndex > 0 || mayBegin) &&
@@ -194,13 +194,13 @@ export class HistoryLoader {
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
   async #adopt(received: ReceivedOffer, { checkpoints, ends }: Verified): Promise<void> {
-    const { core, isClosed, state } = this.#deps;
+    const { core, isClosed, mailStore } = this.#deps;
     for (let before = -1; before < this.#deps.core.commitIndex;) {
       before = this.#deps.core.commitIndex;
       const trusted = checkpoints.findLast(({ by }) => this.#trusts(by, received.from));
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
-      state.scheduleSave();
-      await state.save();
+      mailStore.scheduleSave();
+      await mailStore.save();
       let open: readonly Entry[] = [];
       for (const [index, end] of ends.entries()) {
         if (end <= this.#deps.core.commitIndex || this.#deps.core.commitIndex >= received.trustedTo)
@@ -212,7 +212,7 @@ export class HistoryLoader {
           ({ seq }) => seq > commit && seq <= received.trustedTo,
         );
         if (this.#commitEntries(open) === 'refused') return;
-        await core.durable();
+        await core.whenDurable();
         this.#report((1 + (index + 1) / ends.length) / 2);
       }
     }
@@ -229,7 +229,7 @@ export class HistoryLoader {
     if (last === undefined || log === undefined) return 'refused';
     const voters =
       log.commitIndex > 0
-        ? [...core.known.keys()]
+        ? [...core.knownPeers.keys()]
         : entries
             .flatMap((one) => (one.kind === 'voters' ? votersIn(one) : []))
             .map(({ key }) => key);
@@ -238,7 +238,8 @@ export class HistoryLoader {
     const prev = log.entryAt(log.commitIndex) ?? POSITION_ZERO;
     const { hash, seq } = last;
     const run = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
-    core.input({ kind: 'mail', mail: { kind: 'checkpoint', by, seq, hash, promised: null, run } });
+    const mail = { kind: 'checkpoint', by, seq, hash, promised: null, run } as const;
+    core.queueAndSchedule({ kind: 'mail', mail });
     core.drain();
     return this.#deps.core.commitIndex >= seq ? 'committed' : 'refused';
   }

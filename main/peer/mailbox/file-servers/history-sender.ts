@@ -66,7 +66,7 @@ export class HistorySender {
 
   /** Tracks from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
-    const device = deviceStateIn(this.#deps.state.data.blobs, sender.key);
+    const device = deviceStateIn(this.#deps.mailStore.data.blobs, sender.key);
     const isFar = this.#deps.core.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
@@ -79,8 +79,9 @@ export class HistorySender {
   onOffer({ blobs, sentAt }: Letter): void {
     const offer = blobs?.offer ?? null;
     if (offer === null) return;
+    const { data } = this.#deps.mailStore;
     for (const key of this.#devicesAmong(offer.to))
-      deviceStateIn(this.#deps.state.data.blobs, key).openOffer = { id: offerIdOf(offer), sentAt };
+      deviceStateIn(data.blobs, key).openOffer = { id: offerIdOf(offer), sentAt };
   }
 
   /** Called once a letter of this device is on a relay. A partial welcome makes a history due. */
@@ -90,17 +91,15 @@ export class HistorySender {
     if (unannounced !== undefined && unannounced.offer === letter.blobs?.offer)
       unannounced.offer = null;
     if (letter.welcome?.hasHistory !== false) return;
+    const { data } = this.#deps.mailStore;
     for (const key of this.#devicesAmong(letter.recipients))
-      Object.assign(deviceStateIn(this.#deps.state.data.blobs, key), {
-        isBehind: true,
-        openOffer: null,
-      });
+      Object.assign(deviceStateIn(data.blobs, key), { isBehind: true, openOffer: null });
     this.#dueAt = 0;
   }
 
   step(isFlushing: boolean): void {
-    const { topology, spool, state, wakeWithin } = this.#deps;
-    const { blobs, checkpoint } = state.data;
+    const { topology, spool, mailStore, wakeWithin } = this.#deps;
+    const { blobs, checkpoint } = mailStore.data;
     if (checkpoint !== null && checkpoint.seq <= this.#deps.core.commitIndex)
       blobs.checkpoint = checkpoint;
     const servers = topology.fileServers.join();
@@ -152,7 +151,7 @@ export class HistorySender {
   }
 
   #commitOf(device: PeerKey): Seq {
-    return this.#deps.state.data.members[device]?.commit ?? 0;
+    return this.#deps.mailStore.data.members[device]?.commit ?? 0;
   }
 
   #devicesAmong(recipients: readonly number[]): readonly PeerKey[] {
@@ -161,7 +160,7 @@ export class HistorySender {
   }
 
   get #unannounced(): OwnHistory | undefined {
-    return this.#deps.state.data.blobs.histories.find(({ offer }) => offer !== null);
+    return this.#deps.mailStore.data.blobs.histories.find(({ offer }) => offer !== null);
   }
 
   /**
@@ -169,8 +168,8 @@ export class HistorySender {
    * it can offer ends at the newest checkpoint that it holds.
    */
   get #dueDevices(): readonly PeerKey[] {
-    const { core, topology, self, state } = this.#deps;
-    const { blobs } = state.data;
+    const { core, topology, self, mailStore } = this.#deps;
+    const { blobs } = mailStore.data;
     const end = Math.min(
       this.#deps.core.commitIndex,
       core.isBound(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
@@ -186,28 +185,29 @@ export class HistorySender {
 
   #isNeeded({ madeAt, offer, seq, to }: OwnHistory): boolean {
     const lacks = (key: PeerKey): boolean =>
-      this.#commitOf(key) < seq && deviceStateIn(this.#deps.state.data.blobs, key).isAble !== false;
+      this.#commitOf(key) < seq &&
+      deviceStateIn(this.#deps.mailStore.data.blobs, key).isAble !== false;
     // Until a letter has announced the offer, this disk holds both the blob and its key, so the lifetime is shorter.
     const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(recipientOf)).some(lacks);
   }
 
   #discard(history: OwnHistory): void {
-    const { blobs } = this.#deps.state.data;
+    const { blobs } = this.#deps.mailStore.data;
     blobs.histories = blobs.histories.filter((one) => one !== history);
     this.#deps.uploader.discard(history.upload);
   }
 
   async #checkpoint(): Promise<StoredCheckpoint | null> {
-    const { composer, self, state } = this.#deps;
+    const { composer, self, mailStore } = this.#deps;
     const own = (await composer.snapshot())?.blank.checkpoints.findLast(({ by }) => by === self);
-    if (own === undefined) return state.data.blobs.checkpoint;
+    if (own === undefined) return mailStore.data.blobs.checkpoint;
     return { ...own, hash: hexOf(own.hash), signature: hexOf(own.signature) };
   }
 
   /** Each part is sealed once and spooled: a deletion may change the entries, and a nonce must not seal two contents. */
   async #seal(to: readonly PeerKey[]): Promise<boolean> {
-    const { composer, isClosed, logger, spool, state, store } = this.#deps;
+    const { composer, isClosed, logger, spool, mailStore, store } = this.#deps;
     const checkpoint = await this.#checkpoint();
     let from = Math.min(...to.map((one) => this.#commitOf(one))) + 1;
     if (checkpoint === null || from > checkpoint.seq) return false;
@@ -224,12 +224,12 @@ export class HistorySender {
       await spool.write(hash, part);
       parts.push(hash);
     }
-    const { blobs } = state.data;
+    const { blobs } = mailStore.data;
     const offer = { to: to.map(recipientOf), key: hexOf(key), parts, checkpoint };
     for (const one of to) deviceStateIn(blobs, one).offeredAt = wallNow();
     if (from <= seq) logger.info('history-too-large', { seq });
     else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
-    state.scheduleSave();
+    mailStore.scheduleSave();
     return true;
   }
 
@@ -238,7 +238,7 @@ export class HistorySender {
    * servers have lost it, a new one is sealed.
    */
   async #upload(history: OwnHistory): Promise<boolean> {
-    const { isClosed, spool, state, uploader, wakeWithin } = this.#deps;
+    const { isClosed, spool, mailStore, uploader, wakeWithin } = this.#deps;
     const { parts } = history.upload;
     const lost = new Set<number>();
     await uploader.upload(history.upload, {
@@ -255,11 +255,11 @@ export class HistorySender {
     if (lost.size === 0 || isClosed()) return false;
     this.#discard(history);
     for (const key of history.to) {
-      const heardAt = state.data.members[key]?.heardAt ?? 0;
+      const heardAt = mailStore.data.members[key]?.heardAt ?? 0;
       const joinedAt =
         this.#deps.topology.others.find(({ member }) => member.key === key)?.publishedAt ?? 0;
       if (ageOf(Math.max(heardAt, joinedAt)) < RETENTION_MS)
-        deviceStateIn(state.data.blobs, key).openOffer = null;
+        deviceStateIn(mailStore.data.blobs, key).openOffer = null;
     }
     return true;
   }

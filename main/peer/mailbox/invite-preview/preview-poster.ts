@@ -32,7 +32,7 @@ export interface InvitePreviewPosterDeps
   readonly joinPushes: Omit<JoinPushes, 'ring'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
-  readonly state: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;
+  readonly mailStore: Pick<MailStore, 'invitePreviews' | 'setInvitePreview'>;
 }
 
 type OwnInvite = InviteState & { readonly nonce: Uint8Array };
@@ -88,25 +88,25 @@ export class InvitePreviewPoster {
 
   /** The used-up invites whose preview may still have a join push. A link shows its expiry, but not its remaining uses. */
   get #usedUp(): readonly OwnInvite[] {
-    const { joinPushes, topology, state } = this.#deps;
+    const { joinPushes, topology, mailStore } = this.#deps;
     if (topology.relays.length === 0 || joinPushes.cacheKey() === null) return [];
     return this.#ownInvites.filter(
-      ({ key, used, uses }) => key in state.invitePreviews && uses !== 0 && used >= uses,
+      ({ key, used, uses }) => key in mailStore.invitePreviews && uses !== 0 && used >= uses,
     );
   }
 
   async #update(): Promise<void> {
-    const { state } = this.#deps;
+    const { mailStore } = this.#deps;
     const [invites, usedUp] = [this.#invites, this.#usedUp];
-    for (const key of Object.keys(state.invitePreviews))
+    for (const key of Object.keys(mailStore.invitePreviews))
       if (![...invites, ...usedUp].some((one) => one.key === key))
-        state.setInvitePreview(key, null);
+        mailStore.setInvitePreview(key, null);
     await Promise.all([this.#renew(invites), ...usedUp.map((one) => this.#post(one, null))]);
   }
 
   async #renew(invites: readonly OwnInvite[]): Promise<void> {
-    const { joinPushes, identity, topology, state } = this.#deps;
-    const previews = state.invitePreviews;
+    const { joinPushes, identity, topology, mailStore } = this.#deps;
+    const previews = mailStore.invitePreviews;
     const preview =
       invites.length === 0 || topology.relays.length === 0 ? null : await this.#compose();
     if (preview === null) return;
@@ -138,9 +138,10 @@ export class InvitePreviewPoster {
     invite: OwnInvite,
     content: { preview: InvitePreview; digest: string } | null,
   ): Promise<void> {
-    const { joinPushes, identity, relays, topology, state } = this.#deps;
+    const { joinPushes, identity, relays, topology, mailStore } = this.#deps;
     // Later than its predecessor, even if the clock was set back.
-    const writtenAt = Math.max(wallNow(), (state.invitePreviews[invite.key]?.writtenAt ?? 0) + 1);
+    const previousAt = mailStore.invitePreviews[invite.key]?.writtenAt ?? 0;
+    const writtenAt = Math.max(wallNow(), previousAt + 1);
     const preview = content?.preview ?? { description: '', pins: [] };
     const dated = { preview, joinPushes: content ? joinPushes.make(invite.until) : [], writtenAt };
     const result = await relays.post({
@@ -156,6 +157,6 @@ export class InvitePreviewPoster {
         ),
     });
     if (result === null || result.storedAt.length === 0) return;
-    state.setInvitePreview(invite.key, content && { digest: content.digest, writtenAt });
+    mailStore.setInvitePreview(invite.key, content && { digest: content.digest, writtenAt });
   }
 }

@@ -34,7 +34,7 @@ export interface JoinRequesterDeps {
   readonly keys: MailIdentity;
   readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
   readonly relays: Pick<Relays, 'post'>;
-  readonly state: MailStore;
+  readonly mailStore: MailStore;
   /** A relay has stored the request. */
   readonly onPosted: () => void;
 }
@@ -49,7 +49,7 @@ export class JoinRequester {
 
   constructor(deps: JoinRequesterDeps) {
     this.#deps = deps;
-    const requestedAt = deps.state.data.joining?.requestedAt ?? 0;
+    const requestedAt = deps.mailStore.data.joining?.requestedAt ?? 0;
     // The greetings may have been posted with an earlier invite.
     if (requestedAt === 0) deps.greetings.markUnposted();
     const waitMs = deps.greetings.isDue
@@ -68,21 +68,21 @@ export class JoinRequester {
    * brings a new welcome.
    */
   get hasExpiredUnposted(): boolean {
-    const { deadline, state } = this.#deps;
-    return state.data.joining?.requestedAt === 0 && deadline !== 0 && wallNow() > deadline;
+    const { deadline, mailStore } = this.#deps;
+    return mailStore.data.joining?.requestedAt === 0 && deadline !== 0 && wallNow() > deadline;
   }
 
   /** Posts the request now, unless a relay has a recent one with all greetings. */
   async postIfDue(): Promise<void> {
-    const { greetings, state } = this.#deps;
-    const requestedAt = state.data.joining?.requestedAt ?? 0;
+    const { greetings, mailStore } = this.#deps;
+    const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     if (wallNow() - requestedAt > REPOST_MS || greetings.isDue) await this.post();
   }
 
   /** Posts the request now, even if a relay already has it. Calls made while a post is waiting for the rate limit share that post. */
   async post(): Promise<void> {
-    const { greetings, state } = this.#deps;
-    const { joining } = state.data;
+    const { greetings, mailStore } = this.#deps;
+    const { joining } = mailStore.data;
     if (joining === null || this.hasExpiredUnposted) return;
     this.#alarm.clear();
     this.#hasFailed = false;
@@ -96,13 +96,13 @@ export class JoinRequester {
   }
 
   async #postOnce(relays: readonly string[]): Promise<void> {
-    const { admission, greetings, groupId, keys, network, origin, state } = this.#deps;
+    const { admission, greetings, groupId, keys, network, origin, mailStore } = this.#deps;
     const { key, tag } = rendezvousOf(groupId, admission.invite.key);
     let records: readonly Message[] = [];
     const build = (): Promise<OutgoingItem> => {
       this.#queuedPost = null;
       records = greetings.sign(origin);
-      const signed = state.data.subscriptions[keys.identity.publicKey];
+      const signed = mailStore.data.subscriptions[keys.identity.publicKey];
       const request = {
         admission,
         keys: signedMailKeys(keys, network.member),
@@ -124,7 +124,7 @@ export class JoinRequester {
     this.#hasFailed = copies < Math.min(2, relays.length);
     this.#alarm.set(monotonicNow() + (copies > 0 ? REPOST_MS : RETRY_MS));
     if (copies === 0) return;
-    state.updateJoin({ requestedAt: wallNow() });
+    mailStore.updateJoin({ requestedAt: wallNow() });
     if (!this.#hasFailed) greetings.markPosted(records.length);
     this.#deps.onPosted();
   }

@@ -38,7 +38,7 @@ test('the last of 25 devices waits for its turn, except with a request that it f
     topology: {
       view: { self: 24, devices: Array.from({ length: 25 }, (_, key) => ({ member: { key } })) },
     },
-    state: { data: { seen: 0 } },
+    mailStore: { data: { seen: 0 } },
     onAdmitted,
   });
   admitter.tags();

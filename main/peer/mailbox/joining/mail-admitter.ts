@@ -35,7 +35,7 @@ export interface MailAdmitterDeps extends Pick<
   'core' | 'directories' | 'group' | 'online' | 'outbox'
 > {
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'view'>;
-  readonly state: Pick<MailStore, 'data'>;
+  readonly mailStore: Pick<MailStore, 'data'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBanned: () => void;
   /** A request was refused, because its invite is no longer valid. */
@@ -76,9 +76,9 @@ export class MailAdmitter {
 
   /** Updates the watched tags, and returns them. A peer without the history admits nobody. */
   tags(): readonly string[] {
-    const { core, group, state } = this.#deps;
+    const { core, group, mailStore } = this.#deps;
     const { known, roster } = group;
-    const hasHistory = core.commitIndex >= Math.max(1, state.data.seen);
+    const hasHistory = core.commitIndex >= Math.max(1, mailStore.data.seen);
     const wall = wallNow();
     // An invite's maker keeps watching it, because a joining peer repeats its request until it is answered.
     const invites = [...roster.invites.values()].filter(
@@ -199,7 +199,7 @@ export class MailAdmitter {
     const mayWrite = group.roster.isMember(author.key) && !topology.isForbiddenBrowser(author.key);
     if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
     // The replica must learn the member's name before the messages, so that the notification can show it.
-    core.input({ kind: 'mail', mail: { kind: 'members', members: [author] } });
-    core.input({ kind: 'mail', mail: { kind: 'messages', messages } });
+    core.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: [author] } });
+    core.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
   }
 }

@@ -40,7 +40,7 @@ function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
       post: async () => ({ storedAt: ['a', 'b'] }),
       statusOf: (url) => ({ state: url === 'c' ? 'unreachable' : 'ok' }),
     },
-    state: {
+    mailStore: {
       data,
       machine,
       scheduleSave: vi.fn(),

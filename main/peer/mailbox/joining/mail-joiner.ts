@@ -33,7 +33,7 @@ export type JoinStage =
 
 export interface MailJoinerDeps extends Pick<
   JoinRequesterDeps,
-  'greetings' | 'keys' | 'network' | 'state'
+  'greetings' | 'keys' | 'network' | 'mailStore'
 > {
   readonly stage: JoinStage;
   readonly joinPushes: Pick<JoinPushes, 'ring'>;
@@ -61,20 +61,20 @@ export class MailJoiner {
   #otherGuests: WaitingGuests | null = null;
 
   constructor(deps: MailJoinerDeps) {
-    const { relays, stage, state } = deps;
+    const { relays, stage, mailStore } = deps;
     const invite = stage.kind === 'invited' ? stage.invite : null;
     const onChange = (): void => this.#trackChange();
     this.#deps = deps;
     this.#invite = invite;
     this.refusalTag = invite && refusalTagOf(invite.group);
     this.#previewReader = invite && new InvitePreviewReader(relays, invite, onChange);
-    const requestedAt = state.data.joining?.requestedAt ?? 0;
+    const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
     // A guest who is still waiting after days rings the members again.
     if (!this.#isFirstRequest && wallNow() - requestedAt > REPOST_MS)
-      state.updateJoin({ notified: undefined });
+      mailStore.updateJoin({ notified: undefined });
     this.requester = new JoinRequester({ ...deps, ...requestTermsOf(deps), onPosted: onChange });
-    if (state.machine.pacing.isPageHidden) void this.flush();
+    if (mailStore.machine.pacing.isPageHidden) void this.flush();
   }
 
   get preview(): InvitePreview | null {
@@ -103,7 +103,8 @@ export class MailJoiner {
   /** A relay has been connected and read, so the cause of a failed post may be over. */
   resume(): void {
     if (!this.requester.hasFailed) return;
-    void (this.#deps.state.machine.pacing.isPageHidden ? this.flush() : this.requester.postIfDue());
+    if (this.#deps.mailStore.machine.pacing.isPageHidden) void this.flush();
+    else void this.requester.postIfDue();
   }
 
   /** Returns false if the item is not a refusal notice. */
@@ -121,7 +122,7 @@ export class MailJoiner {
   trackUnanswered(isComplete: boolean): void {
     this.#isUnanswered = true;
     if (isComplete && (this.#hasRefusalNotice || this.requester.hasExpiredUnposted))
-      this.#deps.state.updateJoin({ isRefused: true });
+      this.#deps.mailStore.updateJoin({ isRefused: true });
     this.#trackChange();
   }
 
@@ -135,7 +136,7 @@ export class MailJoiner {
 
   /** The request is posted and unanswered, and no join push was sent yet. */
   get #maySendJoinPush(): boolean {
-    const { joining } = this.#deps.state.data;
+    const { joining } = this.#deps.mailStore.data;
     if (joining === null || joining.requestedAt === 0 || this.#isClosed) return false;
     if (this.#hasRefusalNotice || joining.notified !== undefined || joining.isRefused === true)
       return false;
@@ -145,9 +146,9 @@ export class MailJoiner {
   #trackChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
     const invite = this.#invite;
-    const { keys, onChange, relays, state } = this.#deps;
+    const { keys, onChange, relays, mailStore } = this.#deps;
     const isWaiting =
-      this.#isUnanswered && (state.data.joining?.requestedAt ?? 0) > 0 && !this.#isClosed;
+      this.#isUnanswered && (mailStore.data.joining?.requestedAt ?? 0) > 0 && !this.#isClosed;
     if (isWaiting && invite !== null && invite.ticket.invite.uses !== 1)
       this.#otherGuests ??= new WaitingGuests({
         invite,
@@ -161,12 +162,12 @@ export class MailJoiner {
   /** Sends the join pushes once. If all fail, the next run tries again. */
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.#previewReader?.whenRead();
-    const { joinPushes, state } = this.#deps;
+    const { joinPushes, mailStore } = this.#deps;
     const pushes = this.#previewReader?.joinPushes ?? [];
     if (!this.#maySendJoinPush || pushes.length === 0) return;
     await (this.#pushing ??= joinPushes.ring(pushes).then((sent) => {
       if (sent.length === 0 || this.#isClosed) return;
-      state.updateJoin({ notified: sent.map(({ name }) => name) });
+      mailStore.updateJoin({ notified: sent.map(({ name }) => name) });
       this.#deps.onChange();
     }));
   }

@@ -157,7 +157,7 @@ export class AccessEnforcer {
     const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;
     this.#formerMembers = former;
-    core.input({ kind: 'former', keys: former });
+    core.queueAndSchedule({ kind: 'former', keys: former });
   }
 
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */

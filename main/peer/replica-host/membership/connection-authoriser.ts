@@ -57,7 +57,7 @@ export class ConnectionAuthoriser {
   refusalFor(peer: ConnectedPeer): Refusal | null {
     if (this.#outdated.has(peer.key)) return LACKS_MULTI_DEVICE;
     const { core, group } = this.#deps;
-    return refusalForIdConflict(peer, core.known, group.learners.memberWithId(peer.id));
+    return refusalForIdConflict(peer, core.knownPeers, group.learners.memberWithId(peer.id));
   }
 
   refusalForLearner(key: PeerKey): Refusal | null {

@@ -39,7 +39,7 @@ export class LearnerEnforcer {
       this.#reported[i]?.member === member && this.#reported[i].isFinal === isFinal;
     if (learners.length === this.#reported.length && learners.every(isReported)) return;
     this.#reported = learners;
-    this.#deps.core.input({ kind: 'learners', learners });
+    this.#deps.core.queueAndSchedule({ kind: 'learners', learners });
   }
 
   /**

@@ -22,7 +22,7 @@ function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
     folder,
     logger: SILENT,
     core: {
-      input: ({ mail }) => fed.push(idsOf(mail.messages)),
+      queueAndSchedule: ({ mail }) => fed.push(idsOf(mail.messages)),
       schedule: () => undefined,
       pendingMessage: () => undefined,
       get isCaughtUp() {

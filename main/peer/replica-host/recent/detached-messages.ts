@@ -153,7 +153,7 @@ export class DetachedMessages implements MessageListener {
       [...chains].flatMap((id) => this.get(id) ?? []),
       { self: this.#deps.group.self, now: wallNow() },
     );
-    core.input({ kind: 'mail', mail: { kind: 'messages', messages } });
+    core.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
   }
 
   /** Resolves once everything that was added is on disk. */

@@ -30,8 +30,8 @@ export class CoreRunner {
   readonly #store: LogStore;
   readonly #metadata: MetadataStore;
   readonly #deps: CoreRunnerDeps;
-  readonly #alarm = new Alarm(() => this.input({ kind: 'tick', wall: wallNow() }));
-  readonly #known = new Map<PeerKey, KnownPeer>();
+  readonly #alarm = new Alarm(() => this.queueAndSchedule({ kind: 'tick', wall: wallNow() }));
+  readonly #knownPeers = new Map<PeerKey, KnownPeer>();
   #replica: Replica | null = null;
   #tracer: Tracer | null = null;
   #inbox: Input[] = [];
@@ -69,8 +69,8 @@ export class CoreRunner {
   }
 
   /** Every peer that is persisted, or queued to be. */
-  get known(): ReadonlyMap<PeerKey, KnownPeer> {
-    return this.#known;
+  get knownPeers(): ReadonlyMap<PeerKey, KnownPeer> {
+    return this.#knownPeers;
   }
 
   /** The highest promise that is on disk. */
@@ -81,17 +81,17 @@ export class CoreRunner {
 
   /** Whether a committed voter set has bound this key to its id. */
   isBound(key: PeerKey): boolean {
-    return this.#known.get(key)?.bound === true;
+    return this.#knownPeers.get(key)?.bound === true;
   }
 
   /** Whether a committed voter set has bound this key to this id: a peer takes a new id after a rollback. */
   isBoundTo(key: PeerKey, id: PeerId): boolean {
-    const known = this.#known.get(key);
+    const known = this.#knownPeers.get(key);
     return known?.bound === true && known.member.id === id;
   }
 
   #trackPeer(peer: KnownPeer): void {
-    this.#known.set(peer.member.key, peer);
+    this.#knownPeers.set(peer.member.key, peer);
   }
 
   start(replica: Replica): void {
@@ -107,8 +107,7 @@ export class CoreRunner {
     if (this.#replica !== null) tracer?.begin(this.#replica);
   }
 
-  /** Queues an input and schedules a turn. */
-  input(input: Input): void {
+  queueAndSchedule(input: Input): void {
     if (this.#isStopped) return;
     this.queue(input);
     if (!isKeepalive(input)) this.schedule();
@@ -168,10 +167,10 @@ export class CoreRunner {
     const { request } = read;
     if (read.kind === 'find-ids') {
       const found = await this.#store.findIds(read.ids);
-      this.input({ kind: 'ids-found', request, found });
+      this.queueAndSchedule({ kind: 'ids-found', request, found });
     } else {
       const entries = await this.#store.readEntries(read);
-      this.input({ kind: 'entries-read', request, entries });
+      this.queueAndSchedule({ kind: 'entries-read', request, entries });
     }
   }
 
@@ -182,19 +181,19 @@ export class CoreRunner {
   }
 
   /** Resolves once every entry, message and promise that the replica holds now is durable; never if the store fails. */
-  durable(): Promise<void> {
+  whenDurable(): Promise<void> {
     const write = this.#lastUrgentWrite;
     if (write <= this.#lastDurableWrite) return Promise.resolve();
     return new Promise((resolve) => void this.#waitingForDisk.push({ write, resolve }));
   }
 
   /** Writes up to this number are durable. */
-  persisted(upTo: number): void {
+  onPersisted(upTo: number): void {
     this.#lastDurableWrite = upTo;
     while ((this.#waitingForDisk[0]?.write ?? Infinity) <= upTo)
       this.#waitingForDisk.shift()?.resolve();
     if (this.#isStopped) this.#acceptDurable(upTo);
-    else this.input({ kind: 'persisted', upTo });
+    else this.queueAndSchedule({ kind: 'persisted', upTo });
   }
 
   /** The replica gets no further inputs. Own messages that become durable are still reported as accepted. */

@@ -251,7 +251,7 @@ export class PeerNetwork {
     if (this.#listening === null) return;
     this.#listening = { ...this.#listening, address };
     this.#deps.events().changed();
-    this.#deps.core.input({ kind: 'moved', address });
+    this.#deps.core.queueAndSchedule({ kind: 'moved', address });
   }
 
   #onHostMissing(): void {

@@ -175,7 +175,7 @@ export class RefusalHandler {
     else if (mismatch !== null) this.#reportVersion(mismatch);
     else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.proven) {
       if (refused.peer !== null)
-        this.#deps.core.input({ kind: 'refused-as-diverged', by: refused.peer });
+        this.#deps.core.queueAndSchedule({ kind: 'refused-as-diverged', by: refused.peer });
     }
   }
 
@@ -187,7 +187,7 @@ export class RefusalHandler {
 
   #fatalErrorFor(refused: ConnectionRefused): PeerError | null {
     const { core, group, invite } = this.#deps;
-    const isTrusted = isTrustedToRefuse(refused.key, group.self, core.known);
+    const isTrusted = isTrustedToRefuse(refused.key, group.self, core.knownPeers);
     const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;

@@ -62,7 +62,7 @@ function sendEntries(s: ReplicaState, role: Leading, recipient: Recipient): void
       progress.lagging = true;
       return;
     }
-    const inflightEntries = progress.next - 1 - Math.max(progress.matched, progress.known);
+    const inflightEntries = progress.next - 1 - Math.max(progress.matched, progress.reportedSeq);
     if (inflightEntries > config.windowEntries || progress.inflightBytes >= config.windowBytes)
       return;
     const batch = batches.get(progress.next) ?? batchFrom(s, role, progress.next, last);
@@ -153,10 +153,10 @@ export function onBehind(s: ReplicaState, role: Leading, from: PeerId, behind: B
   const { last, commitIndex } = behind;
   const here = s.log.epochAt(last.seq);
   const isEqual = here !== undefined && compareEpochs(here, last.epoch) === 0;
-  progress.known = isEqual ? last.seq : commitIndex;
+  progress.reportedSeq = isEqual ? last.seq : commitIndex;
   resetInflight(progress);
-  progress.lagging = progress.known + 1 < s.log.first;
-  if (!progress.lagging) progress.next = Math.min(progress.known, s.log.last.seq) + 1;
+  progress.lagging = progress.reportedSeq + 1 < s.log.first;
+  if (!progress.lagging) progress.next = Math.min(progress.reportedSeq, s.log.last.seq) + 1;
 }
 
 /** This peer's own disk has stored the log up to `seq`. */
