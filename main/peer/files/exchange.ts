@@ -60,7 +60,7 @@ export class FileExchange {
   readonly #replicas = new ReplicaCheck((digest, to) => this.#send(to, { kind: 'find', digest }));
   readonly #flows = new DownloadFlowControl({
     ping: async (peer) => (await this.#deps.connections()?.ping(peer)) ?? null,
-    ask: () => this.#fillWindows(),
+    onRoom: () => this.#fillWindows(),
   });
   readonly #uploadedUndelivered = new Set<string>();
   readonly #deliveryCheck = new Alarm(() => {

@@ -5,17 +5,17 @@ import { firstFrameOf } from '../../../shared/files/first-frame.ts';
 import type { CompleteFile } from './complete-file.ts';
 
 /** The initial and the largest prefix that is searched for the end of the first frame. */
-const LOOKED_MIN = 256 * 1024;
-const LOOKED_MAX = 64 * 1024 * 1024;
+const PREFIX_BYTES_MIN = 256 * 1024;
+const PREFIX_BYTES_MAX = 64 * 1024 * 1024;
 
 /** Returns the file itself if it is not animated. */
 export async function firstFrameFile(file: CompleteFile, type: string): Promise<CompleteFile> {
-  for (let length = LOOKED_MIN; ; length *= 4) {
+  for (let length = PREFIX_BYTES_MIN; ; length *= 4) {
     const head = await file.read(0, Math.min(length, file.size));
     const parts = firstFrameOf(type, head, file.size);
     if (parts === null) return file;
     if (parts !== 'more') return assemble(file, parts);
-    if (length >= Math.min(file.size, LOOKED_MAX)) return file;
+    if (length >= Math.min(file.size, PREFIX_BYTES_MAX)) return file;
   }
 }
 

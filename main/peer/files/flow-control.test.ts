@@ -12,7 +12,7 @@ test('on a fast connection, requests are sent in batches rather than one per PAR
       isLarge();
       return new Promise(() => undefined);
     };
-    flows = new DownloadFlowControl({ ping, ask: () => undefined });
+    flows = new DownloadFlowControl({ ping, onRoom: () => undefined });
     flows.adjustInFlight(1, PART_BYTES_MAX);
   });
   const ask = (): number => {

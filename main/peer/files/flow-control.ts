@@ -5,15 +5,14 @@ import type { PeerId } from '../../../shared/model.ts';
 import { sleep } from '../../util/clock.ts';
 
 /** Requests resume when this share of the window is free: batches cost less than many small requests. */
-const ASKED_SHARE = 0.25;
+const REFILL_SHARE = 0.25;
 /** Interval between PINGs during a transfer. */
 const PING_MS = 20;
 
 interface Flow {
   readonly window: CongestionWindow;
-  /** Bytes in flight. */
-  open: number;
-  isTimed: boolean;
+  bytesInFlight: number;
+  isSamplingRtt: boolean;
   /** True while requests are being sent to refill the window. */
   isFilling: boolean;
 }
@@ -22,7 +21,7 @@ export interface DownloadFlowControlDeps {
   /** Measures the round-trip time in milliseconds; null if the connection is gone. */
   readonly ping: (peer: PeerId) => Promise<number | null>;
   /** Called when the window may allow more requests. */
-  readonly ask: () => void;
+  readonly onRoom: () => void;
 }
 
 export class DownloadFlowControl {
@@ -38,8 +37,8 @@ export class DownloadFlowControl {
     const flow = this.#flows.get(from);
     if (flow === undefined) return new CongestionWindow().bytes;
     const { bytes } = flow.window;
-    const room = bytes - flow.open;
-    const share = bytes * ASKED_SHARE;
+    const room = bytes - flow.bytesInFlight;
+    const share = bytes * REFILL_SHARE;
     flow.isFilling = room >= (flow.isFilling ? Math.min(share, PART_BYTES_MAX) : share);
     // At most half the window per request, so that one half is in flight while the next is requested.
     return flow.isFilling ? Math.min(room, bytes >> 1) : 0;
@@ -49,13 +48,13 @@ export class DownloadFlowControl {
   adjustInFlight(from: PeerId, bytes: number): void {
     const flow = this.#flows.get(from) ?? {
       window: new CongestionWindow(),
-      open: 0,
-      isTimed: false,
+      bytesInFlight: 0,
+      isSamplingRtt: false,
       isFilling: false,
     };
     this.#flows.set(from, flow);
-    flow.open += bytes;
-    if (bytes > 0 && !flow.isTimed) void this.#time(from, flow);
+    flow.bytesInFlight += bytes;
+    if (bytes > 0 && !flow.isSamplingRtt) void this.#sampleRtt(from, flow);
   }
 
   lose(peer: PeerId): void {
@@ -63,15 +62,15 @@ export class DownloadFlowControl {
   }
 
   /** Samples the round-trip time with PINGs while bytes are in flight. */
-  async #time(from: PeerId, flow: Flow): Promise<void> {
-    flow.isTimed = true;
-    while (flow.open > 0 && this.#flows.get(from) === flow) {
+  async #sampleRtt(from: PeerId, flow: Flow): Promise<void> {
+    flow.isSamplingRtt = true;
+    while (flow.bytesInFlight > 0 && this.#flows.get(from) === flow) {
       const ms = await this.#deps.ping(from);
       if (ms === null) break;
       flow.window.addSample(ms);
-      this.#deps.ask();
+      this.#deps.onRoom();
       await sleep(PING_MS);
     }
-    flow.isTimed = false;
+    flow.isSamplingRtt = false;
   }
 }

@@ -1,29 +1,29 @@
-/** Combines two transports: `near` (TCP) dials hosts, and `far` (the DHT) dials DHT keys. */
+/** Combines two transports: `tcp` dials hosts, and `dht` dials DHT keys. */
 import { ok } from '../../../shared/result.ts';
 import { dhtKeyOf, joinAddresses } from '../../util/addresses.ts';
 import type { Transport } from './transport.ts';
 
-/** Listens on both. The advertised list has the addresses of `near` first. */
-export function combineTransports(near: Transport, far: Transport): Transport {
+/** Listens on both. The advertised list has the addresses of `tcp` first. */
+export function combineTransports(tcp: Transport, dht: Transport): Transport {
   return {
     listen: async (at, owner) => {
-      let farAddress = '';
-      const listening = await near.listen(at, {
+      let dhtAddress = '';
+      const listening = await tcp.listen(at, {
         ...owner,
-        moved: (address) => owner.moved(joinAddresses(address, farAddress)),
+        moved: (address) => owner.moved(joinAddresses(address, dhtAddress)),
       });
       if (!listening.ok) return listening;
-      const also = await far.listen(at, owner);
-      if (!also.ok) return also;
-      farAddress = also.value.address;
+      const announced = await dht.listen(at, owner);
+      if (!announced.ok) return announced;
+      dhtAddress = announced.value.address;
       return ok({
         ...listening.value,
-        address: joinAddresses(listening.value.address, farAddress),
+        address: joinAddresses(listening.value.address, dhtAddress),
       });
     },
-    dial: (to, linked) => (dhtKeyOf(to) === null ? near : far).dial(to, linked),
+    dial: (to, linked) => (dhtKeyOf(to) === null ? tcp : dht).dial(to, linked),
     close: async () => {
-      await Promise.all([near.close(), far.close()]);
+      await Promise.all([tcp.close(), dht.close()]);
     },
   };
 }

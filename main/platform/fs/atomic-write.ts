@@ -11,17 +11,17 @@ export async function writeFileAtomically(
 ): Promise<void> {
   // Other users may be able to write to the folder. So the temporary name is unguessable, and `wx` refuses an existing
   // file or symbolic link, which would keep its owner and permissions.
-  const draft = join(dirname(path), `lockstep-${randomUUID()}.part`);
+  const temporary = join(dirname(path), `lockstep-${randomUUID()}.part`);
   // Other users of this computer must not read the conversation.
-  const file = await open(draft, 'wx', 0o600);
+  const file = await open(temporary, 'wx', 0o600);
   try {
     for await (const piece of pieces) await file.appendFile(piece);
     await file.sync();
     await file.close();
-    await retryWhileBusy(() => rename(draft, path));
+    await retryWhileBusy(() => rename(temporary, path));
   } catch (error) {
     await file.close();
-    await rm(draft, { force: true });
+    await rm(temporary, { force: true });
     throw error;
   }
 }

@@ -15,12 +15,12 @@ export type StorageThreadCommand =
     }
   | { readonly kind: 'end' };
 
-const orders = must(parentPort, 'this file runs as a worker');
-orders.on('message', (order: StorageThreadCommand) => {
-  if (order.kind === 'end') {
-    orders.close();
+const commands = must(parentPort, 'this file runs as a worker');
+commands.on('message', (command: StorageThreadCommand) => {
+  if (command.kind === 'end') {
+    commands.close();
     return;
   }
-  const { folder, port, tail } = order;
+  const { folder, port, tail } = command;
   serveStorage({ ...portOver(port), close: () => port.close() }, folder, tail);
 });
