@@ -109,7 +109,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'name-is-for-a-device': {
     file: '../record/group-profile.ts',
-    find: 'this.#persons()?.finalPersonOf(whom) ?? whom',
+    find: 'this.#persons().finalPersonOf(whom)',
     replace: 'whom',
   },
 };
