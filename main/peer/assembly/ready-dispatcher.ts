@@ -22,9 +22,11 @@ export interface ReadyDispatcherDeps extends Pick<FeatureParts,
 
 export class ReadyDispatcher {
   readonly #deps: ReadyDispatcherDeps;
-  /** Called for each message, in this order. */
+  /**
+   * Called for each message, in this order, and each sees what the earlier ones have done. `deviceDeletions` and `detached` queue
+   * erasures, so they precede `additions`, which asks the store whether a message is erased.
+   */
   readonly #messageListeners: readonly MessageListener[];
-  /** Those that wait for messages by their ids. Only they are called for a plain text, which changes no other derived state. */
   readonly #textListeners: readonly MessageListener[];
   /** The parts that react to a turn's records and status, in order, before the host hears of them. */
   readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
@@ -33,6 +35,7 @@ export class ReadyDispatcher {
     this.#deps = deps;
     // File sharing reads its stored records in the background, after the start.
     const files: MessageListener = {
+      wantsTexts: false,
       apply: (message, { isReplay }) => {
         if (!isReplay) deps.files.apply(message);
       },
@@ -47,7 +50,7 @@ export class ReadyDispatcher {
       deps.recentSource,
       deps.additions,
     ];
-    this.#textListeners = [deps.deviceDeletions, deps.detached];
+    this.#textListeners = this.#messageListeners.filter(({ wantsTexts }) => wantsTexts);
     this.#afterTurnListeners = [
       deps.detached,
       deps.access,
@@ -57,7 +60,10 @@ export class ReadyDispatcher {
     ];
   }
 
-  /** Applies one `Ready`, the replica's output for one batch of inputs, and reports the result to the peer's host. */
+  /**
+   * Applies one `Ready`, the replica's output for one batch of inputs. The derived state is complete before the host hears of the final
+   * entries and the status, since its handlers read that state. The mailbox and push come last: they plan from the new status.
+   */
   apply(ready: Ready): void {
     const { clockMonitor, infoIndex, lifecycle, mailbox, push, status } = this.#deps;
     const { committed, events } = ready;

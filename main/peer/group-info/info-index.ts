@@ -10,6 +10,7 @@ import type { Arrival, MessageListener } from '../replica-host/message-listener.
 export type InfoIndexDeps = Pick<ServiceParts, 'directories' | 'files' | 'group' | 'status'>;
 
 export class InfoIndex implements MessageListener {
+  readonly wantsTexts = false;
   readonly info: GroupInfo;
   readonly #deps: InfoIndexDeps;
   /** A cache; null after a change of the roster. */

@@ -52,6 +52,7 @@ export type NotesDeps = Pick<
 type Opener<Opened = Note> = (message: Message, seq: Seq | null) => Promise<Opened | null>;
 
 export class Notes implements MessageListener {
+  readonly wantsTexts = false;
   readonly #deps: NotesDeps;
   readonly #subscribers = new Set<(message: Message, seq: Seq | null) => void>();
   readonly #sealer: () => Promise<NoteSealer>;

@@ -45,6 +45,7 @@ const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_
 const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
 
 export class ListIndex implements MessageListener {
+  readonly wantsTexts = false;
   readonly #deps: ListIndexDeps;
   /**
    * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, so that validating a pick reads no earlier picks.

@@ -25,6 +25,7 @@ interface Authorised {
 }
 
 export class DeviceDeletions implements MessageListener {
+  readonly wantsTexts = true;
   readonly #deps: DeviceDeletionsDeps;
   readonly #byTarget = new Map<MessageId, readonly Authorised[]>();
 

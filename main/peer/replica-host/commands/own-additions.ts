@@ -31,6 +31,7 @@ function ownDeletionOf(message: MessageId): DeletionRecord {
 }
 
 export class OwnAdditions implements MessageListener {
+  readonly wantsTexts = false;
   readonly #deps: OwnAdditionsDeps;
   /** By message, then by addition. The value is a link preview's URL, and null for other additions. */
   readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();

@@ -28,6 +28,7 @@ export interface DetachedMessagesDeps extends Pick<BaseParts, 'core' | 'logger' 
 }
 
 export class DetachedMessages implements MessageListener {
+  readonly wantsTexts = true;
   readonly #deps: DetachedMessagesDeps;
   readonly #file: DetachedFile;
   readonly #byId = new Map<MessageId, Message>();

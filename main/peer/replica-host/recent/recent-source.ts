@@ -21,6 +21,7 @@ export const ANSWER_BYTES_MAX = ENTRY_BYTES_MAX + CONTEXT_BYTES_MAX;
 export type RecentSourceDeps = Pick<GroupParts, 'group' | 'store'>;
 
 export class RecentSource implements MessageListener {
+  readonly wantsTexts = false;
   readonly #deps: RecentSourceDeps;
   /** Membership and topic records, and the latest record of each name, in log order. */
   readonly #context = new Map<string, Message & { readonly seq: Seq }>();
