@@ -273,7 +273,7 @@ test('another member’s welcome is believed only as far as the log reaches', ()
 });
 
 test.each([
-  ['a hidden page', ({ machine }) => (machine.pacing.isPageHidden = true), 0],
+  ['a hidden page', ({ machine }) => machine.setHidden(true), 0],
   ['a conversation', ({ hear }) => hear({ messages: [messageOf(50, 2)] }), 200],
 ])('in %s a text does not wait for the pause after a letter', (_, begin, delayMs) => {
   const one = adaWith();
@@ -337,7 +337,7 @@ test('a hidden page repairs without waiting for its turn', () => {
   post();
   machine.onGroup({ ...machine.group, devices: [ben, ada, cleo], absent: [ben, cleo] });
   expect(plan()).toMatchObject({ kind: 'wait' });
-  machine.pacing.isPageHidden = true;
+  machine.setHidden(true);
   expect(plan()).toMatchObject({ task: 'repair' });
 });
 

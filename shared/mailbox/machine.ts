@@ -122,6 +122,11 @@ export class MailMachine {
     this.#group = group;
   }
 
+  /** While the host's page is hidden, posts skip their usual delays. */
+  setHidden(isHidden: boolean): void {
+    this.pacing.isPageHidden = isHidden;
+  }
+
   /** See `MailboxStatus.mayLackExpiredMail`. In a group that stays silent, the warning ends after a week. */
   mayLackExpiredMail(absent: readonly MailPeer[], wall: number): boolean {
     return absent.length > 0 && Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;

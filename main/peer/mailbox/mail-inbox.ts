@@ -11,7 +11,7 @@ import type { MailIdentity } from './mail-identity.ts';
 import type { MailReader } from './mail-reader.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
-import { WelcomeSightings } from './welcome-sightings.ts';
+import { WelcomeSightings } from './joining/welcome-sightings.ts';
 
 /** With this many letters the batch is applied at once, which bounds its memory. */
 const BATCH_LETTERS_MAX = 1_000;

@@ -25,7 +25,7 @@ import type { Ringing } from './ringing.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import { SubscriptionStore } from './subscription-store.ts';
-import { composeWelcome } from './welcome.ts';
+import { composeWelcome } from './joining/welcome.ts';
 
 // prettier-ignore
 export interface MailServiceDeps extends Pick<ServiceParts,

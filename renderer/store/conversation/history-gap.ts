@@ -5,7 +5,7 @@
 import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
 
 /**
- * True if a detached record lacks its predecessor. The welcome that answers a join request (main/peer/mailbox/welcome.ts) omits
+ * True if a detached record lacks its predecessor. The welcome that answers a join request (main/peer/mailbox/joining/welcome.ts) omits
  * the records with reduced pictures first, so one break after each picture in a device's chain is expected, and ignored.
  */
 export function mayLackMessages(pending: readonly PendingMessage[]): boolean {

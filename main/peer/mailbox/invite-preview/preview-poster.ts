@@ -16,7 +16,7 @@ import { uncommittedInReplica } from '../../replica-host/history.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { JoinPushes } from '../ringing.ts';
-import { type HighlightDeps, pinnedMessages } from '../welcome-highlights.ts';
+import { type HighlightDeps, pinnedMessages } from '../joining/welcome-highlights.ts';
 import type { ServiceParts } from '../../replica-host/service-parts.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 

@@ -28,7 +28,7 @@ function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   const relays = ['a', 'b', 'c'];
   const data = { ...freshState(0), joining: { relays, requestedAt, ...joining } };
   const machine = new MailMachine(data);
-  machine.pacing.isPageHidden = isPageHidden;
+  machine.setHidden(isPageHidden);
   const [ring, subscribe] = [vi.fn(async (pushes) => pushes), vi.fn(() => ({ close: vi.fn() }))];
   const joiner = new MailJoiner({
     joinPushes: { ring },

@@ -1,18 +1,18 @@
 /** Composes the welcome for a peer that was admitted by mail: the whole history if it fits, or else what it needs to take part. */
-import { must } from '../../../shared/assert.ts';
-import { encodeLetter, type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
-import { sizeOf } from '../../../shared/mailbox/plan.ts';
-import { isCurrentMember, type PeerKey, type Seq } from '../../../shared/model.ts';
-import { type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { contextSlotOf, subjectOf } from '../../../shared/record/context.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
-import { MAILBOX, REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
-import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
-import { encodeCredentials } from '../network/connection/credentials.ts';
-import type { GroupParts } from '../replica-host/group-parts.ts';
-import type { History } from '../replica-host/history.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
+import { must } from '../../../../shared/assert.ts';
+import { encodeLetter, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
+import { sizeOf } from '../../../../shared/mailbox/plan.ts';
+import { isCurrentMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
+import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
+import { contextSlotOf, subjectOf } from '../../../../shared/record/context.ts';
+import { payloadOf } from '../../../../shared/record/payload.ts';
+import { MAILBOX, REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
+import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
+import { encodeCredentials } from '../../network/connection/credentials.ts';
+import type { GroupParts } from '../../replica-host/group-parts.ts';
+import type { History } from '../../replica-host/history.ts';
+import type { GroupState } from '../../replica-host/membership/group-state.ts';
+import type { LetterComposer, ReplicaSnapshot } from '../letter-composer.ts';
 import { byLogOrder, bytesOf, highlightRecords } from './welcome-highlights.ts';
 
 const WELCOME_BYTES_MAX = 64 * 1024;

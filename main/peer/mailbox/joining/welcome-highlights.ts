@@ -1,27 +1,31 @@
 /** Selects what a new member sees first, however old it is: the description, the pinned messages and the open lists. */
-import type { InfoChange } from '../../../shared/group-info/records.ts';
-import type { Attribution } from '../../../shared/group-info/views.ts';
-import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
-import { sizeOf } from '../../../shared/mailbox/plan.ts';
-import type { InvitePreviewPin } from '../../../shared/mailbox/invite-preview.ts';
-import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
-import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import type { Text } from '../../../shared/record/contents.ts';
-import type { Verdicts } from '../../../shared/record/verdicts.ts';
-import type { List } from '../../../shared/record/list.ts';
-import { assignedTopicIn, type SignatureCheck, payloadOf } from '../../../shared/record/payload.ts';
-import { LIST, PICK } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import type { InfoChange } from '../../../../shared/group-info/records.ts';
+import type { Attribution } from '../../../../shared/group-info/views.ts';
+import { orderBacklog } from '../../../../shared/mailbox/backlog-order.ts';
+import { sizeOf } from '../../../../shared/mailbox/plan.ts';
+import type { InvitePreviewPin } from '../../../../shared/mailbox/invite-preview.ts';
+import type { MessageId, PeerKey, PersonKey, Seq } from '../../../../shared/model.ts';
+import type { Entry, Message } from '../../../../shared/protocol/types.ts';
+import type { Text } from '../../../../shared/record/contents.ts';
+import type { Verdicts } from '../../../../shared/record/verdicts.ts';
+import type { List } from '../../../../shared/record/list.ts';
+import {
+  assignedTopicIn,
+  type SignatureCheck,
+  payloadOf,
+} from '../../../../shared/record/payload.ts';
+import { LIST, PICK } from '../../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../../shared/record/record.ts';
 import {
   contentAfterChanges,
   foldPending,
   mayMove,
   type MessageChange,
-} from '../../../shared/view/changes.ts';
-import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
-import { leaverIn } from '../../../shared/view/row.ts';
-import { listAfter, type MemberGoneStep } from '../../../shared/view/seats.ts';
-import type { GroupParts } from '../replica-host/group-parts.ts';
+} from '../../../../shared/view/changes.ts';
+import { foldEntries, viewAfter } from '../../../../shared/view/fold.ts';
+import { leaverIn } from '../../../../shared/view/row.ts';
+import { listAfter, type MemberGoneStep } from '../../../../shared/view/seats.ts';
+import type { GroupParts } from '../../replica-host/group-parts.ts';
 
 /** Only this many of the newest open lists are considered; the UI shows no more than that either. */
 const LISTS_MAX = 100;
