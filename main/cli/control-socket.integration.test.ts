@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
 import { joiningStatus } from '../peer/replica-host/runtime/status.ts';
-import { serveControlSocket, runStatusCommand } from './control-socket.ts';
+import { runStatusCommand } from './commands/status-and-invite.ts';
+import { serveControlSocket } from '../platform/control-socket.ts';
 
 /** Any user but root, who bypasses permissions. */
 const NOBODY = 65_534;

@@ -5,7 +5,7 @@
 import { fstatSync, statSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { clearLine, createInterface, cursorTo, type Interface } from 'node:readline';
-import { LineSplitter } from './line-splitter.ts';
+import { LineSplitter } from '../platform/line-splitter.ts';
 
 export interface InputHandlers {
   readonly line: (line: string) => void;

@@ -14,7 +14,7 @@ import {
   valueOf,
 } from '../peer/replica-host/testing/peers.ts';
 import { exportAs } from './commands/export.ts';
-import { serveControlSocket } from './control-socket.ts';
+import { serveControlSocket } from '../platform/control-socket.ts';
 import { logBatchOf, pendingIn } from './log-batch.ts';
 
 /** A lossless WebP picture of one pixel. */

@@ -4,7 +4,7 @@ import type { PendingMessage, Seq } from '../../shared/model.ts';
 import type { List } from '../../shared/record/list.ts';
 import type { Payload } from '../../shared/record/payload.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
-import type { ControlLogBatch, ControlMessage } from './control-socket.ts';
+import type { ControlLogBatch, ControlMessage } from '../platform/control-socket.ts';
 
 /** Null while the group is not known. */
 export async function logBatchOf(peer: Peer, from: Seq): Promise<ControlLogBatch | null> {

@@ -7,7 +7,7 @@ import { MESSAGE_ID, PEER_ID_MAX, type PersonKey } from '../../shared/model.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
-import { entryFields } from '../cli/json/entry-fields.ts';
+import { entryFields } from './entry-fields.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { readExportEntries, type ExportSource } from '../peer/view/export-source.ts';

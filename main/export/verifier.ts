@@ -6,7 +6,7 @@ import type { Seq } from '../../shared/model.ts';
 import { groupHash } from '../../shared/protocol/wire/codec.ts';
 import { bytesEqual, type Entry } from '../../shared/protocol/types.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
-import { escapeJsonControls } from '../cli/json/json-writer.ts';
+import { escapeJsonControls } from './json-writer.ts';
 import { sha256 } from '../peer/keys/identity.ts';
 import { chainHash, RecordVerifier } from '../peer/record/verification.ts';
 import {

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { type LabAction, LAB_PEERS_MAX } from '../../shared/ipc/inspector.ts';
 import type { PeerId, PeerKey } from '../../shared/model.ts';
 import type { TraceEvent, CheckerVerdict, ReportedTraceEvent } from '../../shared/trace/events.ts';
-import { LineSplitter } from '../cli/line-splitter.ts';
+import { LineSplitter } from '../platform/line-splitter.ts';
 import { monotonicNow } from '../util/clock.ts';
 import {
   type ObservedFinal,

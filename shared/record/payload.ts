@@ -1,6 +1,6 @@
 /**
  * The decoded payload of a record. It has this shape from the log to the renderer; only the JSON interface maps it to other
- * fields (main/cli/json/entry-fields.ts). Decoding is strict, so that all peers treat a malformed record alike.
+ * fields (main/export/entry-fields.ts). Decoding is strict, so that all peers treat a malformed record alike.
  */
 import type { Features } from '../features.ts';
 import {

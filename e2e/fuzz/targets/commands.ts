@@ -3,7 +3,7 @@
  * random places. Each line that is not blank has exactly one answer, and each answer is one line of JSON.
  */
 import { Writable } from 'node:stream';
-import { LineSplitter } from '../../../main/cli/line-splitter.ts';
+import { LineSplitter } from '../../../main/platform/line-splitter.ts';
 import { JsonInterface } from '../../../main/cli/json/json-interface.ts';
 import { BufferedStdout } from '../../../main/cli/output.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';

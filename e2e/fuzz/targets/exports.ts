@@ -1,7 +1,7 @@
 /** Fuzzes export verification with tampered exports. Only a truncated export may still verify. */
 import { encodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { TEXT } from '../../../shared/record/record-types.ts';
-import { LineSplitter } from '../../../main/cli/line-splitter.ts';
+import { LineSplitter } from '../../../main/platform/line-splitter.ts';
 import { exportEntryLine } from '../../../main/export/json.ts';
 import { ExportVerifier } from '../../../main/export/verifier.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';

@@ -24,7 +24,7 @@ import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { drive, metadata, group, makeLog, wideTail } from '../../peer/storage/store.acceptance.ts';
 import { backUp } from './backup.ts';
 import { exportAs } from './export.ts';
-import { serveControlSocket, pinRunningDatabase } from '../control-socket.ts';
+import { serveControlSocket, pinRunningDatabase } from '../../platform/control-socket.ts';
 
 const log = makeLog(200);
 let root = '';

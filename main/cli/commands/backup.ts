@@ -23,7 +23,7 @@ import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.t
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
 import { splitPositional, type SubcommandResult } from './subcommand.ts';
-import { GROUPS_FOLDER, pinRunningDatabase } from '../control-socket.ts';
+import { GROUPS_FOLDER, pinRunningDatabase } from '../../platform/control-socket.ts';
 
 /** Staging folder inside DIR, used until the backup is complete. */
 const STAGING_FOLDER = 'incomplete';

@@ -3,7 +3,7 @@ import type { RelayProbe } from '../../../shared/mailbox/status.ts';
 import { formatAddress, parseAddress } from '../../util/addresses.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { probePort } from '../../platform/network/port-probe.ts';
-import { queryControlSocket } from '../control-socket.ts';
+import { queryControlSocket } from '../../platform/control-socket.ts';
 import { openRelayPool } from '../mailbox-options.ts';
 import { parseCommandLine } from '../options.ts';
 import { parseServerUrls } from '../server-urls.ts';

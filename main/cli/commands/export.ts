@@ -21,7 +21,7 @@ import type { Staleness } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
 import { ExportInterrupted } from '../../peer/view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
-import { queryControlSocket } from '../control-socket.ts';
+import { queryControlSocket } from '../../platform/control-socket.ts';
 import { pendingIn } from '../log-batch.ts';
 import { parseCommandLine } from '../options.ts';
 import { splitPositional, type SubcommandResult } from './subcommand.ts';

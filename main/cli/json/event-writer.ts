@@ -18,8 +18,8 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
 import type { SessionActions, ShownEvent } from '../user-interface.ts';
 import { AcceptedRefs } from './accepted-refs.ts';
-import { entryFields, payloadFields, topicField } from './entry-fields.ts';
-import { safeJson } from './json-writer.ts';
+import { entryFields, payloadFields, topicField } from '../../export/entry-fields.ts';
+import { safeJson } from '../../export/json-writer.ts';
 import { type CorrelationId, refField } from './correlation-id.ts';
 import { StatusThrottle } from './status-throttle.ts';
 

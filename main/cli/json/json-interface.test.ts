@@ -21,7 +21,7 @@ import {
 } from '../../../shared/view/testing/log-builder.ts';
 import { ok } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { entryFields } from './entry-fields.ts';
+import { entryFields } from '../../export/entry-fields.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';

@@ -15,10 +15,6 @@ import type { PeerStatus, PendingMessage, Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
-import type { SubcommandResult } from './commands/subcommand.ts';
-import { mailboxLines } from './terminal/mailbox-lines.ts';
-import { localLinkWarning } from './terminal/membership-commands.ts';
-import { peerLines, statusLines } from './terminal/status-lines.ts';
 
 /** The response type of each request. */
 export interface ControlResponses {
@@ -39,7 +35,7 @@ export interface ControlLogBatch {
   readonly commit: Seq;
   /** In the log's packed encoding. */
   readonly entries: string;
-  /** The pending messages, see log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
+  /** The pending messages, see main/cli/log-batch.ts. Only the batch that starts at 1 has any, and older peers omit them. */
   readonly pending?: string;
 }
 
@@ -193,28 +189,6 @@ function bySocketPath<T>(folder: string, use: (path: string) => T): T {
   } finally {
     rmSync(own, { recursive: true });
   }
-}
-
-/** `lockstep status`: the status of the peer that runs on this data folder. */
-export async function runStatusCommand(folder: string, asJson: boolean): Promise<SubcommandResult> {
-  const status = await queryControlSocket(folder, 'status');
-  if (!status.ok) return { code: 1, output: status.error };
-  const { value } = status;
-  const output = asJson
-    ? JSON.stringify(value)
-    : [...statusLines(value), ...mailboxLines(value), ...peerLines(value)].join('\n');
-  return { code: 0, output };
-}
-
-/** `lockstep invite`: an invite link from the peer that runs on this data folder. */
-export async function runInviteCommand(folder: string): Promise<SubcommandResult> {
-  const invite = await queryControlSocket(folder, 'invite');
-  if (!invite.ok) return { code: 1, output: invite.error };
-  // A link to the web client works in a browser, whichever address the peer itself listens on.
-  if (invite.value?.startsWith('http') === true) return { code: 0, output: invite.value };
-  return invite.value === null
-    ? { code: 1, output: 'This peer has not found its group yet.' }
-    : { code: 0, output: invite.value, note: localLinkWarning(invite.value) };
 }
 
 /** Sends a request to the peer that runs on this data folder. The error is a message for the user. */

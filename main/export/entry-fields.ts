@@ -1,15 +1,15 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
-import { assertNever } from '../../../shared/assert.ts';
-import type { InfoChange } from '../../../shared/group-info/records.ts';
-import type { PersonKey } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
-import type { Attachment } from '../../../shared/record/attachment.ts';
-import type { List } from '../../../shared/record/list.ts';
-import { assignedTopicIn, type Payload, payloadOf } from '../../../shared/record/payload.ts';
-import { textIn } from '../../../shared/record/record.ts';
-import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
-import { votersIn } from '../../peer/replica-host/runtime/status.ts';
+import { assertNever } from '../../shared/assert.ts';
+import type { InfoChange } from '../../shared/group-info/records.ts';
+import type { PersonKey } from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { HASH_BYTES } from '../../shared/protocol/wire/entry-codec.ts';
+import type { Attachment } from '../../shared/record/attachment.ts';
+import type { List } from '../../shared/record/list.ts';
+import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/payload.ts';
+import { textIn } from '../../shared/record/record.ts';
+import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
+import { votersIn } from '../peer/replica-host/runtime/status.ts';
 import { safeJson } from './json-writer.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -62,7 +62,7 @@ function listFields(list: List | undefined): object | undefined {
   return { look: list.style, single: list.isSingle, options };
 }
 
-/** The fields of each kind of payload, as ../README.md documents them. */
+/** The fields of each kind of payload, as ../cli/README.md documents them. */
 export function payloadFields(payload: Payload): {
   readonly text?: string;
   readonly [name: string]: unknown;

@@ -1,0 +1,28 @@
+/** The subcommands that print one answer of a running peer. */
+import { queryControlSocket } from '../../platform/control-socket.ts';
+import { mailboxLines } from '../terminal/mailbox-lines.ts';
+import { localLinkWarning } from '../terminal/membership-commands.ts';
+import { peerLines, statusLines } from '../terminal/status-lines.ts';
+import type { SubcommandResult } from './subcommand.ts';
+
+/** `lockstep status`: the status of the peer that runs on this data folder. */
+export async function runStatusCommand(folder: string, asJson: boolean): Promise<SubcommandResult> {
+  const status = await queryControlSocket(folder, 'status');
+  if (!status.ok) return { code: 1, output: status.error };
+  const { value } = status;
+  const output = asJson
+    ? JSON.stringify(value)
+    : [...statusLines(value), ...mailboxLines(value), ...peerLines(value)].join('\n');
+  return { code: 0, output };
+}
+
+/** `lockstep invite`: an invite link from the peer that runs on this data folder. */
+export async function runInviteCommand(folder: string): Promise<SubcommandResult> {
+  const invite = await queryControlSocket(folder, 'invite');
+  if (!invite.ok) return { code: 1, output: invite.error };
+  // A link to the web client works in a browser, whichever address the peer itself listens on.
+  if (invite.value?.startsWith('http') === true) return { code: 0, output: invite.value };
+  return invite.value === null
+    ? { code: 1, output: 'This peer has not found its group yet.' }
+    : { code: 0, output: invite.value, note: localLinkWarning(invite.value) };
+}
