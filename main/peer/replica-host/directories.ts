@@ -73,6 +73,12 @@ export class Directories {
     return this.#apply(message, (directory, roster) => directory.applyPending(message, roster));
   }
 
+  /** Applies a record that proves this peer's own removal, to the roster alone. Returns whether the roster may have changed. */
+  applyEvidence(message: Message, stage: 'pending' | 'final-elsewhere'): boolean {
+    const roster = this.#group.mutableRoster;
+    return stage === 'pending' ? roster.applyPending(message) : roster.applyFinalElsewhere(message);
+  }
+
   /** The roster comes last, so that the directories judge a record by the rights that its author had before it. */
   #apply({ body }: Message, applyTo: (directory: Directory, roster: Roster) => boolean): boolean {
     const roster = this.#group.mutableRoster;

@@ -101,21 +101,23 @@ export class AccessEnforcer {
 
   /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
   applyRemovalEvidence(bytes: Uint8Array): boolean {
-    const { mutableRoster: roster, self } = this.#deps.group;
+    const { directories, group } = this.#deps;
+    const { roster, self } = group;
     const decoded = decodeRemovalEvidence(bytes);
     if (decoded === null) return false;
     const { isFinal, message, vouchers = [] } = decoded;
     const newVouchers = vouchers.filter((voucher) => {
       const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
       const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
-      return isNew && this.#deps.group.isIntact(voucher) && roster.applyPending(voucher);
+      return isNew && group.isIntact(voucher) && directories.applyEvidence(voucher, 'pending');
     });
     const evidence = { isFinal, message, vouchers: newVouchers };
     if (roster.wouldRemove(message)) {
-      if (roster.applyPending(message)) this.#persistOwnRemoval(evidence, 'back');
-    } else if (isFinal && !roster.removed.has(self) && roster.applyFinalElsewhere(message)) {
-      // Two admins have removed each other, and the other one's removal was committed first.
-      this.#persistOwnRemoval(evidence, 'front');
+      if (directories.applyEvidence(message, 'pending')) this.#persistOwnRemoval(evidence, 'back');
+    } else if (isFinal && !roster.removed.has(self)) {
+      // If two admins have removed each other, the other one's removal was committed first.
+      if (directories.applyEvidence(message, 'final-elsewhere'))
+        this.#persistOwnRemoval(evidence, 'front');
     }
     if (!roster.removed.has(self)) return false;
     this.#deps.lifecycle.stopAsRemoved();

@@ -102,10 +102,7 @@ export class GroupState {
     return this.#roster;
   }
 
-  /**
-   * Only two components may change the roster: `Directories` applies records, and `AccessEnforcer` applies the evidence of this
-   * peer's own removal.
-   */
+  /** Only `Directories` may change the roster. */
   get mutableRoster(): Roster {
     return this.#roster;
   }
