@@ -388,7 +388,7 @@ function openGroups(
 function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, logger });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
-    manager().get(group)?.peer?.status().members ?? [];
+    manager().get(group)?.context.peer?.status().members ?? [];
   return new PhonePages({ host, store, membersOf, logger });
 }
 

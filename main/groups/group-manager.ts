@@ -93,7 +93,7 @@ export class GroupManager {
     return this.list()
       .map((session) => ({
         name: session.card().name,
-        ...unreplicatedMessagesOf(session),
+        ...unreplicatedMessagesOf(session.context),
         files: session.unreplicatedFiles,
       }))
       .filter(({ files, messages }) => files + messages > 0);
@@ -178,7 +178,7 @@ export class GroupManager {
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
     const isFor = ({ group, ref }: GroupSettings): boolean =>
-      group === id || this.get(ref)?.lastStatus?.groupId === id;
+      group === id || this.get(ref)?.context.lastStatus?.groupId === id;
     const known = this.#deps.store
       .groups()
       .filter(isFor)

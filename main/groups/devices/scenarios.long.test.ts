@@ -72,7 +72,7 @@ describe('staying in step', () => {
     expect(desktop.people('Choir')).toEqual(['Ada L.', 'Ben']);
     await until(() => expect(desktop.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]));
     expect(books.status().members).toHaveLength(3);
-    expect(desktop.group('Books').peer?.latestInstance.devices.invites()).toHaveLength(1);
+    expect(desktop.group('Books').context.peer?.latestInstance.devices.invites()).toHaveLength(1);
 
     // Notes move the read marks, but must not cause further notes.
     desktop.read('Choir');
@@ -328,7 +328,7 @@ describe('retiring', () => {
     }
     expect(desktop.people('Choir')).toEqual(['Ada', 'Ben']);
     expect(desktop.group('Books').open?.invites.getInvites()).toEqual([]);
-    expect(desktop.group('Later').peer?.latestInstance.devices.invites()).toEqual([]);
+    expect(desktop.group('Later').context.peer?.latestInstance.devices.invites()).toEqual([]);
   });
 
   test('a retired device first meets one that has not heard either; its choices count for nothing once the news arrives', async () => {

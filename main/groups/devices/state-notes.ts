@@ -49,7 +49,7 @@ export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): bo
     status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
   if (
     (areAllInSync || session.readTracker.sync.wasLastReadElsewhere) &&
-    session.conversation?.unread.isAllRead === true
+    session.context.conversation?.unread.isAllRead === true
   )
     state.told = { ...state.told, marks, activeAt: stored.activeAt };
   return !isDeepEqual(marks, state.told.marks);
@@ -77,7 +77,7 @@ export async function sendStateIfDue(
     (includesReadMarks && hasUnsentReadMarks(deps, membership));
   if (!isDue) return false;
   const activeAt =
-    session.conversation?.unread.isAllRead === true ? stored.activeAt : told.activeAt;
+    session.context.conversation?.unread.isAllRead === true ? stored.activeAt : told.activeAt;
   const { proof } = ownClaimIn(deps, membership);
   const note: StateNote = { kind: 'state', device, proof, marks, choices };
   const keys = siblings.map(({ key }) => key);

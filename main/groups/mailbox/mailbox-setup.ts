@@ -15,6 +15,8 @@ import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.t
 import type { RelayProvider } from './relay-provider.ts';
 import type { SessionContext } from '../session/session-context.ts';
 
+type Context = Pick<SessionContext, 'onCardChanged' | 'peer' | 'settings' | 'updateSettings'>;
+
 /** The least time between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
@@ -25,12 +27,12 @@ export interface MailboxSetupDeps {
 }
 
 export class MailboxSetup {
-  readonly #session: SessionContext;
+  readonly #session: Context;
   readonly #deps: MailboxSetupDeps;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #search: Promise<readonly string[]> | null = null;
 
-  constructor(session: SessionContext, deps: MailboxSetupDeps) {
+  constructor(session: Context, deps: MailboxSetupDeps) {
     this.#session = session;
     this.#deps = deps;
   }

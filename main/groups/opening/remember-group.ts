@@ -9,7 +9,7 @@ import type { OpenParams } from './opening.ts';
 
 /** Returns the profile with which the peer runs. */
 export function rememberGroup(
-  { ref, settings, store }: SessionContext,
+  { ref, settings, store }: Pick<SessionContext, 'ref' | 'settings' | 'store'>,
   params: OpenParams,
   { group, host, id, port }: PeerReadyEvent,
   status: PeerStatus,

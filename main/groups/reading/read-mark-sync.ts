@@ -17,6 +17,8 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
 import type { SessionContext } from '../session/session-context.ts';
 
+type Context = Pick<SessionContext, 'lastStatus' | 'peer' | 'settings'>;
+
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
   readonly raise: (marks: ReadMarks) => boolean;
@@ -28,7 +30,7 @@ export interface ReadMarkSyncDeps {
 }
 
 export class ReadMarkSync {
-  readonly #session: SessionContext;
+  readonly #session: Context;
   readonly #deps: ReadMarkSyncDeps;
   /** The user's other connected devices, each with the last read position exchanged with it. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
@@ -36,7 +38,7 @@ export class ReadMarkSync {
   #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
 
-  constructor(session: SessionContext, deps: ReadMarkSyncDeps) {
+  constructor(session: Context, deps: ReadMarkSyncDeps) {
     this.#session = session;
     this.#deps = deps;
   }

@@ -13,7 +13,7 @@ export async function rekeyCopy(
   session: GroupSession,
   settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
 ): Promise<Result<null, PeerError>> {
-  const { lastStatus: last, phase, ref } = session;
+  const { lastStatus: last, phase, ref } = session.context;
   const stored = settings.group(ref);
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
   if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);

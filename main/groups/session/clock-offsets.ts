@@ -3,10 +3,12 @@ import type { PeerKey } from '../../../shared/model.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { SessionContext } from './session-context.ts';
 
-export class ClockOffsets {
-  readonly #session: SessionContext;
+type Context = Pick<SessionContext, 'settings' | 'updateSettings'>;
 
-  constructor(session: SessionContext) {
+export class ClockOffsets {
+  readonly #session: Context;
+
+  constructor(session: Context) {
     this.#session = session;
   }
 

@@ -49,7 +49,9 @@ export interface GroupSessionDeps extends SessionContextDeps {
 }
 
 /** A stored group, or one that is being started or joined. */
-export class GroupSession extends SessionContext {
+export class GroupSession {
+  readonly ref: GroupRef;
+  readonly context: SessionContext;
   readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
   readonly overview: OverviewState;
@@ -65,15 +67,16 @@ export class GroupSession extends SessionContext {
   readonly #events: PeerEventHandler;
 
   constructor(ref: GroupRef, deps: GroupSessionDeps) {
-    super(ref, deps);
+    this.ref = ref;
+    const context = (this.context = new SessionContext(ref, deps));
     const { logger, notifier, onOpenFailed, openPeerHandle, relayProvider = null, store } = deps;
     this.#deps = deps;
-    this.clockOffsets = new ClockOffsets(this);
-    this.turnedAway = new TurnedAwayList(this);
-    this.directChat = new DirectChatColours(this);
-    this.earlyMessages = new EarlyMessages(this);
-    this.mailbox = new MailboxSetup(this, { logger, provider: relayProvider });
-    this.presence = new PresenceTracker(this, {
+    this.clockOffsets = new ClockOffsets(context);
+    this.turnedAway = new TurnedAwayList(context);
+    this.directChat = new DirectChatColours(context);
+    this.earlyMessages = new EarlyMessages(context);
+    this.mailbox = new MailboxSetup(context, { logger, provider: relayProvider });
+    this.presence = new PresenceTracker(context, {
       clockOffsetOf: (device) => this.clockOffsets.of(device),
       onViewChanged: () => this.#emitPresence(),
     });
@@ -81,9 +84,10 @@ export class GroupSession extends SessionContext {
       isAllowed: () => store.settings().shareProtocol,
       onSubscribersChanged: () => this.#emitPresence(),
     });
-    this.readTracker = new ReadTracker(this, { notifier, presence: this.presence });
-    this.overview = new OverviewState(this, () => this.readTracker.markAllRead());
-    this.#events = new PeerEventHandler(this, notifier);
+    this.readTracker = new ReadTracker(context, { notifier, presence: this.presence });
+    this.overview = new OverviewState(context, () => this.readTracker.markAllRead());
+    // Every part that the handler uses exists by now.
+    this.#events = new PeerEventHandler(context, this, notifier);
     const openerDeps: GroupOpenerDeps = {
       logger,
       onOpenFailed,
@@ -92,8 +96,20 @@ export class GroupSession extends SessionContext {
       sessionHooks: this.#events.sessionHooks(),
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
-    this.opener = new GroupOpener(this, openerDeps, this.#events);
-    this.reachability = new ReachabilityRequests(this, this.opener);
+    this.opener = new GroupOpener(context, openerDeps, this.#events);
+    this.reachability = new ReachabilityRequests(context, this.opener);
+  }
+
+  get phase(): SessionContext['phase'] {
+    return this.context.phase;
+  }
+
+  get status(): SessionContext['status'] {
+    return this.context.status;
+  }
+
+  get open(): OpenGroup | null {
+    return this.context.open;
   }
 
   get #presenceView(): PresenceView {
@@ -101,7 +117,7 @@ export class GroupSession extends SessionContext {
   }
 
   #emitPresence(): void {
-    this.emit({ kind: 'presence-changed', payload: this.#presenceView });
+    this.context.emit({ kind: 'presence-changed', payload: this.#presenceView });
   }
 
   /** Whether another member is connected and not suspected of having failed. */
@@ -123,21 +139,22 @@ export class GroupSession extends SessionContext {
    * join as a new member with an invite.
    */
   get hasMembershipEnded(): boolean {
-    const isRemoved = this.lastStatus !== null && ownMemberOf(this.lastStatus)?.removed === true;
+    const { lastStatus, settings } = this.context;
+    const isRemoved = lastStatus !== null && ownMemberOf(lastStatus)?.removed === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
-    return isRefused || isRemoved || this.settings?.diverged === true;
+    return isRefused || isRemoved || settings?.diverged === true;
   }
 
   card(): Omit<GroupCard, 'hasDraft'> {
     return groupCardOf({
       ref: this.ref,
       phase: this.phase,
-      stored: this.settings,
+      stored: this.context.settings,
       colours: this.directChat.colours,
-      status: this.lastStatus,
-      conversation: this.conversation,
-      route: this.attempt?.params.route ?? null,
+      status: this.context.lastStatus,
+      conversation: this.context.conversation,
+      route: this.context.attempt?.params.route ?? null,
       error: this.opener.failure?.error ?? null,
       now: wallNow(),
       canUseMailbox: (this.#deps.relayProvider ?? null) !== null,
@@ -146,13 +163,13 @@ export class GroupSession extends SessionContext {
 
   /** Counts the unread messages now, so that the next snapshot has the current count. */
   async recountUnread(): Promise<void> {
-    await this.conversation?.unread.recount();
+    await this.context.conversation?.unread.recount();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
-    const conversation = isOpen ? this.conversation : null;
+    const conversation = isOpen ? this.context.conversation : null;
     const deliveries = this.open?.peer.latestInstance.mailbox.deliveries() ?? [];
     const { saved } = this.overview;
     return {
@@ -162,7 +179,7 @@ export class GroupSession extends SessionContext {
       pending: conversation?.pending ?? [],
       presence: this.#presenceView,
       ...(deliveries.length > 0 && { deliveries }),
-      verifiedKeys: this.settings?.verifiedKeys ?? [],
+      verifiedKeys: this.context.settings?.verifiedKeys ?? [],
       ...(saved.length > 0 && { saved }),
       unread: conversation?.unread.inView ?? null,
     };
@@ -177,20 +194,20 @@ export class GroupSession extends SessionContext {
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.store.updateGroupNow(this.ref, { notificationLevel, mutedUntil });
-    this.onCardChanged();
+    this.context.store.updateGroupNow(this.ref, { notificationLevel, mutedUntil });
+    this.context.onCardChanged();
     return null;
   }
 
   /** Call when a note reports that the partner of this direct chat has left it. */
   trackPartnerLeft(): void {
-    this.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
+    this.context.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
     if (this.status !== null) this.#events.onStatus(this.status);
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
   async runDiagnostics(): Promise<readonly Finding[]> {
-    return (await (await this.peer?.whenRunning())?.diagnose()) ?? [];
+    return (await (await this.context.peer?.whenRunning())?.diagnose()) ?? [];
   }
 
   /** Polls the status: some values, such as latencies, change without an event. */
@@ -205,12 +222,12 @@ export class GroupSession extends SessionContext {
   ): OpenGroup {
     const { notifier, site, views } = this.#deps;
     const { clockOffsets, overview, readTracker } = this;
-    const listener = createConversationListener(this, { notifier, overview, readTracker });
+    const listener = createConversationListener(this.context, { notifier, overview, readTracker });
     return new OpenGroup({
       peer,
       origin,
       site,
-      conversation: openConversation(this, {
+      conversation: openConversation(this.context, {
         clockOffsets,
         listener,
         onFailed,
@@ -220,7 +237,7 @@ export class GroupSession extends SessionContext {
         self,
         views,
       }),
-      saveVerifiedKeys: (verifiedKeys) => this.updateSettings({ verifiedKeys }),
+      saveVerifiedKeys: (verifiedKeys) => this.context.updateSettings({ verifiedKeys }),
     });
   }
 }

@@ -18,8 +18,8 @@ import type { TraceSharing } from './trace-sharing.ts';
 import type { TurnedAwayList } from './turned-away.ts';
 import type { SessionContext } from './session-context.ts';
 
-/** The session, with the parts that handle its peer's events. */
-export interface SessionParts extends SessionContext {
+/** The session's parts that handle its peer's events. */
+export interface SessionParts {
   readonly clockOffsets: ClockOffsets;
   readonly directChat: DirectChatColours;
   readonly mailbox: MailboxSetup;
@@ -31,17 +31,23 @@ export interface SessionParts extends SessionContext {
 }
 
 export class PeerEventHandler implements GroupOpenerListener {
-  readonly #session: SessionParts;
+  readonly #session: SessionContext;
+  readonly #parts: SessionParts;
   readonly #notifier: Pick<Notifier, 'onAdmitted'>;
   readonly #pollThrottle = new StatusPollThrottle();
 
-  constructor(session: SessionParts, notifier: Pick<Notifier, 'onAdmitted'>) {
+  constructor(
+    session: SessionContext,
+    parts: SessionParts,
+    notifier: Pick<Notifier, 'onAdmitted'>,
+  ) {
     this.#session = session;
+    this.#parts = parts;
     this.#notifier = notifier;
   }
 
   sessionHooks(): SessionHooks {
-    const { clockOffsets, presence, readTracker, traceSharing } = this.#session;
+    const { clockOffsets, presence, readTracker, traceSharing } = this.#parts;
     return {
       readTo: () => presence.readTo,
       pendingReads: () => presence.pendingReads,
@@ -58,23 +64,23 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   onStarted(peer: PeerHandle): void {
-    this.#session.traceSharing.attach(peer);
+    this.#parts.traceSharing.attach(peer);
   }
 
   onForked(after: Seq): void {
-    this.#session.readTracker.state.rewindTo(after);
+    this.#parts.readTracker.state.rewindTo(after);
   }
 
   onOpened(peer: PeerHandle, hasWaited: boolean): void {
-    const { directChat, ref } = this.#session;
+    const { directChat } = this.#parts;
     this.onStatus(peer.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
     if (hasWaited && directChat.colours === undefined)
-      this.#notifier.onAdmitted(ref, this.#session.settings?.title ?? '');
+      this.#notifier.onAdmitted(this.#session.ref, this.#session.settings?.title ?? '');
   }
 
   onStopping(peer: PeerHandle): void {
-    this.#session.presence.trackStopping(peer.status().peers);
+    this.#parts.presence.trackStopping(peer.status().peers);
   }
 
   onPolledStatus(polled: PeerStatus): void {
@@ -85,7 +91,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   onStatus(reported: PeerStatus): void {
     const session = this.#session;
-    const { mailbox, presence, readTracker, turnedAway } = session;
+    const { mailbox, presence, readTracker, turnedAway } = this.#parts;
     const status = session.completeStatus(reported);
     turnedAway.onStatus(status);
     const hasTopicCountChanged = status.topics?.length !== session.lastStatus?.topics?.length;
@@ -128,7 +134,7 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   #onFinal(entries: readonly Entry[]): void {
-    const { presence, readTracker } = this.#session;
+    const { presence, readTracker } = this.#parts;
     readTracker.trackFinal(entries);
     this.#session.conversation?.addFinal(entries);
     presence.trackFinal(entries);
@@ -136,7 +142,8 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
-    const { conversation, emit, overview, phase, presence, readTracker } = this.#session;
+    const { conversation, emit, phase } = this.#session;
+    const { overview, presence, readTracker } = this.#parts;
     presence.trackPending(event.message);
     const message = conversation?.addPending(event.message) ?? null;
     if (phase.kind !== 'open' || message === null) return;

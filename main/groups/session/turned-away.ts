@@ -4,10 +4,12 @@ import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import type { SessionContext } from './session-context.ts';
 
-export class TurnedAwayList {
-  readonly #session: SessionContext;
+type Context = Pick<SessionContext, 'onCardChanged' | 'ref' | 'settings' | 'store'>;
 
-  constructor(session: SessionContext) {
+export class TurnedAwayList {
+  readonly #session: Context;
+
+  constructor(session: Context) {
     this.#session = session;
   }
 

@@ -17,8 +17,10 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
   const group = {
     ref: 'ref',
     phase: { kind: 'open', group: 'id' },
-    peer: { latestInstance: peer, status: peer.status },
-    completeStatus: (same) => same,
+    context: {
+      peer: { latestInstance: peer, status: peer.status },
+      completeStatus: (same) => same,
+    },
   };
   const heard = [];
   const bus = new NoteBus({

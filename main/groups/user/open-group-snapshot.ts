@@ -20,9 +20,9 @@ export function openSnapshotOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
 ): OpenGroupSnapshot | null {
-  const handle = session?.peer ?? null;
+  const handle = session?.context.peer ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
-  const status = reported ?? session.completeStatus(handle.status());
+  const status = reported ?? session.context.completeStatus(handle.status());
   return { session, origin: session.phase.group, peer: handle.latestInstance, status };
 }
 

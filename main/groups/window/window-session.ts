@@ -163,7 +163,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
     const before = manager.get(ref);
     await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
     this.#events.flush();
-    const { conversation = null, status = null } = manager.get(ref) ?? {};
+    const { conversation = null, status = null } = manager.get(ref)?.context ?? {};
     if (status !== null && conversation?.shown.topic === undefined)
       this.composer.moveOrphanedDrafts(ref, status.topics);
     const notice = this.#unseenErrors.get(ref) ?? null;

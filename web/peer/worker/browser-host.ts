@@ -242,7 +242,9 @@ export class BrowserHost {
     await this.#shown;
     const session = this.#manager.get(ref);
     if (this.#session.selected !== ref) this.#session.select(ref);
-    await (session?.opener.isIdle === true ? session.opener.reopen() : session?.attempt?.started);
+    await (session?.opener.isIdle === true
+      ? session.opener.reopen()
+      : session?.context.attempt?.started);
     return null;
   }
 

@@ -159,7 +159,7 @@ export class TestApp {
   }
 
   status(name: string): PeerStatus {
-    return must(this.group(name).peer, 'a peer').status();
+    return must(this.group(name).context.peer, 'a peer').status();
   }
 
   people(name: string): readonly string[] {

@@ -8,7 +8,7 @@ import { until, valueOf } from '../../../peer/replica-host/testing/peers.ts';
 import type { TestApp } from '../../devices/testing/apps.ts';
 
 export function peerIn(app: TestApp, group: string): Peer {
-  return must(app.group(group).peer, 'a peer').latestInstance;
+  return must(app.group(group).context.peer, 'a peer').latestInstance;
 }
 
 /** `host` founds a group, and the guests join it. */
