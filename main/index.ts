@@ -213,7 +213,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   if (app.isPackaged) app.setAsDefaultProtocolClient('lockstep');
 
   const findFile: FindFile = (group, message) =>
-    manager.get(group)?.open?.files.completeFile(message) ?? null;
+    manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
   guardPage(store.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // The window comes first: its renderer loads slowest, and the groups open meanwhile.
@@ -316,7 +316,7 @@ function openGroups(
     startsLate: hasFirewallPrompt(),
     nameOf: (group) => manager.get(group)?.card().name,
     inviteTo: async (group) =>
-      (await manager.get(group)?.open?.invites.makeSingleUseLink()) ?? null,
+      (await manager.get(group)?.openGroup?.invites.makeSingleUseLink()) ?? null,
     asked: (group, name) =>
       notifier.onInviteRequest(group, manager.get(group)?.card().name ?? '', name),
     invited: (link, name) => void windowSession.startScreen.joinWithName(link, name),
@@ -388,7 +388,7 @@ function openGroups(
 function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, logger });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
-    manager().get(group)?.context.peer?.status().members ?? [];
+    manager().get(group)?.context.peerHandle?.status().members ?? [];
   return new PhonePages({ host, store, membersOf, logger });
 }
 

@@ -778,7 +778,7 @@ describe('an open group', () => {
       Array.from({ length: 200 }, (_, index) => index + 103),
     );
     expect(
-      await manager.get(selected())?.open?.queries.loadRows({ from: 1, limit: 2 }),
+      await manager.get(selected())?.openGroup?.queries.loadRows({ from: 1, limit: 2 }),
     ).toMatchObject([{ seq: 1 }, { seq: 2 }]);
   });
 

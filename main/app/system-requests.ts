@@ -54,10 +54,10 @@ export function createSystemHandlers(
   return {
     exportConversation: async ({ form, group }) => {
       const of = manager.get(group);
-      if (!of?.open) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
+      if (!of?.openGroup) return REQUESTS.exportConversation.fallback(t.errors.notOpen);
       const { status } = of.snapshot();
       const title = (status && groupTitleOf(status)) || of.card().name;
-      const source = await of.open.queries.exportSource(title, showProgress);
+      const source = await of.openGroup.queries.exportSource(title, showProgress);
       if (!source.ok) return source;
       const path = await askWhere(source.value.title, form);
       if (path === null) return ok(null);

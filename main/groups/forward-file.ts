@@ -12,8 +12,8 @@ export async function forwardFile(
   manager: Pick<GroupManager, 'get'>,
   { from, message, text, to }: Args<'forwardFile'>,
 ): Promise<Answer<'forwardFile'>> {
-  const source = manager.get(from)?.open ?? null;
-  const target = manager.get(to)?.open ?? null;
+  const source = manager.get(from)?.openGroup ?? null;
+  const target = manager.get(to)?.openGroup ?? null;
   if (source === null || target === null) {
     return REQUESTS.forwardFile.fallback(t.errors.notOpen);
   }

@@ -252,9 +252,9 @@ export class GroupManager {
 }
 
 function isOnlyAdmitter(session: GroupSession): boolean {
-  const { open, phase, status } = session;
+  const { openGroup, phase, status } = session;
   if (phase.kind !== 'open' || session.hasMembershipEnded || session.hasConnectedPeer) return false;
   if (usesMailbox(status)) return false;
   const isUnreachable = isLoopbackHost(phase.self) && status?.anywhere === 'off';
-  return !isUnreachable && (open?.invites.getInvites() ?? []).length > 0;
+  return !isUnreachable && (openGroup?.invites.getInvites() ?? []).length > 0;
 }

@@ -102,7 +102,7 @@ export class UserState implements GroupListener {
     if (event.kind === 'deliveries-changed' || event.kind === 'status-changed')
       this.#direct.loaded?.onProgress(ref);
     if (event.kind !== 'status-changed') return;
-    const peer = this.#manager.get(ref)?.context.peer?.latestInstance;
+    const peer = this.#manager.get(ref)?.context.peerHandle?.latestInstance;
     if (peer === undefined) return;
     const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
     if (summary === before) return;

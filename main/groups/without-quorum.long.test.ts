@@ -48,7 +48,7 @@ async function leftAlone() {
     groupName: 'Lab',
   });
   const ref = windowSession.selected ?? '';
-  const ada = await until(() => must(manager.get(ref)?.open, 'the group is open'));
+  const ada = await until(() => must(manager.get(ref)?.openGroup, 'the group is open'));
   const node = valueOf(await ada.run((value) => ({ ok: true, value }))) as Peer;
   const ben = (await joinPeer(2, node)).peer;
   const message = await finalAt(node, node.messages.sendText({ text: 'under the quincetree' }));

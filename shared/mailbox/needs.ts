@@ -46,23 +46,23 @@ export type Need =
 
 /**
  * An absent device, paired with one list of relays that it may be reading. After relays were replaced, one device can have several
- * readers.
+ * of these.
  */
-interface Reader {
+interface AbsentRecipient {
   readonly device: MailPeer;
   readonly relays: readonly string[];
   readonly correspondent: Correspondent;
   readonly recipient: number;
   /** The deposits that were sealed for the device, including expired and lost ones. */
-  readonly offered: ReadonlySet<Deposit>;
+  readonly sealedDeposits: ReadonlySet<Deposit>;
   /** The deposits that the device would get if it read its relays now. */
-  readonly fetchable: ReadonlySet<Deposit>;
-  /** The deposits that need no repost: `fetchable`, plus live welcomes and this peer's live letters. */
-  readonly served: ReadonlySet<Deposit>;
+  readonly fetchableDeposits: ReadonlySet<Deposit>;
+  /** The deposits that need no repost: `fetchableDeposits`, plus live welcomes and this peer's live letters. */
+  readonly sufficientDeposits: ReadonlySet<Deposit>;
   /** This peer has heard from the device within {@link REPOST_WINDOW_MS}. */
-  readonly isAwaited: boolean;
+  readonly wasHeardLately: boolean;
   /** The device was heard, or its keys were published, within {@link REPOST_WINDOW_MS}. This peer then reposts its own letters. */
-  readonly isRecent: boolean;
+  readonly wasActiveLately: boolean;
   /**
    * The lists of relays on which to post the device's welcome: first those that served its join request, then `relays`. Empty if it
    * needs no welcome.
@@ -110,7 +110,7 @@ export class Needs {
   readonly #byId = new Map<MessageId, Deposit[]>();
   /** Each relay's address: see `MailGroup.addressOf`. */
   readonly #addresses: ReadonlyMap<string | null, string>;
-  readonly #readers: readonly Reader[];
+  readonly #absent: readonly AbsentRecipient[];
 
   constructor(state: MailState, group: MailGroup, wall: number) {
     this.#state = state;
@@ -123,19 +123,19 @@ export class Needs {
     }
     const all = [...group.relays, ...group.replaced.flatMap(({ relays }) => relays)];
     this.#addresses = new Map(all.map((relay) => [relay, group.addressOf(relay)]));
-    this.#readers = group.absent.flatMap((device) =>
-      relayListsOf(state, group, device).map((relays) => this.#readerOf(device, relays, wall)),
+    this.#absent = group.absent.flatMap((device) =>
+      relayListsOf(state, group, device).map((relays) => this.#absentOn(device, relays, wall)),
     );
   }
 
-  #readerOf(device: MailPeer, relays: readonly string[], wall: number): Reader {
+  #absentOn(device: MailPeer, relays: readonly string[], wall: number): AbsentRecipient {
     const { key } = device.member;
     const correspondent = correspondentOfDevice(this.#state, this.#group, device);
     const recipient = recipientOf(key);
-    const offered = this.#state.deposits.filter(({ to }) => to.includes(recipient));
+    const sealedDeposits = this.#state.deposits.filter(({ to }) => to.includes(recipient));
     const isJoining = device.publishedBy !== key && !correspondent.isIn;
     const askedOn = isJoining && correspondent.askedOn.length > 0 ? correspondent.askedOn : relays;
-    const live = offered.filter(
+    const live = sealedDeposits.filter(
       (one) =>
         isOnRelay(one, wall) &&
         (isOnList(one, relays) || (one.isWelcome && isOnList(one, askedOn))) &&
@@ -147,26 +147,29 @@ export class Needs {
     const hasWelcomeOn = (list: readonly string[]): boolean =>
       live.some((one) => one.isWelcome && isOnList(one, list));
     const lacksWelcome = isJoining && !hasWelcomeOn(askedOn);
-    const fetchable = new Set(
+    const fetchableDeposits = new Set(
       lacksWelcome ? [] : this.#fromKnownSenders(device, correspondent, live, wall),
     );
-    const served = new Set(
-      live.filter((one) => fetchable.has(one) || one.isWelcome || one.from === this.#self),
+    const sufficientDeposits = new Set(
+      live.filter((one) => fetchableDeposits.has(one) || one.isWelcome || one.from === this.#self),
     );
-    const isAwaited = correspondent.heardAt > 0 && wall - correspondent.heardAt < REPOST_WINDOW_MS;
-    const isRecent = isAwaited || wall - device.publishedAt < REPOST_WINDOW_MS;
+    const wasHeardLately =
+      correspondent.heardAt > 0 && wall - correspondent.heardAt < REPOST_WINDOW_MS;
+    const wasActiveLately = wasHeardLately || wall - device.publishedAt < REPOST_WINDOW_MS;
     return {
       device,
       relays,
       correspondent,
       recipient,
-      offered: new Set(offered),
-      fetchable,
-      served,
-      isAwaited,
-      isRecent,
+      sealedDeposits: new Set(sealedDeposits),
+      fetchableDeposits,
+      sufficientDeposits,
+      wasHeardLately,
+      wasActiveLately,
       welcomeLists:
-        lacksWelcome && isRecent ? [askedOn, relays].filter((list) => !hasWelcomeOn(list)) : [],
+        lacksWelcome && wasActiveLately
+          ? [askedOn, relays].filter((list) => !hasWelcomeOn(list))
+          : [],
     };
   }
 
@@ -197,20 +200,22 @@ export class Needs {
     }
   }
 
-  #needOf(lacking: readonly Reader[], deposits: readonly Deposit[], isOwn: boolean): Need {
+  #needOf(lacking: readonly AbsentRecipient[], deposits: readonly Deposit[], isOwn: boolean): Need {
     if (lacking.length === 0) return { kind: 'held' };
     if (deposits.length === 0) return { kind: 'fresh' };
     const isResponsible =
       isOwn || deposits.some(({ from, relay }) => from === this.#self && relay !== null);
     const hasPosted = deposits.some(({ from }) => from === this.#self);
     const wanted = new Set<string>();
-    for (const { isAwaited, isRecent, offered, relays, served } of lacking) {
-      const addresses = this.#addressesOf(deposits, served);
-      const isRenewed = isAwaited || (isRecent && hasPosted);
+    for (const absent of lacking) {
+      const { relays, sealedDeposits, sufficientDeposits } = absent;
+      const addresses = this.#addressesOf(deposits, sufficientDeposits);
+      const isRenewed = absent.wasHeardLately || (absent.wasActiveLately && hasPosted);
       // Replaced relays get copies only: they may be gone for good, and a repair would wait for them.
       const isCurrent = relays === this.#group.relays;
       if (isCurrent && addresses.length === 0) {
-        if (isRenewed || !deposits.some((one) => offered.has(one))) return { kind: 'repair' };
+        if (isRenewed || !deposits.some((one) => sealedDeposits.has(one)))
+          return { kind: 'repair' };
       } else if (addresses.length < (isResponsible ? COPIES : 1) && (isCurrent || isRenewed)) {
         for (const relay of relays)
           if (!addresses.includes(this.#addresses.get(relay) ?? '')) wanted.add(relay);
@@ -229,7 +234,7 @@ export class Needs {
     const indexes = new Map(pending.map(({ id }, index) => [id, index]));
     const indexOf = (id: MessageId): number =>
       indexes.get(id) ?? (committed.has(id) ? -1 : Infinity);
-    const held = this.#readers.map(({ correspondent }) => {
+    const held = this.#absent.map(({ correspondent }) => {
       const ranges = correspondent.heads.map(
         ({ author, first, last }) =>
           [author, { from: first === null ? -1 : indexOf(first), to: indexOf(last) }] as const,
@@ -237,8 +242,8 @@ export class Needs {
       return new Map(ranges);
     });
     return pending.map(({ author, id }, index) => {
-      const lacking = this.#readers.filter((_, reader) => {
-        const range = held[reader]?.get(author);
+      const lacking = this.#absent.filter((_, position) => {
+        const range = held[position]?.get(author);
         return range === undefined || index < range.from || index > range.to;
       });
       return this.#needOf(lacking, this.#byId.get(id) ?? [], author === this.#group.self);
@@ -247,7 +252,7 @@ export class Needs {
 
   ofSubscription(subscription: SignedSubscription): Need {
     const id = subscriptionIdOf(subscription);
-    const lacking = this.#readers.filter((one) =>
+    const lacking = this.#absent.filter((one) =>
       lacksSubscription(one.correspondent, subscription),
     );
     return this.#needOf(lacking, this.#byId.get(id) ?? [], false);
@@ -255,10 +260,10 @@ export class Needs {
 
   /** The lowest seq that may be posted. */
   get firstSeq(): Seq {
-    return Math.min(this.#group.commit + 1, ...this.#readers.map((one) => this.#firstSeqOf(one)));
+    return Math.min(this.#group.commit + 1, ...this.#absent.map((one) => this.#firstSeqOf(one)));
   }
 
-  #firstSeqOf({ correspondent: { refillAt, seen } }: Reader): Seq {
+  #firstSeqOf({ correspondent: { refillAt, seen } }: AbsentRecipient): Seq {
     const { commit } = this.#group;
     const isRefilled = refillAt > 0 && commit - seen <= REFILL_ENTRIES_MAX;
     return isRefilled ? seen + 1 : Math.max(seen, commit - WINDOW_ENTRIES) + 1;
@@ -277,7 +282,7 @@ export class Needs {
     }
     return bySeq.map((deposits, index) => {
       const seq = first + index;
-      const lacking = this.#readers.filter((one) => seq >= this.#firstSeqOf(one));
+      const lacking = this.#absent.filter((one) => seq >= this.#firstSeqOf(one));
       const need = this.#needOf(lacking, deposits, own.has(seq));
       // An old entry outside the window counts as a repair, so that the daily budget for repairs limits it.
       return need.kind === 'fresh' && seq <= commit - WINDOW_ENTRIES ? { kind: 'repair' } : need;
@@ -285,15 +290,15 @@ export class Needs {
   }
 
   /** The devices that were admitted by mail, each with the relays that lack its welcome. A device's best relays come first. */
-  get unwelcomed(): readonly Pick<Reader, 'device' | 'relays'>[] {
-    return this.#readers.flatMap(({ device, welcomeLists }) =>
+  get unwelcomed(): readonly Pick<AbsentRecipient, 'device' | 'relays'>[] {
+    return this.#absent.flatMap(({ device, welcomeLists }) =>
       welcomeLists.map((relays) => ({ device, relays })),
     );
   }
 
   /** Whether an absent device lacks this record of the user, and the record is not on enough relays yet. */
   isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
-    const lacking = this.#readers.filter(
+    const lacking = this.#absent.filter(
       (one) => (seq ?? Infinity) > one.correspondent.seen && !deliveredTo.includes(one.recipient),
     );
     if (lacking.length === 0) return false;
@@ -313,10 +318,9 @@ export class Needs {
   /** See `MailDelivery.isStranded`. */
   isStranded(record: OwnRecord): boolean {
     const deposits = this.#byId.get(record.id) ?? [];
-    const waiting = this.#readers.filter(
-      ({ recipient }) => !record.deliveredTo.includes(recipient),
-    );
-    const canFetch = ({ fetchable }: Reader): boolean => deposits.some((one) => fetchable.has(one));
+    const waiting = this.#absent.filter(({ recipient }) => !record.deliveredTo.includes(recipient));
+    const canFetch = ({ fetchableDeposits }: AbsentRecipient): boolean =>
+      deposits.some((one) => fetchableDeposits.has(one));
     return waiting.length > 0 && !waiting.some(canFetch) && !this.isUnposted(record);
   }
 
@@ -329,8 +333,9 @@ export class Needs {
   leftFor(id: MessageId): readonly PeerKey[] {
     const deposits = this.#byId.get(id) ?? [];
     const keys = new Set(this.#group.absent.map(({ member }) => member.key));
-    for (const { device, fetchable } of this.#readers)
-      if (this.#addressesOf(deposits, fetchable).length < COPIES) keys.delete(device.member.key);
+    for (const { device, fetchableDeposits } of this.#absent)
+      if (this.#addressesOf(deposits, fetchableDeposits).length < COPIES)
+        keys.delete(device.member.key);
     return [...keys];
   }
 

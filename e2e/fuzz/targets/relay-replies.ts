@@ -3,11 +3,11 @@ import {
   EPHEMERAL_KIND,
   eventOf,
   isAuthentic,
-  itemOf,
+  relayEventOf,
   STORED_KIND,
 } from '../../../main/peer/mailbox/nostr/event.ts';
 import { parseReply, relayRefusalOf } from '../../../main/peer/mailbox/nostr/reply.ts';
-import { ITEM_BYTES_MAX } from '../../../main/peer/network/nostr-relays.ts';
+import { EVENT_BYTES_MAX } from '../../../main/peer/network/nostr-relays.ts';
 import {
   assertInvariant,
   type FuzzInput,
@@ -22,7 +22,7 @@ const events = [
   eventOf({ signer, tag: null, content: Buffer.from('sealed') }, STORED_KIND, now),
   eventOf({ signer, tag: 'ab'.repeat(32), content: Buffer.alloc(200, 7) }, EPHEMERAL_KIND, now),
 ];
-const items = new Set(events.map((event) => JSON.stringify(itemOf(event))));
+const originals = new Set(events.map((event) => JSON.stringify(relayEventOf(event))));
 const words = [
   ...'null true [] {} [[]] "" -1 0.5 1e999 = \\ud800 \\u0000 ["t"], "__proto__":'.split(' '),
   '['.repeat(4_000),
@@ -51,10 +51,10 @@ function checkReply(input: FuzzInput): void {
   if ('reason' in reply) relayRefusalOf(reply.reason);
   if (reply.kind !== 'event') return;
   // An author can sign any content, so decoding must be safe without the signature's protection.
-  const item = itemOf(reply.event);
-  assertInvariant((item?.content.length ?? 0) <= ITEM_BYTES_MAX, 'an item is too large');
+  const decoded = relayEventOf(reply.event);
+  assertInvariant((decoded?.content.length ?? 0) <= EVENT_BYTES_MAX, 'an event is too large');
   assertInvariant(
-    items.has(JSON.stringify(item)) || !isAuthentic(reply.event),
+    originals.has(JSON.stringify(decoded)) || !isAuthentic(reply.event),
     'an altered event is authentic',
   );
 }

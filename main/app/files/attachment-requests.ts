@@ -36,7 +36,7 @@ export function createAttachmentHandlers(
 ): AttachmentHandlers {
   return {
     saveFile: async ({ group, message }) => {
-      const open = manager.get(group)?.open ?? null;
+      const open = manager.get(group)?.openGroup ?? null;
       if (open === null) return REQUESTS.saveFile.fallback(t.errors.notOpen);
       const file = open.files.completeFile(message);
       if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
@@ -60,7 +60,7 @@ export function createAttachmentHandlers(
       return ok(null);
     },
     isAnimated: async ({ group, message }) => {
-      const file = manager.get(group)?.open?.files.completeFile(message) ?? null;
+      const file = manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
       return file !== null && isAnimated(file);
     },
     copyPicture: async ({ height, pixels, width }) => {
@@ -78,7 +78,7 @@ async function temporaryCopy(
   isAllowed: (name: string) => boolean,
 ): Promise<Result<string, PeerError>> {
   const refuse = (why: string) => err<PeerError>({ code: 'NOT_READY', message: why, fatal: false });
-  const open = manager.get(group)?.open ?? null;
+  const open = manager.get(group)?.openGroup ?? null;
   if (open === null) return refuse(t.errors.notOpen);
   const name = await nameOf(open, message);
   if (!isAllowed(name)) return refuse(t.files.onlySaved);

@@ -294,8 +294,8 @@ export class Conversation {
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
     const known = isFresh ? rows : [...this.#emitted, ...rows];
     this.#allTopics = { rowGeneration, seq, rowCount, end, rows: lastRows(known, rowCount) };
-    const isBehind = this.#allTopics.rows.length === 0;
-    this.#emitted = isBehind
+    const lacksLastRow = this.#allTopics.rows.length === 0;
+    this.#emitted = lacksLastRow
       ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
       : this.#allTopics.rows;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();

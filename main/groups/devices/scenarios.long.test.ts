@@ -58,7 +58,7 @@ describe('staying in step', () => {
     await untilFinal(laptop, 'Read on the laptop');
     laptop.read('Choir');
     laptop.group('Choir').setNotificationLevel({ notificationLevel: 'calls' });
-    await laptop.group('Choir').open?.run(({ info }) => info.renameSelf({ name: 'Ada L.' }));
+    await laptop.group('Choir').openGroup?.run(({ info }) => info.renameSelf({ name: 'Ada L.' }));
     const { peer: books } = await friendOf(laptop, 'Books');
     await until(() => expect(laptop.view.list[1]?.awaited).toBe(1));
     await laptop.quit();
@@ -72,7 +72,9 @@ describe('staying in step', () => {
     expect(desktop.people('Choir')).toEqual(['Ada L.', 'Ben']);
     await until(() => expect(desktop.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]));
     expect(books.status().members).toHaveLength(3);
-    expect(desktop.group('Books').context.peer?.latestInstance.devices.invites()).toHaveLength(1);
+    expect(
+      desktop.group('Books').context.peerHandle?.latestInstance.devices.invites(),
+    ).toHaveLength(1);
 
     // Notes move the read marks, but must not cause further notes.
     desktop.read('Choir');
@@ -149,7 +151,7 @@ describe('staying in step', () => {
     const act = async (app: TestApp, notificationLevel: 'off' | 'calls'): Promise<void> => {
       const group = app.group('Choir');
       await app.say('Choir', `From the ${app.name}`);
-      await group.open?.run(({ info }) => info.renameSelf({ name: `Ada ${app.name}` }));
+      await group.openGroup?.run(({ info }) => info.renameSelf({ name: `Ada ${app.name}` }));
       group.setNotificationLevel({ notificationLevel });
       await group.readTracker.state.muteTopic({
         topic: (notificationLevel === 'off' ? 'a' : 'b').repeat(16),
@@ -290,7 +292,7 @@ describe('linking', () => {
     valueOf(
       await laptop
         .group('Choir')
-        .open.run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: urls })),
+        .openGroup.run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: urls })),
     );
     await laptop.say('Choir', 'Before the link');
     await until(() => expect(laptop.group('Choir').status?.mailbox?.state).toBe('on'));
@@ -306,7 +308,7 @@ describe('retiring', () => {
     await friendOf(laptop, 'Books');
     await untilInStep(laptop, desktop);
     const thief = await linkedApp('Thief', laptop);
-    await laptop.group('Books').open?.invites.makeInvite({ until: 0, uses: 0 });
+    await laptop.group('Books').openGroup?.invites.makeInvite({ until: 0, uses: 0 });
     await untilInStep(laptop, desktop, thief);
     await Promise.all([laptop.quit(), thief.quit()]);
     const [, stolen, linked] = desktop.view.list;
@@ -327,8 +329,8 @@ describe('retiring', () => {
       );
     }
     expect(desktop.people('Choir')).toEqual(['Ada', 'Ben']);
-    expect(desktop.group('Books').open?.invites.getInvites()).toEqual([]);
-    expect(desktop.group('Later').context.peer?.latestInstance.devices.invites()).toEqual([]);
+    expect(desktop.group('Books').openGroup?.invites.getInvites()).toEqual([]);
+    expect(desktop.group('Later').context.peerHandle?.latestInstance.devices.invites()).toEqual([]);
   });
 
   test('a retired device first meets one that has not heard either; its choices count for nothing once the news arrives', async () => {

@@ -192,7 +192,7 @@ test.each([
     }
     valueOf(await writeTo(app, group, to));
     await app.say(to, `from ${app.name}`);
-    const { files } = app.group(to).open!;
+    const { files } = app.group(to).openGroup!;
     valueOf(await files.beginFileImport({ size: 3 }));
     valueOf(await files.appendToFileImport({ bytes: Uint8Array.of(1, 2, 3) }));
     valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, replyTo: null }));

@@ -22,9 +22,9 @@ export async function sendFirstTexts(
   via: OpenGroupSnapshot,
   offer: ChatOffer,
 ): Promise<void> {
-  const { open } = chat.session;
-  if (open === null) return;
-  const first = (await ownTextsIn(chat, open))
+  const { openGroup } = chat.session;
+  if (openGroup === null) return;
+  const first = (await ownTextsIn(chat, openGroup))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
   const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];

@@ -19,7 +19,7 @@ export async function moveMessages(
   to: OpenGroupSnapshot,
   store: DirectStore,
 ): Promise<boolean> {
-  const [source, target] = [from.session.open, to.session.open];
+  const [source, target] = [from.session.openGroup, to.session.openGroup];
   if (source === null || target === null) return false;
   const moved = (store.data.moved[from.origin] ??= []);
   await from.peer.files.loaded;

@@ -31,9 +31,9 @@ export class EarlyMessages implements EarlyMessageStore {
 
   add(text: string): void {
     this.write([...this.read(), { kind: 'queued', text }]);
-    const { peer, phase } = this.#session;
+    const { peerHandle, phase } = this.#session;
     // A joining peer repeats its join request with the new text.
-    if (phase.kind !== 'open') peer?.latestInstance.mailbox.postGreetings();
+    if (phase.kind !== 'open') peerHandle?.latestInstance.mailbox.postGreetings();
   }
 
   /** A greeting can't be deleted, since a member may have it already. */

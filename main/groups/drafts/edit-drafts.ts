@@ -34,6 +34,6 @@ export async function dropDeletedEdits(
 
 async function isDeleted(session: GroupSession, message: MessageId): Promise<boolean> {
   const pending = foldPending(session.snapshot().pending).rows;
-  const final = (await session.open?.queries.findMessages({ messages: [message] })) ?? [];
+  const final = (await session.openGroup?.queries.findMessages({ messages: [message] })) ?? [];
   return [...pending, ...final].some(({ id, kind }) => id === message && kind === 'erased');
 }

@@ -15,7 +15,7 @@ import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.t
 import type { RelayProvider } from './relay-provider.ts';
 import type { SessionContext } from '../session/session-context.ts';
 
-type Context = Pick<SessionContext, 'onCardChanged' | 'peer' | 'settings' | 'updateSettings'>;
+type Context = Pick<SessionContext, 'onCardChanged' | 'peerHandle' | 'settings' | 'updateSettings'>;
 
 /** The least time between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
@@ -97,12 +97,12 @@ export class MailboxSetup {
   }
 
   async probeRelays(): Promise<readonly RelayProbe[]> {
-    return (await (await this.#session.peer?.whenRunning())?.mailbox.probe()) ?? [];
+    return (await (await this.#session.peerHandle?.whenRunning())?.mailbox.probe()) ?? [];
   }
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
   async flush(): Promise<void> {
-    await this.#session.peer?.latestInstance.mailbox.flush();
+    await this.#session.peerHandle?.latestInstance.mailbox.flush();
   }
 
   /** Call with each status of the open group. */
@@ -142,7 +142,7 @@ export class MailboxSetup {
     const before = relays.map(({ url }) => url);
     const fresh = (await provider.findWorking(before)).slice(0, failing.length);
     // An admin may have made another choice meanwhile, or switched the mailbox off.
-    const current = chosenRelaysOf(this.#session.peer?.status()).map(({ url }) => url);
+    const current = chosenRelaysOf(this.#session.peerHandle?.status()).map(({ url }) => url);
     if (fresh.length === 0 || current.join() !== before.join()) return;
     const dropped = failing.slice(0, fresh.length);
     const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
@@ -151,7 +151,7 @@ export class MailboxSetup {
   }
 
   get #status(): PeerStatus['mailbox'] {
-    return this.#session.peer?.status().mailbox;
+    return this.#session.peerHandle?.status().mailbox;
   }
 
   get #usesFileServers(): boolean {
@@ -161,7 +161,7 @@ export class MailboxSetup {
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
   #providerForAdmin(): Result<RelayProvider, PeerError> {
     const { provider } = this.#deps;
-    const status = this.#session.peer?.status();
+    const status = this.#session.peerHandle?.status();
     if (status === undefined) return notReady(t.errors.notOpen);
     if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
     if (provider === null) return notReady(t.mailbox.unavailable);
@@ -187,7 +187,7 @@ export class MailboxSetup {
   async #run(
     command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
-    const peer = await this.#session.peer?.whenRunning();
+    const peer = await this.#session.peerHandle?.whenRunning();
     if (peer === undefined) return notReady(t.errors.notOpen);
     const answer = await command(peer);
     return answer.ok ? ok(null) : localised<null>(answer);

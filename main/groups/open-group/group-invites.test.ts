@@ -24,7 +24,7 @@ test('invites for the renderer point to the current site; those passed between a
       port: 0,
       groupName: 'Lab',
     });
-    const open = manager.get(windowSession.selected ?? '')?.open;
+    const open = manager.get(windowSession.selected ?? '')?.openGroup;
     const link = 'https://a.example/join/#lockstep://x';
     expect(open?.invites.getInvites()).toMatchObject([{ link }]);
     const made = await open?.invites.makeInvite({ uses: 1, until: 0 });

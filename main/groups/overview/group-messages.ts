@@ -28,14 +28,14 @@ import type { GroupSession } from '../session/group-session.ts';
 /** A listed text is cut off this many UTF-16 units after its first search highlight, which is more than a list displays. */
 const SHOWN_LENGTH = 400;
 
-type Source = Pick<GroupSession, 'open' | 'ref' | 'snapshot'>;
+type Source = Pick<GroupSession, 'openGroup' | 'ref' | 'snapshot'>;
 
 /** The messages with these ids that can be shown. `erased` has those that their authors have deleted. */
 export async function findInGroup(
   group: Source,
   ids: readonly MessageId[],
 ): Promise<{ readonly messages: readonly ListedMessage[]; readonly erased: readonly MessageId[] }> {
-  const final = (await group.open?.queries.findMessages({ messages: ids })) ?? [];
+  const final = (await group.openGroup?.queries.findMessages({ messages: ids })) ?? [];
   const { status, pending } = group.snapshot();
   const wanted = new Set(ids);
   const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
@@ -52,15 +52,15 @@ export async function searchInGroup(
   query: string,
   limit: number,
 ): Promise<{ readonly messages: readonly ListedMessage[]; readonly isComplete: boolean }> {
-  const { open } = group;
-  if (open === null) return { messages: [], isComplete: true };
+  const { openGroup } = group;
+  if (openGroup === null) return { messages: [], isComplete: true };
   // The index knows only the earlier text of a message with a pending edit.
   const edited = group
     .snapshot()
     .pending.flatMap(({ payload }) => (payload.kind === 'edit' ? [payload.message] : []));
   const [{ hits, isComplete }, editedRows] = await Promise.all([
-    open.queries.search({ query, before: null, limit: limit + edited.length }),
-    open.queries.findMessages({ messages: edited }),
+    openGroup.queries.search({ query, before: null, limit: limit + edited.length }),
+    openGroup.queries.findMessages({ messages: edited }),
   ]);
   const { status, pending } = group.snapshot();
   const names = windowNamesOf(status?.members ?? []);

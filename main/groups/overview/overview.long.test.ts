@@ -57,7 +57,7 @@ function appAt(root = temporaryFolder()) {
       groupName,
     });
     const group = must(manager.get(session.selected ?? ''), 'the group is listed');
-    const open = await until(() => must(group.open, 'the group is open'));
+    const open = await until(() => must(group.openGroup, 'the group is open'));
     const peer = valueOf(await open.run((value) => ({ ok: true, value }))) as Peer;
     const say = async (text: string) => {
       const id = await finalAt(peer, peer.messages.sendText({ text }));

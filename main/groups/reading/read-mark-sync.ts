@@ -3,7 +3,7 @@
  * them in notes (state-notes.ts).
  */
 import {
-  isCurrentMember,
+  isFormerMember,
   type PeerId,
   type PeerKey,
   type PeerStatus,
@@ -17,7 +17,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
 import type { SessionContext } from '../session/session-context.ts';
 
-type Context = Pick<SessionContext, 'lastStatus' | 'peer' | 'settings'>;
+type Context = Pick<SessionContext, 'lastStatus' | 'peerHandle' | 'settings'>;
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
@@ -52,7 +52,8 @@ export class ReadMarkSync {
   }
 
   onStatus(status: PeerStatus): void {
-    const own = devicesOf(personKeyOf(status), status.members).filter(isCurrentMember);
+    const devices = devicesOf(personKeyOf(status), status.members);
+    const own = devices.filter((one) => !isFormerMember(one));
     this.#ownDevices = new Set(own.map(({ key }) => key));
     const near = status.peers.filter(
       ({ connected, key }) => connected && this.#ownDevices.has(key),
@@ -91,9 +92,10 @@ export class ReadMarkSync {
    */
   #devicesImplyingRead(): ReadonlySet<PeerKey> {
     // Entries can become final before the first status event.
-    const status = this.#session.lastStatus ?? this.#session.peer?.status();
+    const status = this.#session.lastStatus ?? this.#session.peerHandle?.status();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
-    const own = devicesOf(personKeyOf(status), status.members).filter(isCurrentMember);
+    const devices = devicesOf(personKeyOf(status), status.members);
+    const own = devices.filter((one) => !isFormerMember(one));
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
   }
 
@@ -137,7 +139,7 @@ export class ReadMarkSync {
     for (const device of this.#connected.values()) {
       if (device.knows >= seq) continue;
       device.knows = seq;
-      this.#session.peer?.sendEphemeral(readReceiptOf(seq), device.id);
+      this.#session.peerHandle?.sendEphemeral(readReceiptOf(seq), device.id);
     }
   }
 }

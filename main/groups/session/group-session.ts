@@ -108,8 +108,8 @@ export class GroupSession {
     return this.context.status;
   }
 
-  get open(): OpenGroup | null {
-    return this.context.open;
+  get openGroup(): OpenGroup | null {
+    return this.context.openGroup;
   }
 
   get #presenceView(): PresenceView {
@@ -122,13 +122,13 @@ export class GroupSession {
 
   /** Whether another member is connected and not suspected of having failed. */
   get hasConnectedPeer(): boolean {
-    const peers = this.open?.peer.status().peers ?? [];
+    const peers = this.openGroup?.peer.status().peers ?? [];
     return peers.some(isLive);
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
   get unreplicatedFiles(): number {
-    const peer = this.open?.peer;
+    const peer = this.openGroup?.peer;
     return peer !== undefined && hasRecipients(peer.status())
       ? peer.latestInstance.files.undelivered
       : 0;
@@ -170,7 +170,7 @@ export class GroupSession {
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.context.conversation : null;
-    const deliveries = this.open?.peer.latestInstance.mailbox.deliveries() ?? [];
+    const deliveries = this.openGroup?.peer.latestInstance.mailbox.deliveries() ?? [];
     const { saved } = this.overview;
     return {
       phase: this.phase,
@@ -207,12 +207,12 @@ export class GroupSession {
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
   async runDiagnostics(): Promise<readonly Finding[]> {
-    return (await (await this.context.peer?.whenRunning())?.diagnose()) ?? [];
+    return (await (await this.context.peerHandle?.whenRunning())?.diagnose()) ?? [];
   }
 
   /** Polls the status: some values, such as latencies, change without an event. */
   pollStatus(): void {
-    if (this.open !== null) this.#events.onPolledStatus(this.open.peer.status());
+    if (this.openGroup !== null) this.#events.onPolledStatus(this.openGroup.peer.status());
   }
 
   #createOpenGroup(

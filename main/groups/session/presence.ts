@@ -186,7 +186,7 @@ export class PresenceTracker {
   /** The leader stores every message that it orders, so these still show as delivered after it goes offline. */
   #trackStoredByLeader(messages: StoredMessages): void {
     // The last reported status may still name the previous leader.
-    const status = this.#session.open?.peer.status();
+    const status = this.#session.openGroup?.peer.status();
     if (status === undefined || status.leader === null || status.leader === status.id) return;
     // A provisional leader may lack final entries.
     if (messages.seq !== undefined && !status.established) return;
@@ -271,7 +271,7 @@ export class PresenceTracker {
     if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
     this.#typingSentAt = isTyping ? now : null;
     if (this.#session.store.settings().showWriting) {
-      this.#session.open?.peer.sendEphemeral({ kind: 'typing', isTyping });
+      this.#session.openGroup?.peer.sendEphemeral({ kind: 'typing', isTyping });
     }
   }
 
@@ -294,6 +294,6 @@ export class PresenceTracker {
     if (JSON.stringify(receipt) === this.#sentReceipt) return;
     this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();
-    this.#session.open?.peer.sendEphemeral(receipt);
+    this.#session.openGroup?.peer.sendEphemeral(receipt);
   }
 }

@@ -48,12 +48,12 @@ export class SessionContext {
   }
 
   /** The current peer, also while it is still joining. */
-  get peer(): PeerHandle | null {
+  get peerHandle(): PeerHandle | null {
     return this.attempt?.peer ?? null;
   }
 
   /** Null unless the group is open. */
-  get open(): OpenGroup | null {
+  get openGroup(): OpenGroup | null {
     return this.phase.kind === 'open' ? (this.attempt?.openGroup ?? null) : null;
   }
 
@@ -84,7 +84,7 @@ export class SessionContext {
 
   /** Call when entries have become final: the peer reports no status when it has caught up. */
   trackCatchUp(): void {
-    if (this.peer !== null) this.#isBehind &&= isBehind(this.peer.status());
+    if (this.peerHandle !== null) this.#isBehind &&= isBehind(this.peerHandle.status());
   }
 
   /**

@@ -34,16 +34,16 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
 
 /** Counts a group's unreplicated messages. With a mailbox, these are the ones that are not posted yet. */
 export function unreplicatedMessagesOf({
-  open,
+  openGroup,
   settings,
 }: {
-  readonly open: Pick<OpenGroup, 'conversation' | 'peer'> | null;
+  readonly openGroup: Pick<OpenGroup, 'conversation' | 'peer'> | null;
   readonly settings: GroupSettings | null;
 }): Pick<UnreplicatedCounts, 'isByMail' | 'messages'> {
-  if (open === null) return { messages: 0 };
-  const status = open.peer.status();
+  if (openGroup === null) return { messages: 0 };
+  const status = openGroup.peer.status();
   if (hasMailRecipients(status)) return { messages: status.mailbox?.unposted ?? 0, isByMail: true };
-  const { allTopics, pending } = open.conversation;
+  const { allTopics, pending } = openGroup.conversation;
   const people = Object.values(settings?.people ?? {});
   return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };
 }

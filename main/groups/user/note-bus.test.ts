@@ -18,7 +18,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
     ref: 'ref',
     phase: { kind: 'open', group: 'id' },
     context: {
-      peer: { latestInstance: peer, status: peer.status },
+      peerHandle: { latestInstance: peer, status: peer.status },
       completeStatus: (same) => same,
     },
   };

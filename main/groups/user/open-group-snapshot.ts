@@ -1,5 +1,5 @@
 /** An open group as the code that works across groups sees it. */
-import { isCurrentMember, type PeerStatus } from '../../../shared/model.ts';
+import { isFormerMember, type PeerStatus } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -20,7 +20,7 @@ export function openSnapshotOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
 ): OpenGroupSnapshot | null {
-  const handle = session?.context.peer ?? null;
+  const handle = session?.context.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
   const status = reported ?? session.context.completeStatus(handle.status());
   return { session, origin: session.phase.group, peer: handle.latestInstance, status };
@@ -33,7 +33,7 @@ export function allOpenSnapshots(
 }
 
 export function personCountOf({ status }: Pick<OpenGroupSnapshot, 'status'>): number {
-  return personsOf(status.members).filter(isCurrentMember).length;
+  return personsOf(status.members).filter((one) => !isFormerMember(one)).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */

@@ -41,7 +41,7 @@ export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
     text,
     topic,
   }: Args<'sendText'>): Promise<Answer<'sendText'>> {
-    const open = this.#deps.manager.get(ref)?.open ?? null;
+    const open = this.#deps.manager.get(ref)?.openGroup ?? null;
     if (open === null) return REQUESTS.sendText.fallback(t.errors.notOpen);
     const sent = open.run(({ messages }) =>
       messages.sendText({ text, replyTo: replyTo ?? undefined, topic }),

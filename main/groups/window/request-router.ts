@@ -121,7 +121,7 @@ function withGroup(answer: Answerer<GroupSession>): Answerer<RequestHandlers> {
 }
 
 function withOpenGroup(answer: Answerer<OpenGroup>): Answerer<RequestHandlers> {
-  return withGroup(({ open }, name, args) =>
+  return withGroup(({ openGroup: open }, name, args) =>
     open === null ? ipc.REQUESTS[name].fallback(t.errors.notOpen) : answer(open, name, args),
   );
 }

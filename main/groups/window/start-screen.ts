@@ -116,7 +116,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Prefills the start screen to rejoin a group as a new member. */
   joinAgain({ group }: Args<'joinAgain'>): null {
-    const link = this.#deps.manager.get(group)?.open?.invites.rejoinLink() ?? null;
+    const link = this.#deps.manager.get(group)?.openGroup?.invites.rejoinLink() ?? null;
     if (link !== null) this.showForm({ invite: link });
     return null;
   }

@@ -90,7 +90,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     close: () => void shutdown.close(),
     stopAsRemoved: () => shutdown.stopAsRemoved(),
   });
-  const core: CoreRunner = new CoreRunner(store, metadata, {
+  const runner: CoreRunner = new CoreRunner(store, metadata, {
     beforeTurn: () => outbox.flush(),
     send: (ready) => network.send(ready),
     apply: (ready) => dispatcher.apply(ready),
@@ -99,17 +99,17 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const outbox: Outbox = new Outbox({
     rejectsCommands: () => lifecycle.rejectsCommands,
-    onQueued: () => core.schedule(),
+    onQueued: () => runner.schedule(),
     personOf: (device) => group.personOf(device),
     submit: (submission) => {
       dispatcher.applySubmitted(submission);
-      core.queue(submission);
+      runner.queue(submission);
     },
     onAccepted: (message) => lifecycle.emit({ kind: 'accepted', message }),
   });
   const base: BaseParts = {
     checkedOptions,
-    core,
+    runner,
     identity,
     lifecycle,
     logger,
@@ -128,7 +128,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onTurnedAway: () => status.invalidate(),
     wouldBeRefused: (peer) => authoriser.refusalFor(peer) !== null,
   });
-  const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({ core, group, invite });
+  const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({ runner, group, invite });
   const detached: DetachedMessages = new DetachedMessages({
     ...base,
     folder,
@@ -187,7 +187,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     hasValidSignature: group.hasValidSignature,
     isLearner: (key) => memberDescriber.isLearner(key),
     isOwnDevice: (key) => group.isOwnPerson(key),
-    isTrusted: (key) => core.replica?.isNewVoter(key) === false,
+    isTrusted: (key) => runner.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
   });
   const services: ServiceParts = {

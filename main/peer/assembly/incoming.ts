@@ -17,20 +17,21 @@ const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
 
 // prettier-ignore
 export interface IncomingDeps extends Pick<FeatureParts,
-  | 'access' | 'clockMonitor' | 'core' | 'diagnostics' | 'files' | 'forkOffers' | 'group'
-  | 'network' | 'online' | 'options' | 'readReceipts' | 'recent' | 'refusalHandler' | 'status'> {
+  | 'access' | 'clockMonitor' | 'diagnostics' | 'files' | 'forkOffers' | 'group' | 'network'
+  | 'online' | 'options' | 'readReceipts' | 'recent' | 'refusalHandler' | 'runner' | 'status'> {
   readonly startup: Pick<Startup, 'join'>;
 }
 
 export function routeIncoming(deps: IncomingDeps): NetworkEvents {
-  const { clockMonitor, core, files, forkOffers, network, online, recent, startup, status } = deps;
+  const { clockMonitor, files, forkOffers, network, online, recent, runner, startup, status } =
+    deps;
   return {
     groupLearned: (group: GroupIdentity) => void startup.join(group),
     connected: (peer, features) => {
       online.onConnected(peer, features);
       files.onConnected(peer);
       recent.onConnected(peer, features);
-      core.queueAndSchedule({ kind: 'link-up', peer });
+      runner.queueAndSchedule({ kind: 'link-up', peer });
       clockMonitor.sendTime(peer.id);
       const receipt = deps.readReceipts.own;
       if (!isEmptyReceipt(receipt)) network.sendEphemeral(receipt, peer.id);
@@ -43,10 +44,10 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
         forkOffers.onDisconnected(key);
         clockMonitor.onDisconnected(key);
       }
-      core.queueAndSchedule({ kind: 'link-down', peer, refused });
+      runner.queueAndSchedule({ kind: 'link-down', peer, refused });
     },
-    unreached: (peer) => core.queueAndSchedule({ kind: 'unreached', peer }),
-    bytes: (from) => core.queueAndSchedule({ kind: 'bytes', from }),
+    unreached: (peer) => runner.queueAndSchedule({ kind: 'unreached', peer }),
+    bytes: (from) => runner.queueAndSchedule({ kind: 'bytes', from }),
     message: (from, message, key) => onMessage(deps, from, key, message),
     ephemeral: (from, frame) => onEphemeral(deps, from, frame),
     refused: (refused) => onRefused(deps, refused),
@@ -64,15 +65,15 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
  * record, so it ends the connection.
  */
 function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: ProtocolMessage): void {
-  const { access, core, group, network, online } = deps;
+  const { access, group, network, online, runner } = deps;
   if (exceedsReplyQueue(network, from, message)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
   if (message.kind === 'join' && !group.roster.isFinalMember(key)) return;
   const wasNeverVoter = group.wasNeverVoter(key);
-  if (wasNeverVoter && core.replica?.acceptsFrom(from, message) === false) return;
+  if (wasNeverVoter && runner.replica?.acceptsFrom(from, message) === false) return;
   const verified = wasNeverVoter ? group.known?.verifier.withoutForgeries(message, key) : message;
   if (!verified) return;
-  const pending = (id: MessageId): Message | undefined => core.pendingMessage(id);
+  const pending = (id: MessageId): Message | undefined => runner.pendingMessage(id);
   if (group.known?.verifier.areIntact(verified, pending) === false) {
     const what = 'a forged or altered message';
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
@@ -87,7 +88,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
     deps.status.invalidate();
   if ('commitIndex' in verified && !wasNeverVoter)
     deps.recent.trackCommit(from, verified.commitIndex);
-  core.queueAndSchedule({ kind: 'message', from, message: verified });
+  runner.queueAndSchedule({ kind: 'message', from, message: verified });
 }
 
 /** False if the frame is malformed. */
@@ -97,11 +98,12 @@ function onCompactEntries(
   key: PeerKey,
   content: Uint8Array,
 ): boolean {
-  const { core, group } = deps;
+  const { group, runner } = deps;
   const compact = decodeCompactEntries(content);
   if (compact === null) return false;
   const origin = group.known?.origin;
-  if (origin === undefined || core.replica?.acceptsFrom(from, compact.head) === false) return true;
+  if (origin === undefined || runner.replica?.acceptsFrom(from, compact.head) === false)
+    return true;
   const message = compact.expand(origin);
   if (message !== null) onMessage(deps, from, key, message);
   return message !== null;

@@ -40,7 +40,7 @@ export async function openPeer(
       folder: options.data,
       tail: { entries: tailEntries, bytes: tailBytes },
       handlers: {
-        persisted: (upTo) => peer?.core.onPersisted(upTo),
+        persisted: (upTo) => peer?.runner.onPersisted(upTo),
         failed: (error) => peer?.shutdown.storeFailed(error),
       },
     });
@@ -169,9 +169,10 @@ function publicApiOf(parts: AssembledPeer) {
 
     /** Traces the replica's inputs and outputs to `onTrace`; null stops that. */
     setTraceListener(onTrace: PeerTraceListener | null): void {
-      const { core, network, status } = parts;
+      const { network, runner, status } = parts;
       const extendStatus = status.extend.bind(status);
-      core.setTracer(onTrace && new Tracer({ self: () => network.member, extendStatus, onTrace }));
+      const self = () => network.member;
+      runner.setTracer(onTrace && new Tracer({ self, extendStatus, onTrace }));
     },
 
     /** The number of the user's messages that are not durable yet. Callers should apply backpressure when there are many. */

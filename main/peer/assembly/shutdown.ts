@@ -22,8 +22,8 @@ export type StopMode = 'graceful' | 'depart';
 
 // prettier-ignore
 type ShutdownDeps = Pick<FeatureParts,
-  | 'core' | 'detached' | 'files' | 'group' | 'lifecycle' | 'mailbox' | 'metadata' | 'network'
-  | 'options' | 'outbox' | 'status' | 'store'>;
+  | 'detached' | 'files' | 'group' | 'lifecycle' | 'mailbox' | 'metadata' | 'network' | 'options'
+  | 'outbox' | 'runner' | 'status' | 'store'>;
 
 export class Shutdown {
   readonly #deps: ShutdownDeps;
@@ -52,12 +52,12 @@ export class Shutdown {
 
   /** The store's earlier acknowledgements are processed first, so a durable message is accepted and not refused. */
   storeFailed(error: PeerError): void {
-    const { core, lifecycle } = this.#deps;
+    const { lifecycle, runner } = this.#deps;
     if (!this.#hasStarted) {
       lifecycle.failStart(error);
       return;
     }
-    core.drain();
+    runner.drain();
     lifecycle.fail(error);
   }
 
@@ -77,10 +77,10 @@ export class Shutdown {
   }
 
   #becomeReadOnly(): void {
-    const { core, lifecycle, network, outbox, status } = this.#deps;
+    const { lifecycle, network, outbox, runner, status } = this.#deps;
     if (lifecycle.isReadOnly) return;
     lifecycle.enter('read-only');
-    core.stop();
+    runner.stop();
     void network.connections?.close();
     void this.#deps.mailbox.close();
     outbox.rejectQueued(CLOSED_BEFORE_STORED);
@@ -97,7 +97,7 @@ export class Shutdown {
   }
 
   async #stop(): Promise<void> {
-    this.#deps.core.drain();
+    this.#deps.runner.drain();
     this.#deps.outbox.rejectQueued(CLOSED_BEFORE_STORED);
     await withTimeout(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);
     await this.close();
@@ -105,12 +105,12 @@ export class Shutdown {
 
   /** Starts the core's graceful leave once the user's messages are durable, and resolves when it is complete. */
   async #leaveVoterSet(): Promise<void> {
-    const { core, outbox } = this.#deps;
+    const { outbox, runner } = this.#deps;
     await outbox.whenDrained();
-    if (core.replica === null || this.#closing !== null) return;
+    if (runner.replica === null || this.#closing !== null) return;
     await new Promise<void>((resolve) => {
       this.#onLeft = resolve;
-      core.queueAndSchedule({ kind: 'leave' });
+      runner.queueAndSchedule({ kind: 'leave' });
     });
   }
 
@@ -122,25 +122,25 @@ export class Shutdown {
   /** See `Peer.close`. */
   close(): Promise<void> {
     if (this.#closing === null) {
-      const { core, lifecycle, outbox } = this.#deps;
+      const { lifecycle, outbox, runner } = this.#deps;
       this.#closing = this.#close();
       lifecycle.enter('closing');
       outbox.rejectQueued(CLOSED_BEFORE_STORED);
-      core.reportQueuedMessages();
+      runner.reportQueuedMessages();
     }
     return this.#closing;
   }
 
   async #close(): Promise<void> {
-    const { core, files, lifecycle, metadata, network, outbox, store } = this.#deps;
-    core.stop();
+    const { files, lifecycle, metadata, network, outbox, runner, store } = this.#deps;
+    runner.stop();
     await this.#deps.mailbox.close();
     await files.close();
     await network.close();
     await this.#deps.detached.close();
     const { rollbackPromise } = lifecycle;
     if (rollbackPromise !== null) {
-      await rejoinWithNewId({ metadata, store }, core.durablePromise, rollbackPromise);
+      await rejoinWithNewId({ metadata, store }, runner.durablePromise, rollbackPromise);
     }
     await store.close();
     outbox.rejectAll(OUTCOME_UNKNOWN);
@@ -150,10 +150,10 @@ export class Shutdown {
 
   /** See `Peer.abandon`. */
   abandon(): Promise<void> {
-    const { core, lifecycle, store } = this.#deps;
+    const { lifecycle, runner, store } = this.#deps;
     const gone = store.abandon();
     // Outstanding reads now resolve empty, and the replica must not act on that.
-    core.stop();
+    runner.stop();
     void this.#deps.mailbox.close();
     this.#closing ??= gone;
     lifecycle.enter('closing');

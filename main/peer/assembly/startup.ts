@@ -35,9 +35,9 @@ const LEFT_PERMANENTLY: PeerError = {
 
 // prettier-ignore
 export interface StartupDeps extends Pick<FeatureParts,
-  | 'access' | 'authoriser' | 'checkedOptions' | 'core' | 'detached' | 'directories' | 'files'
-  | 'greetings' | 'group' | 'history' | 'identity' | 'info' | 'lifecycle' | 'mailbox' | 'metadata'
-  | 'network' | 'nonce' | 'options' | 'outbox' | 'status' | 'store'> {
+  | 'access' | 'authoriser' | 'checkedOptions' | 'detached' | 'directories' | 'files' | 'greetings'
+  | 'group' | 'history' | 'identity' | 'info' | 'lifecycle' | 'mailbox' | 'metadata' | 'network'
+  | 'nonce' | 'options' | 'outbox' | 'runner' | 'status' | 'store'> {
   readonly dispatcher: Pick<ReadyDispatcher, 'replay'>;
 }
 
@@ -165,12 +165,12 @@ export class Startup {
 
   /** Starts the replica and opens the outbox. */
   #startReplica(group: GroupIdentity, durable: DurableState): void {
-    const { access, checkedOptions, core, identity, lifecycle, metadata, network, nonce, outbox } =
+    const { access, checkedOptions, identity, lifecycle, metadata, network, nonce, outbox } =
       this.#deps;
     // The peer or its store may have failed during the startup.
     if (lifecycle.isClosingOrFailed) return;
     const self = network.member;
-    core.start(
+    this.#deps.runner.start(
       new Replica({
         self,
         nonce,
@@ -225,10 +225,10 @@ export class Startup {
    * name has changed.
    */
   #announceName(): void {
-    const { core, directories, group, metadata, outbox, status } = this.#deps;
+    const { directories, group, metadata, outbox, runner, status } = this.#deps;
     const { name } = metadata.current;
     const isSelf = ({ key }: MemberView): boolean => key === group.self;
-    const listed = core.replica?.status().members.find(isSelf)?.name;
+    const listed = runner.replica?.status().members.find(isSelf)?.name;
     const announced =
       directories.profile.announcedBy(group.self) ?? (group.person === group.self ? listed : name);
     const self = status.current().members.find(isSelf);

@@ -16,7 +16,7 @@ import { banTagOf } from './joining/join-request.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import type { NoticePoster } from './notice-poster.ts';
-import type { RelayItem } from '../network/nostr-relays.ts';
+import type { RelayEvent } from '../network/nostr-relays.ts';
 
 /** The least time between two notices of one peer. A joining browser accepts a notice from up to this long before its request. */
 const NOTICE_INTERVAL_MS = 60_000;
@@ -26,7 +26,7 @@ const NOTICE_BYTES = 32;
  * The notice's time, on the same clock as a letter's `sentAt`. Older apps send random bytes instead; then the end of the second of the
  * event's timestamp is used.
  */
-function timeOf({ content, createdAt }: RelayItem): number {
+function timeOf({ content, createdAt }: RelayEvent): number {
   const time = new ByteReader(content).u53();
   return Math.abs(time - createdAt) <= 2 * CLOCK_ERROR_MS ? time : createdAt + TICK_MS - 1;
 }
@@ -60,14 +60,14 @@ export class BanNotices {
     return this.#deps.isLearner && id !== null ? [banTagOf(id)] : [];
   }
 
-  /** Returns false if the item is no notice. */
-  receive(item: RelayItem): boolean {
-    const { author, tag } = item;
+  /** Returns false if the event is no notice. */
+  receive(event: RelayEvent): boolean {
+    const { author, tag } = event;
     if (tag === null || !this.tags().includes(tag)) return false;
     const { group, topology } = this.#deps;
     // A joining peer knows no member's keys.
     if (group.known === null || topology.others.some(({ nostr }) => nostr === author))
-      this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(item));
+      this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(event));
     return true;
   }
 

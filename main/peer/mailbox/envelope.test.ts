@@ -8,7 +8,7 @@ import { identityFromPrivateKey } from '../keys/identity.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { type MailIdentity, mailIdentityOf } from './mail-identity.ts';
-import { ITEM_BYTES_MAX } from '../network/nostr-relays.ts';
+import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
 
 const sodium = createRequire(import.meta.url)('sodium-native');
 const [ada, ben, eve] = [1, 2, 3].map((n) =>
@@ -64,7 +64,7 @@ test('envelopes have one of five sizes, up to 32 KiB with 150 recipients', () =>
   expect([...new Set(sizes)]).toEqual([2_048, 4_096, 8_192, 16_384, 32_768]);
   const everybody = Array<string>(DEVICES_MAX).fill(ben.box);
   expect(sealer.seal(new Uint8Array(envelopeCapacity(DEVICES_MAX)), everybody)).toHaveLength(
-    ITEM_BYTES_MAX,
+    EVENT_BYTES_MAX,
   );
 });
 

@@ -18,7 +18,7 @@ import { err, ok, type Result } from '../../../shared/result.ts';
 import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
 import type { MailIdentity } from './mail-identity.ts';
-import { ITEM_BYTES_MAX } from '../network/nostr-relays.ts';
+import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
 
 const VERSION = 1;
 const NONCE_BYTES = 24;
@@ -32,7 +32,7 @@ const SHARED_KEYS_MAX = 1_024;
 const SIGMA = uint32sOf(encodeUtf8('expand 32-byte k'));
 
 /** The room for content in an envelope of at most `size` bytes. */
-export function envelopeCapacity(recipients: number, size = ITEM_BYTES_MAX): number {
+export function envelopeCapacity(recipients: number, size = EVENT_BYTES_MAX): number {
   return size - FIXED_BYTES - recipients * BOX_BYTES;
 }
 

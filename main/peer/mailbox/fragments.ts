@@ -11,7 +11,7 @@ import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { type Identity, secureRandomBytes, verifySignature } from '../keys/identity.ts';
 import type { OpenedEnvelope } from './envelope.ts';
-import type { RelayItem } from '../network/nostr-relays.ts';
+import type { RelayEvent } from '../network/nostr-relays.ts';
 
 const ID_BYTES = 8;
 const HEADER_BYTES = ID_BYTES + 2;
@@ -67,7 +67,7 @@ export class LetterAssembler {
 
   /** Returns the letter that this envelope completes, if that is well-formed and signed. */
   add(
-    { author, createdAt, id: event }: Pick<RelayItem, 'author' | 'createdAt' | 'id'>,
+    { author, createdAt, id: event }: Pick<RelayEvent, 'author' | 'createdAt' | 'id'>,
     { box, content }: OpenedEnvelope,
   ): ReceivedLetter | null {
     const [index = 0, count = 0] = content.subarray(ID_BYTES, HEADER_BYTES);

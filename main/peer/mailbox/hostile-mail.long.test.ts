@@ -51,9 +51,9 @@ async function adaAndEve() {
       return { update, close: () => undefined };
     },
     post: async ({ build }) => {
-      const item = await build();
-      if (item === null) return null;
-      const opened = sealer.open(item.content);
+      const outgoing = await build();
+      if (outgoing === null) return null;
+      const opened = sealer.open(outgoing.content);
       const received = opened.ok ? assembler.add({ author: '', id: '' }, opened.value) : null;
       if (received !== null) posted.push(received.letter);
       ada.box = received?.box ?? ada.box;
@@ -68,7 +68,7 @@ async function adaAndEve() {
   const deliver = (content: Uint8Array, tag: string | null = null, author = eve.nostr) => {
     const event = { id: randomUUID(), author, createdAt: Date.now(), tag };
     stored.push(event);
-    ada.listener?.item({ ...event, content });
+    ada.listener?.event({ ...event, content });
     for (const url of RELAYS) ada.listener?.served(url, event);
   };
   const mailbox = { relays: () => Promise.resolve(relays), choose: RELAYS };

@@ -20,7 +20,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
     pendingMessage: (id) => pending.find((one) => one.id === id),
   };
   return new LetterComposer({
-    core: { replica: { inspect: () => log }, whenDurable: () => Promise.resolve() },
+    runner: { replica: { inspect: () => log }, whenDurable: () => Promise.resolve() },
     detached: { all: () => detached, flush },
     group: {
       devicesErasedBy: () => [],

@@ -39,7 +39,7 @@ const READ_BYTES = 256 * 1024;
 
 export interface LetterComposerDeps extends Pick<
   ServiceParts,
-  'core' | 'detached' | 'group' | 'identity' | 'network' | 'store'
+  'detached' | 'group' | 'identity' | 'network' | 'runner' | 'store'
 > {
   readonly readReceipts: Pick<ReadReceipts, 'own'>;
   readonly topology: MailTopology;
@@ -64,8 +64,8 @@ export class LetterComposer {
 
   /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
   async snapshot(): Promise<ReplicaSnapshot | null> {
-    const { core, detached, group, network, readReceipts, topology, mailStore } = this.#deps;
-    const [log, current] = [core.replica?.inspect(), group.known];
+    const { detached, group, mailStore, network, readReceipts, runner, topology } = this.#deps;
+    const [log, current] = [runner.replica?.inspect(), group.known];
     if (log === undefined || current === null) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
     const pending = withoutDeletedContent(uncommittedInReplica(log), detached.all(), group);
@@ -97,19 +97,19 @@ export class LetterComposer {
       welcome: null,
       ...(pendingReads && { pendingReads }),
     };
-    await Promise.all([core.whenDurable(), detached.flush()]);
+    await Promise.all([runner.whenDurable(), detached.flush()]);
     return { commit, pending, blank };
   }
 
   /** The newest checkpoint of another voter, and this peer's own for `claim` if it is or was a voter. */
   checkpointsAt(groupId: Uint8Array, claim: CheckpointRecord | null): readonly SignedCheckpoint[] {
-    const { core, group, identity, mailStore } = this.#deps;
+    const { group, identity, mailStore, runner } = this.#deps;
     const stored = mailStore.data.checkpoint;
     const forwarded =
       stored === null
         ? []
         : [{ ...stored, hash: bytesOfHex(stored.hash), signature: bytesOfHex(stored.signature) }];
-    if (claim === null || !core.isBound(group.self)) return forwarded;
+    if (claim === null || !runner.isBound(group.self)) return forwarded;
     const { hash, seq } = claim;
     return [
       ...forwarded,

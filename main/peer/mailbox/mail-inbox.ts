@@ -1,7 +1,7 @@
 /** Opens the envelopes that the relays serve, and collects their letters until they are applied as one batch. */
 import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
-import type { RelayItem } from '../network/nostr-relays.ts';
+import type { RelayEvent } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../replica-host/service-parts.ts';
 import type { Sealer } from './envelope.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
@@ -16,7 +16,7 @@ import { WelcomeSightings } from './joining/welcome-sightings.ts';
 /** With this many letters the batch is applied at once, which bounds its memory. */
 const BATCH_LETTERS_MAX = 1_000;
 
-export interface MailInboxDeps extends Pick<ServiceParts, 'core' | 'directories' | 'group'> {
+export interface MailInboxDeps extends Pick<ServiceParts, 'directories' | 'group' | 'runner'> {
   readonly keys: MailIdentity;
   readonly sealer: Sealer;
   readonly mailStore: MailStore;
@@ -25,7 +25,7 @@ export interface MailInboxDeps extends Pick<ServiceParts, 'core' | 'directories'
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
   /** Handles an event other than a letter, such as a join request or a notice. Returns false if it is neither. */
-  readonly receiveOther: (item: RelayItem) => boolean;
+  readonly receiveOther: (event: RelayEvent) => boolean;
   /** Whether this run of the peer has written the letter with that time. */
   readonly hasWritten: (sentAt: number) => boolean;
   readonly onLetter: () => void;
@@ -58,31 +58,31 @@ export class MailInbox {
       : welcomeTagOf(group.id, keys.box);
   }
 
-  receive(item: RelayItem): void {
+  receive(event: RelayEvent): void {
     const { group, reader, sealer, mailStore } = this.#deps;
     this.#hasUnapplied = true;
-    if (this.#deps.receiveOther(item)) return;
-    const opened = sealer.open(item.content);
+    if (this.#deps.receiveOther(event)) return;
+    const opened = sealer.open(event.content);
     if (!opened.ok) {
       if (opened.error !== 'not-for-us') return;
-      if (item.tag === null) this.#onUnreadable(item);
-      else this.#welcomes.add(item, null);
+      if (event.tag === null) this.#onUnreadable(event);
+      else this.#welcomes.add(event, null);
       return;
     }
     // Events under this device's welcome tag hold no cursor back: that tag is always read from its beginning, and any stranger can post
     // under it.
-    const hasOwnTag = item.tag !== null && item.tag === this.welcomeTag;
-    if (!hasOwnTag) mailStore.machine.cursors.hold(item);
-    const received = this.#assembler.add(item, opened.value);
+    const hasOwnTag = event.tag !== null && event.tag === this.welcomeTag;
+    if (!hasOwnTag) mailStore.machine.cursors.hold(event);
+    const received = this.#assembler.add(event, opened.value);
     if (received === null) return;
     mailStore.machine.cursors.release(received.events);
     const { recipients, sender, sentAt, welcome } = received.letter;
     // A welcome must have a tag, and any other letter must have none.
-    if ((welcome === null) !== (item.tag === null)) return;
+    if ((welcome === null) !== (event.tag === null)) return;
     if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return;
     const isSought = welcome === null || hasOwnTag;
     if (!isSought && !recipients.includes(recipientOf(group.self))) {
-      if (reader.isFromMember(received)) this.#welcomes.add(item, received);
+      if (reader.isFromMember(received)) this.#welcomes.add(event, received);
       return;
     }
     // A welcome for this device after it has joined counts as an ordinary letter: its sender has missed the join.
@@ -92,7 +92,7 @@ export class MailInbox {
   }
 
   /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
-  #onUnreadable({ author, createdAt }: RelayItem): void {
+  #onUnreadable({ author, createdAt }: RelayEvent): void {
     const { directories, group, mailStore, topology } = this.#deps;
     const sender = topology.others.find(({ nostr }) => nostr === author);
     const own = directories.mail.deviceOf(group.self);
@@ -102,10 +102,10 @@ export class MailInbox {
 
   /** Applies the collected letters. For a joining peer, the first welcome among them starts the replica. */
   async applyBatch(): Promise<void> {
-    const { core, group, join, reader, topology } = this.#deps;
+    const { group, join, reader, runner, topology } = this.#deps;
     const sought = group.id;
     const batch = this.#letters;
-    if (batch.length === 0 || sought === null || (group.known !== null && core.replica === null))
+    if (batch.length === 0 || sought === null || (group.known !== null && runner.replica === null))
       return;
     this.#letters = [];
     const welcomes = batch.flatMap((one) => {
@@ -113,7 +113,7 @@ export class MailInbox {
       return learned === null ? [] : [{ one, learned }];
     });
     if (group.known === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
-    if (core.replica === null) return;
+    if (runner.replica === null) return;
     const letters = batch.filter(
       (one) =>
         one.letter.welcome === null &&

@@ -29,9 +29,9 @@ import { composeWelcome } from './joining/welcome.ts';
 
 // prettier-ignore
 export interface MailServiceDeps extends Pick<ServiceParts,
-  | 'access' | 'core' | 'detached' | 'directories' | 'files' | 'forkOffers' | 'group' | 'history'
-  | 'identity' | 'lifecycle' | 'logger' | 'memberDescriber' | 'network' | 'online' | 'outbox'
-  | 'readReceipts' | 'status' | 'store'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
+  | 'access' | 'detached' | 'directories' | 'files' | 'forkOffers' | 'group' | 'history' | 'identity'
+  | 'lifecycle' | 'logger' | 'memberDescriber' | 'network' | 'online' | 'outbox' | 'readReceipts'
+  | 'runner' | 'status' | 'store'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
@@ -104,9 +104,9 @@ export function assembleMail(
   const relaySubscription = new MailSubscription({
     machine: mailStore.machine,
     relays,
-    onItem: (item) => {
+    onEvent: (event) => {
       wake();
-      inbox.receive(item);
+      inbox.receive(event);
     },
     onSynced: () => joiner()?.resume(),
     onChange: wake,
@@ -147,10 +147,10 @@ export function assembleMail(
   const inbox = new MailInbox({
     ...common,
     reader,
-    receiveOther: (item) =>
-      admission.admitter.receive(item) ||
-      admission.bans.receive(item) ||
-      joiner()?.receive(item) === true,
+    receiveOther: (event) =>
+      admission.admitter.receive(event) ||
+      admission.bans.receive(event) ||
+      joiner()?.receive(event) === true,
     hasWritten: (sentAt) => poster.hasWritten(sentAt),
     onLetter: () => signalling?.trackActivity(),
     onFull: onInboxFull,

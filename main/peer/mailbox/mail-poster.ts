@@ -18,7 +18,7 @@ import type { MailIdentity } from './mail-identity.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
-import type { OutgoingItem, Relays } from '../network/nostr-relays.ts';
+import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
 import type { Ringing } from './ringing.ts';
 import { postStamped } from './stamped-post.ts';
 
@@ -258,7 +258,7 @@ export class MailPoster {
     return composer.withEntries({ ...snapshot.blank, messages }, entries);
   }
 
-  #seal({ devices, fragments, letter, tag }: Outgoing, index: number): OutgoingItem | null {
+  #seal({ devices, fragments, letter, tag }: Outgoing, index: number): OutgoingEvent | null {
     const { keys, topology, sealer } = this.#deps;
     const members = new Set(topology.devices.map(({ member }) => member.key));
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);

@@ -66,7 +66,7 @@ test.each([
   const nothing = (): void => undefined;
   const mailStore = await MailStore.load(temporaryFolder(), current.id, SILENT);
   const reader = new MailReader({
-    core: {
+    runner: {
       replica,
       commitIndex: 0,
       queueAndSchedule: (input: Input) => inputs.push(input),

@@ -36,7 +36,7 @@ const ADOPTIONS_AT_ONCE = 64;
 
 export interface MailReaderDeps extends Pick<
   ServiceParts,
-  'access' | 'core' | 'detached' | 'directories' | 'forkOffers' | 'group' | 'store'
+  'access' | 'detached' | 'directories' | 'forkOffers' | 'group' | 'runner' | 'store'
 > {
   readonly topology: Pick<MailTopology, 'view'>;
   readonly mailStore: MailStore;
@@ -87,7 +87,7 @@ export class MailReader {
     // again.
     this.#deps.mailStore.machine.onGroup(this.#deps.topology.view);
     for (const one of kept) this.#trackLetter(one);
-    await Promise.all([this.#deps.core.whenDurable(), this.#deps.detached.flush()]);
+    await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detached.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);
   }
 
@@ -108,7 +108,7 @@ export class MailReader {
 
   #isWithinRate(letter: Letter): boolean {
     const { key } = letter.sender;
-    if (this.#deps.core.isBound(key)) return true;
+    if (this.#deps.runner.isBound(key)) return true;
     const bucket = this.#rates.get(key) ?? new TokenBucket(NON_VOTER_RATE, monotonicNow());
     this.#rates.set(key, bucket);
     return bucket.tryTake(
@@ -133,25 +133,25 @@ export class MailReader {
   }
 
   async #unknownAmong(messages: readonly Message[]): Promise<ReadonlySet<MessageId>> {
-    const { core, detached, store } = this.#deps;
+    const { detached, runner, store } = this.#deps;
     const ids = new Set(
       messages
         .map(({ id }) => id)
-        .filter((id) => core.pendingMessage(id) === undefined && !detached.has(id)),
+        .filter((id) => runner.pendingMessage(id) === undefined && !detached.has(id)),
     );
     for (const id of ids.size === 0 ? [] : await store.findIds([...ids])) ids.delete(id);
     return ids;
   }
 
   #applyLetter(letter: Letter): void {
-    const { core, mailStore } = this.#deps;
+    const { mailStore, runner } = this.#deps;
     const { receipt, sender, welcome } = letter;
-    core.queueAndSchedule({
+    runner.queueAndSchedule({
       kind: 'mail',
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
     for (const { by, hash, seq, signature } of letter.checkpoints)
-      if (core.isBound(by))
+      if (runner.isBound(by))
         mailStore.keepCheckpoint({ by, seq, hash: hexOf(hash), signature: hexOf(signature) });
     for (const checkpoint of [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))])
       this.#entries.addCheckpoint(checkpoint);
@@ -162,12 +162,12 @@ export class MailReader {
 
   /** Any member can forge a run of entries, so its seqs count only as far as this peer's log or a trusted checkpoint reaches. */
   #trackLetter({ events, letter, postedAt }: ReceivedLetter): void {
-    const { core, onLetter, mailStore } = this.#deps;
+    const { mailStore, onLetter, runner } = this.#deps;
     const { checkpoints, run } = letter;
     const trusted = (run === null ? [] : checkpoints).filter(
-      ({ by }) => core.replica?.trustsCheckpointBy(by) === true,
+      ({ by }) => runner.replica?.trustsCheckpointBy(by) === true,
     );
-    const final = Math.max(this.#deps.core.commitIndex, ...trusted.map(({ seq }) => seq));
+    const final = Math.max(this.#deps.runner.commitIndex, ...trusted.map(({ seq }) => seq));
     const isNewest = mailStore.machine.onLetter(letter, events, final, now());
     if (run !== null) this.#advanceSeen(run, final);
     onLetter(letter, isNewest, postedAt);
@@ -176,7 +176,7 @@ export class MailReader {
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */
   #advanceSeen({ entries, prev }: EntryRun, final: Seq): void {
     const { data } = this.#deps.mailStore;
-    const commit = this.#deps.core.commitIndex;
+    const commit = this.#deps.runner.commitIndex;
     const isFollowing = data.seen > commit && prev.seq <= data.seen;
     const end = Math.min(prev.seq + entries.length, final);
     if (isFollowing || Math.min(prev.seq, end) - Math.max(commit, data.seen) > REFILL_ENTRIES_MAX)
@@ -206,24 +206,25 @@ export class MailReader {
    */
   adopt(): void {
     for (let round = 0; round < ADOPTIONS_AT_ONCE; round++) {
-      const commit = this.#deps.core.commitIndex;
+      const commit = this.#deps.runner.commitIndex;
       this.#entries.prune(commit);
       const trusted = this.#entries.checkpoints.filter(({ by }) => this.#mayExtendLog(by));
       for (const checkpoint of trusted) {
         const run = this.#entries.runTo(checkpoint, commit);
         if (run !== null) this.#step({ kind: 'checkpoint', ...checkpoint, promised: null, run });
-        if (this.#deps.core.commitIndex > commit) break;
+        if (this.#deps.runner.commitIndex > commit) break;
       }
-      if (this.#deps.core.commitIndex === commit) return;
+      if (this.#deps.runner.commitIndex === commit) return;
     }
   }
 
   /** A replica with an empty log trusts any signer. Its first entries must come from the founder or with its welcome. */
   #mayExtendLog(by: PeerKey): boolean {
-    const { core, group } = this.#deps;
+    const { group, runner } = this.#deps;
     const mayBegin = by === group.known?.roots.founder || this.#welcomeSigners.has(by);
     return (
-      (this.#deps.core.commitIndex > 0 || mayBegin) && core.replica?.trustsCheckpointBy(by) === true
+      (this.#deps.runner.commitIndex > 0 || mayBegin) &&
+      runner.replica?.trustsCheckpointBy(by) === true
     );
   }
 
@@ -245,7 +246,7 @@ export class MailReader {
   /** Entries that no checkpoint has made final count as pending. */
   #applyRecords(letters: readonly Letter[]): void {
     const { detached, group } = this.#deps;
-    const commit = this.#deps.core.commitIndex;
+    const commit = this.#deps.runner.commitIndex;
     const isOpen = (one: Message | Entry): boolean =>
       (!('seq' in one) || one.seq > commit) && group.hasValidSignature(one);
     const [partial, whole] = [true, false].map((isPartial) =>
@@ -260,8 +261,8 @@ export class MailReader {
   }
 
   #step(mail: Mail): void {
-    this.#deps.core.queueAndSchedule({ kind: 'mail', mail });
-    this.#deps.core.drain();
+    this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
+    this.#deps.runner.drain();
   }
 
   /**
@@ -272,11 +273,11 @@ export class MailReader {
     letters: readonly Letter[],
     fresh: ReadonlySet<MessageId>,
   ): Promise<void> {
-    const { core, mailStore, store } = this.#deps;
-    const open = [...fresh].filter((id) => core.pendingMessage(id) === undefined);
+    const { mailStore, runner, store } = this.#deps;
+    const open = [...fresh].filter((id) => runner.pendingMessage(id) === undefined);
     const isDetached = open.length > 0 && (await store.findIds(open)).length < open.length;
     const { data } = mailStore;
-    const seen = Math.max(core.commitIndex, data.seen);
+    const seen = Math.max(runner.commitIndex, data.seen);
     const isBehind = letters.some(
       ({ run, sender, sentAt }) =>
         run !== null && run.prev.seq > seen && data.members[sender.key]?.letterAt === sentAt,

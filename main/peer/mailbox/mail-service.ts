@@ -110,13 +110,13 @@ export class MailService {
   }
 
   async #flushLetters(): Promise<void> {
-    const { core, outbox } = this.#deps;
+    const { outbox, runner } = this.#deps;
     const { ringing } = this.#owner;
     const { notices, poster, previewPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
-    await core.whenDurable();
-    core.drain();
+    await runner.whenDurable();
+    runner.drain();
     await this.#joiner?.flush();
     await this.#refresh(true);
     // A post may wait for the rate limit until the caller gives up.
@@ -186,7 +186,7 @@ export class MailService {
     await this.#parts.inbox.applyBatch();
     if (this.#isClosed) return;
     this.#afterBatch();
-    if (this.#deps.core.replica === null) return;
+    if (this.#deps.runner.replica === null) return;
     // New keys have widened the subscription, so wait for their mail. It may revoke an invite, or hold messages that must be ordered
     // before this peer assigns any seq.
     if (this.#collectUntil !== null && !isForced) this.wake();
@@ -223,8 +223,8 @@ export class MailService {
 
   /** Once per run, looks up the seqs of the user's records that became final after the state was last saved. */
   async #recoverSeqs(): Promise<void> {
-    const { core, history } = this.#deps;
-    const { replica } = core;
+    const { history, runner } = this.#deps;
+    const { replica } = runner;
     if (this.#hasRecoveredSeqs || replica === null) return;
     this.#hasRecoveredSeqs = true;
     const { data, machine } = this.#owner.mailStore;
@@ -244,7 +244,7 @@ export class MailService {
 
   /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
   #syncWithGroup(): void {
-    const { core, directories, group, network, outbox, status } = this.#deps;
+    const { directories, group, network, outbox, runner, status } = this.#deps;
     const { topology, mailStore } = this.#owner;
     const { peers, progress } = status.current();
     const own = directories.mail.deviceOf(group.self);
@@ -264,10 +264,10 @@ export class MailService {
     if (group.known?.roots.fork?.by === group.self) mailStore.announceForkOnce();
     const unknownMembers = topology.others
       .map(({ member }) => member)
-      .filter(({ key }) => !core.knownPeers.has(key) && !this.#introduced.has(key));
+      .filter(({ key }) => !runner.knownPeers.has(key) && !this.#introduced.has(key));
     for (const { key } of unknownMembers) this.#introduced.add(key);
     if (unknownMembers.length > 0)
-      core.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
+      runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
     for (const { commit, key } of peers) {
       if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
       this.#heartbeats.set(key, commit);

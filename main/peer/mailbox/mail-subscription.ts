@@ -5,12 +5,12 @@ import type { RelayView } from '../../../shared/mailbox/planner.ts';
 import { isRelayOut } from '../../../shared/mailbox/status.ts';
 import { wallNow } from '../../util/clock.ts';
 import { now } from './now.ts';
-import type { RelayItem, Relays, RelaySubscription } from '../network/nostr-relays.ts';
+import type { RelayEvent, Relays, RelaySubscription } from '../network/nostr-relays.ts';
 
 export interface MailSubscriptionDeps {
   readonly machine: MailMachine;
   readonly relays: Relays;
-  readonly onItem: (item: RelayItem) => void;
+  readonly onEvent: (event: RelayEvent) => void;
   /** A relay has served all that it had stored. */
   readonly onSynced: () => void;
   /** A relay has served an event or all of them, or its status has changed. */
@@ -44,7 +44,7 @@ export class MailSubscription {
 
   update(watch: WatchedKeys): void {
     if (JSON.stringify(watch) === JSON.stringify(this.#watch)) return;
-    const { machine, onChange, onItem, relays } = this.#deps;
+    const { machine, onChange, onEvent, relays } = this.#deps;
     this.#watch = watch;
     machine.cursors.watch(watch);
     if (this.#subscription !== null) {
@@ -53,7 +53,7 @@ export class MailSubscription {
     }
     this.#subscription = relays.subscribe(watch, {
       since: (relay, key) => machine.cursors.ask(relay, key, wallNow()),
-      item: onItem,
+      event: onEvent,
       served: (relay, event) => {
         machine.onServed(relay, event, now());
         onChange();

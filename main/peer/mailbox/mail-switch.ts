@@ -52,7 +52,7 @@ export class MailSwitch {
 
   get shouldRun(): boolean {
     const isJoining =
-      (this.mailStore?.data.joining ?? null) !== null && this.#deps.core.commitIndex === 0;
+      (this.mailStore?.data.joining ?? null) !== null && this.#deps.runner.commitIndex === 0;
     return this.takesPart && (this.isOn || isJoining);
   }
 
@@ -126,10 +126,10 @@ export class MailSwitch {
 
   /** Withdraws this device's mail keys, so that other members are not told that their messages await a peer that won't fetch them. */
   async #withdrawKeys(): Promise<void> {
-    const { core, directories, group, outbox } = this.#deps;
+    const { directories, group, outbox, runner } = this.#deps;
     if (
       this.#hasWithdrawn ||
-      core.replica === null ||
+      runner.replica === null ||
       !this.isOn ||
       directories.mail.deviceOf(group.self) === null
     )

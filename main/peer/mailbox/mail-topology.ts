@@ -12,7 +12,7 @@ import { addressOf } from './nostr/address.ts';
 
 export type MailTopologyDeps = Pick<
   GroupParts,
-  'core' | 'directories' | 'group' | 'memberDescriber' | 'status'
+  'directories' | 'group' | 'memberDescriber' | 'runner' | 'status'
 >;
 
 export class MailTopology {
@@ -86,10 +86,10 @@ export class MailTopology {
   }
 
   get #overlap(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
-    const { core, directories, group } = this.#deps;
+    const { directories, group, runner } = this.#deps;
     const { roster } = group;
     const pending = () =>
-      core.replica === null ? [] : uncommittedInReplica(core.replica.inspect());
+      runner.replica === null ? [] : uncommittedInReplica(runner.replica.inspect());
     const wall = wallNow();
     const open = [...roster.invites.values()].filter(
       (one) => isUsableWithinGrace(one, wall) && roster.isMakerEntitled(one),

@@ -124,8 +124,8 @@ export class Mailbox {
   /** The members, their mail keys and the relays, as signed records. A peer that keeps them can reconnect after losing its log. */
   async bootstrapRecords(): Promise<readonly Message[]> {
     const { bootstrapRecordsOf } = await import('./joining/welcome.ts');
-    const { core, detached } = this.#deps;
-    const log = core.replica?.inspect();
+    const { detached, runner } = this.#deps;
+    const log = runner.replica?.inspect();
     if (log === undefined) return [];
     const pending = [...detached.all(), ...uncommittedInReplica(log)];
     return bootstrapRecordsOf(this.#deps, { commit: log.commitIndex, pending });
@@ -194,7 +194,8 @@ export class Mailbox {
     if (stored === null) return;
     const { by, hash, seq } = stored;
     const checkpoint = { by, seq, hash: bytesOfHex(hash), promised: null, run: null };
-    this.#deps.core.queueAndSchedule({ kind: 'mail', mail: { kind: 'checkpoint', ...checkpoint } });
+    const mail = { kind: 'checkpoint', ...checkpoint } as const;
+    this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
   }
 
   /** Called after each turn of the replica. What is due depends on the whole status, also on the parts that the replica does not know. */
@@ -245,7 +246,7 @@ export class Mailbox {
     if (this.#backlogTimer === null) return;
     clearTimeout(this.#backlogTimer);
     this.#backlogTimer = null;
-    this.#deps.core.queueAndSchedule({ kind: 'mail', mail: { kind: 'read' } });
+    this.#deps.runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'read' } });
   }
 
   /** Emits the status and the deliveries, each only if it has changed. */

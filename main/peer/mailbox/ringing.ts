@@ -42,11 +42,11 @@ export interface Ringing {
   readonly flush: () => Promise<void>;
 }
 
-export interface RingingHost {
+export interface RingingOwner {
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
   /** The duty may have changed. */
   readonly wake: () => void;
 }
 
-export type OpenRinging = (host: RingingHost) => Promise<Ringing>;
+export type OpenRinging = (owner: RingingOwner) => Promise<Ringing>;

@@ -17,9 +17,9 @@ export async function postStamped(
   const result = await relays.post({
     ...request,
     build: async () => {
-      const item = await request.build();
+      const outgoing = await request.build();
       createdAt = mailStore.machine.stamp(wallNow());
-      return item && { ...item, createdAt };
+      return outgoing && { ...outgoing, createdAt };
     },
   });
   if (result === null) return null;

@@ -7,16 +7,16 @@ import type { GroupParts } from '../replica-host/group-parts.ts';
 import { votersIn } from '../replica-host/runtime/status.ts';
 
 export class VoterCheckpoints {
-  readonly #deps: Pick<GroupParts, 'core' | 'group' | 'outbox'>;
+  readonly #deps: Pick<GroupParts, 'group' | 'outbox' | 'runner'>;
   /** The keys that have been voters. */
   readonly #voters = new Set<PeerKey>();
 
-  constructor(deps: Pick<GroupParts, 'core' | 'group' | 'outbox'>) {
+  constructor(deps: Pick<GroupParts, 'group' | 'outbox' | 'runner'>) {
     this.#deps = deps;
   }
 
   trackStoredVoters(): void {
-    for (const [key, { bound }] of this.#deps.core.knownPeers) if (bound) this.#voters.add(key);
+    for (const [key, { bound }] of this.#deps.runner.knownPeers) if (bound) this.#voters.add(key);
   }
 
   onVoterSet(entry: Entry, isMailboxOn: boolean): void {

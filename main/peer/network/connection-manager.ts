@@ -613,7 +613,7 @@ export class ConnectionManager {
     if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
     const { key = null, name = '', promised = null } = hello ?? {};
     const remote = ending.proven ? this.#authenticatedPeerOf(connection) : null;
-    const proven = remote !== null && this.#deps.hasMembershipProof(remote);
+    const proven = remote !== null && this.#deps.isMemberBySignatures(remote);
     const seed = this.#outbound.isToSeed(connection);
     const about = { by, peer, key, name, promised, address, seed, proven };
     this.#deps.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });

@@ -86,7 +86,7 @@ export class TestPeer {
       },
       forkRefusalFor: () => ({ code: 'NOT_INVITED', message: 'another group' }),
       authorise: options.judge ?? (() => Promise.resolve(null)),
-      hasMembershipProof: () => true,
+      isMemberBySignatures: () => true,
       promised: () => ({ number: options.id, leader: options.id }),
       refusalFor: options.refusalFor ?? (() => null),
       hasVote: options.hasVote ?? (() => false),

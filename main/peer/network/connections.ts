@@ -165,7 +165,7 @@ export interface ConnectionManagerDeps {
   /** Checks that an authenticated peer belongs to the group or may join it; null accepts it. Must not reject. */
   readonly authorise: (arrival: AuthenticatedPeer) => Promise<Refusal | null>;
   /** Whether an authenticated peer is a member, by this peer's log or by the credentials shown. */
-  readonly hasMembershipProof: (arrival: AuthenticatedPeer) => boolean;
+  readonly isMemberBySignatures: (arrival: AuthenticatedPeer) => boolean;
   /** The promised epoch to report in HELLO; must be durable. */
   readonly promised: () => Epoch;
   /**

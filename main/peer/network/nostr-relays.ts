@@ -5,10 +5,10 @@
 import type { RelayProbe, RelayStatus } from '../../../shared/mailbox/status.ts';
 
 /** The largest content of one event, bytes. */
-export const ITEM_BYTES_MAX = 32 * 1024;
+export const EVENT_BYTES_MAX = 32 * 1024;
 
 /** An event that matches its subscription's filter, and whose id and signature are valid. */
-export interface RelayItem {
+export interface RelayEvent {
   readonly id: string;
   /** The signer's Nostr key, hex. */
   readonly author: string;
@@ -33,9 +33,9 @@ export interface RelayListener {
    */
   readonly since: (relay: string, key: string) => number;
   /** Called once per event, however many relays have it. */
-  readonly item: (item: RelayItem) => void;
-  /** A relay serves a stored event. Called for each such relay, after {@link item}. */
-  readonly served: (relay: string, event: Omit<RelayItem, 'content'>) => void;
+  readonly event: (event: RelayEvent) => void;
+  /** A relay serves a stored event. Called for each such relay, after {@link event}. */
+  readonly served: (relay: string, event: Omit<RelayEvent, 'content'>) => void;
   /** All pages of the relay's stored events have been delivered, as of the local time `at`. Live events follow. */
   readonly synced: (relay: string, at: number) => void;
   /** The status of one of the filter's relays has changed. */
@@ -50,11 +50,11 @@ export interface RelaySubscription {
 /** Posts get a relay's rate-limit tokens in this order, FIFO within one priority. WebRTC answers and offers are ephemeral events. */
 export type PostPriority = 'answer' | 'text' | 'offer' | 'receipt';
 
-export interface OutgoingItem {
+export interface OutgoingEvent {
   /** The secp256k1 private key that signs the event. It also answers a relay's AUTH challenge. */
   readonly signer: Uint8Array;
   readonly tag: string | null;
-  /** At most {@link ITEM_BYTES_MAX}. */
+  /** At most {@link EVENT_BYTES_MAX}. */
   readonly content: Uint8Array;
   /** The event's time, milliseconds since 1970; by default now. */
   readonly createdAt?: number;
@@ -68,7 +68,7 @@ export interface PostRequest {
    * Called at most once, when the rate limit allows the post, so that the content and its recipients are current. The event
    * is sent at once. Null cancels the post and costs no token.
    */
-  readonly build: () => Promise<OutgoingItem | null>;
+  readonly build: () => Promise<OutgoingEvent | null>;
   /** Called once a relay has the event, which may be long before a slow one answers. */
   readonly onFirstCopy?: () => void;
   /** Withdraws the request unless it is built already. */

@@ -46,7 +46,7 @@ export interface NoteQuery {
 
 export type NotesDeps = Pick<
   ServiceParts,
-  'core' | 'detached' | 'history' | 'identity' | 'lifecycle' | 'logger' | 'outbox'
+  'detached' | 'history' | 'identity' | 'lifecycle' | 'logger' | 'outbox' | 'runner'
 >;
 
 type Opener<Opened = Note> = (message: Message, seq: Seq | null) => Promise<Opened | null>;
@@ -148,8 +148,8 @@ export class Notes implements MessageListener {
   }
 
   async *#stored<Opened>(open: Opener<Opened>, { from = 1 }: NoteQuery): AsyncGenerator<Opened> {
-    const { core, detached, history } = this.#deps;
-    const log = core.replica?.inspect();
+    const { detached, history, runner } = this.#deps;
+    const log = runner.replica?.inspect();
     if (log === undefined) return;
     const pending = new Map(
       [...uncommittedInReplica(log), ...detached.all()].map((message) => [message.id, message]),

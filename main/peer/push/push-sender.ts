@@ -21,7 +21,7 @@ import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
-import type { JoinPushes, PendingClaim, Ringing, RingingHost } from '../mailbox/ringing.ts';
+import type { JoinPushes, PendingClaim, Ringing, RingingOwner } from '../mailbox/ringing.ts';
 import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
@@ -71,7 +71,7 @@ export class PushSender implements Ringing {
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, { topology, mailStore, wake }: RingingHost) {
+  constructor(deps: PushSenderDeps, { topology, mailStore, wake }: RingingOwner) {
     const { data: mail, machine } = mailStore;
     const { identity, lifecycle, logger, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));

@@ -63,9 +63,9 @@ export class Push {
     void this.#sender?.then((sender) => sender.notifyDirect(device, push));
   }
 
-  readonly openRinging: OpenRinging = (host) =>
+  readonly openRinging: OpenRinging = (owner) =>
     (this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) => new PushSender({ ...this.#deps, startedAt: this.#startedAt }, host),
+      ({ PushSender }) => new PushSender({ ...this.#deps, startedAt: this.#startedAt }, owner),
     ));
 
   /** Called after each turn of the replica. */

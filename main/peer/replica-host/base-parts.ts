@@ -14,7 +14,6 @@ import type { Lifecycle } from './runtime/lifecycle.ts';
 /** What a peer has whether or not it knows its group: settings, identity, storage, and the means to drive a replica. */
 export interface BaseParts {
   readonly checkedOptions: CheckedOptions;
-  readonly core: CoreRunner;
   readonly identity: Identity;
   readonly lifecycle: Lifecycle;
   readonly logger: Logger;
@@ -23,5 +22,6 @@ export interface BaseParts {
   readonly nonce: number;
   readonly options: PeerOptions;
   readonly outbox: Outbox;
+  readonly runner: CoreRunner;
   readonly store: LogStore;
 }

@@ -29,7 +29,7 @@ import type { DetachedMessages } from './recent/detached-messages.ts';
 /** The batch size for the view worker: small, so that it can answer queries between two batches. */
 const PACKED_READ_BYTES = 256 * 1024;
 
-export interface HistoryDeps extends Pick<BaseParts, 'core' | 'store'> {
+export interface HistoryDeps extends Pick<BaseParts, 'runner' | 'store'> {
   readonly detached: Pick<DetachedMessages, 'all' | 'get'>;
   readonly group: GroupState;
 }
@@ -63,7 +63,7 @@ export class History {
 
   /** The message with this id, final or not; null if this peer does not have it. */
   async find(message: MessageId): Promise<Message | null> {
-    const waiting = this.#deps.core.pendingMessage(message);
+    const waiting = this.#deps.runner.pendingMessage(message);
     if (waiting !== undefined) return waiting;
     for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
     return this.#deps.detached.get(message) ?? null;
@@ -74,7 +74,7 @@ export class History {
    * newer than the end of the log.
    */
   mayStillArrive(message: MessageId): boolean {
-    const { replica } = this.#deps.core;
+    const { replica } = this.#deps.runner;
     if (replica === null || replica.status().progress !== null) return true;
     const { entryAt, last } = replica.inspect();
     return message > (entryAt(last.seq)?.id ?? '');
@@ -96,7 +96,7 @@ export class History {
 
   /** At most `limit` committed entries from `from` on. */
   async entries(from: Seq, limit: number): Promise<Entry[]> {
-    const to = Math.min(this.#deps.core.commitIndex, from + limit - 1);
+    const to = Math.min(this.#deps.runner.commitIndex, from + limit - 1);
     return from > to ? [] : this.read({ from: Math.max(1, from), to });
   }
 
@@ -107,7 +107,7 @@ export class History {
   async packedEntries(from: Seq): Promise<Uint8Array> {
     return this.#deps.store.readPacked({
       from,
-      to: this.#deps.core.commitIndex,
+      to: this.#deps.runner.commitIndex,
       bytesMax: PACKED_READ_BYTES,
     });
   }
@@ -134,7 +134,7 @@ export class History {
 
   /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. `isWanted` filters them. */
   pending(isWanted: (body: Uint8Array) => boolean = () => true): PendingMessage[] {
-    const inspection = this.#deps.core.replica?.inspect();
+    const inspection = this.#deps.runner.replica?.inspect();
     if (inspection === undefined) return [];
     const found = uncommittedInReplica(inspection);
     const attached = new Set(found.map(({ id }) => id));

@@ -36,7 +36,7 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
     ...UNANSWERED,
     ...createDraftFiles(store),
     isAnimated: async ({ group, message }) => {
-      const file = manager.get(group)?.open?.files.completeFile(message) ?? null;
+      const file = manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
       return file !== null && isAnimated(file);
     },
     saveSettings: (settings) => {
@@ -66,11 +66,11 @@ export async function readFile(
     const url = new URL(wanted.address.replace(/^[^:]+/, 'http'));
     const found = await viewableFile(
       url,
-      (group, message) => manager.get(group)?.open?.files.completeFile(message) ?? null,
+      (group, message) => manager.get(group)?.openGroup?.files.completeFile(message) ?? null,
     );
     return found === null ? null : fileOf(found.file, '', found.type);
   }
-  const open = manager.get(wanted.group)?.open ?? null;
+  const open = manager.get(wanted.group)?.openGroup ?? null;
   const whole = open?.files.completeFile(wanted.message) ?? null;
   if (open === null || whole === null) return null;
   const name = (await open.queries.fileOf(wanted.message))?.name ?? t.files.media.file;

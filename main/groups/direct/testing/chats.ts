@@ -8,7 +8,7 @@ import { until, valueOf } from '../../../peer/replica-host/testing/peers.ts';
 import type { TestApp } from '../../devices/testing/apps.ts';
 
 export function peerIn(app: TestApp, group: string): Peer {
-  return must(app.group(group).context.peer, 'a peer').latestInstance;
+  return must(app.group(group).context.peerHandle, 'a peer').latestInstance;
 }
 
 /** `host` founds a group, and the guests join it. */
@@ -28,7 +28,10 @@ export async function meet(
   );
   await host.untilSettled(groupName);
   for (const guest of guests) {
-    const invite = await must(host.group(groupName).open, 'it is open').invites.makeSingleUseLink();
+    const invite = await must(
+      host.group(groupName).openGroup,
+      'it is open',
+    ).invites.makeSingleUseLink();
     await guest.join(invite ?? '', groupName, guest.name);
   }
   await until(() => {

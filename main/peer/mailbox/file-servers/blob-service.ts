@@ -37,7 +37,7 @@ type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'un
 export interface BlobServiceDeps
   extends
     Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
-    Pick<HistoryLoaderDeps, 'core' | 'group' | 'reader'>,
+    Pick<HistoryLoaderDeps, 'group' | 'reader' | 'runner'>,
     Pick<HistorySenderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly folder: string;

@@ -30,7 +30,7 @@ import { openPart } from './sealed-blob.ts';
 
 const JOB = 'history';
 
-export interface HistoryLoaderDeps extends BlobContext, Pick<ServiceParts, 'core' | 'group'> {
+export interface HistoryLoaderDeps extends BlobContext, Pick<ServiceParts, 'group' | 'runner'> {
   readonly reader: Pick<MailReader, 'adopt' | 'checkpointsAmong'>;
   readonly spool: PartSpool;
 }
@@ -79,7 +79,7 @@ export class HistoryLoader {
   }
 
   step(): void {
-    const { core, topology, spool, mailStore } = this.#deps;
+    const { mailStore, runner, spool, topology } = this.#deps;
     const { blobs } = mailStore.data;
     const servers = topology.fileServers.join();
     blobs.offers = blobs.offers.filter(
@@ -88,7 +88,7 @@ export class HistoryLoader {
     const [next] = blobs.offers;
     if (next === undefined && spool.mayHaveParts) this.jobs.offer(JOB, '', () => spool.clear());
     // A catch-up over a connection brings the same entries.
-    if (next === undefined || !core.isCaughtUp) return;
+    if (next === undefined || !runner.isCaughtUp) return;
     const inputs =
       servers +
       blobs.offers
@@ -102,18 +102,18 @@ export class HistoryLoader {
     const { announce, group, isClosed, reader, spool, mailStore } = this.#deps;
     const { from, offer } = received;
     const isOfUse =
-      offer.checkpoint.seq > this.#deps.core.commitIndex && group.roster.isMember(from);
+      offer.checkpoint.seq > this.#deps.runner.commitIndex && group.roster.isMember(from);
     const verified = isOfUse ? await this.#verify(offer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = mailStore;
     if (
       received.trustedTo === offer.checkpoint.seq &&
-      this.#deps.core.commitIndex >= received.trustedTo
+      this.#deps.runner.commitIndex >= received.trustedTo
     ) {
       mailStore.keepCheckpoint(offer.checkpoint);
       reader.adopt();
-      mailStore.closeGap(this.#deps.core.commitIndex);
+      mailStore.closeGap(this.#deps.runner.commitIndex);
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
     // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
@@ -139,7 +139,7 @@ export class HistoryLoader {
   }
 
   async #verify(offer: HistoryOffer): Promise<Verified | Failure> {
-    const { core, group, reader } = this.#deps;
+    const { group, reader, runner } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);
     const signed = group.known && checkpointSignedBytes(group.known.id, { seq, hash });
@@ -155,7 +155,7 @@ export class HistoryLoader {
       const records = run.entries.filter(({ kind }) => kind === 'message');
       const follows =
         last === undefined
-          ? run.prev.seq <= this.#deps.core.commitIndex
+          ? run.prev.seq <= this.#deps.runner.commitIndex
           : bytesEqual(last.hash, run.prevHash);
       last = run.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, run)) return 'useless';
@@ -173,7 +173,7 @@ export class HistoryLoader {
     if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
     checkpoints.push({ by, seq });
     return {
-      checkpoints: checkpoints.filter((one) => voters.has(one.by) || core.isBound(one.by)),
+      checkpoints: checkpoints.filter((one) => voters.has(one.by) || runner.isBound(one.by)),
       ends,
     };
   }
@@ -183,36 +183,35 @@ export class HistoryLoader {
    * must be the founder, the sender of a welcome to this device, or the signer of a checkpoint in such a welcome.
    */
   #trusts(signer: PeerKey, sender: PeerKey): boolean {
-    const { core, group, mailStore } = this.#deps;
+    const { group, mailStore, runner } = this.#deps;
     const anchors = [group.known?.roots.founder, ...mailStore.data.blobs.welcomedBy];
     const mayBegin = anchors.includes(signer) || anchors.includes(sender);
     return (
-      (this.#deps.core.commitIndex > 0 || mayBegin) &&
-      core.replica?.trustsCheckpointBy(signer) === true
+      (this.#deps.runner.commitIndex > 0 || mayBegin) &&
+      runner.replica?.trustsCheckpointBy(signer) === true
     );
   }
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
   async #adopt(received: ReceivedOffer, { checkpoints, ends }: Verified): Promise<void> {
-    const { core, isClosed, mailStore } = this.#deps;
-    for (let before = -1; before < this.#deps.core.commitIndex;) {
-      before = this.#deps.core.commitIndex;
+    const { isClosed, mailStore, runner } = this.#deps;
+    for (let before = -1; before < this.#deps.runner.commitIndex;) {
+      before = this.#deps.runner.commitIndex;
       const trusted = checkpoints.findLast(({ by }) => this.#trusts(by, received.from));
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
       mailStore.scheduleSave();
       await mailStore.save();
       let open: readonly Entry[] = [];
       for (const [index, end] of ends.entries()) {
-        if (end <= this.#deps.core.commitIndex || this.#deps.core.commitIndex >= received.trustedTo)
-          continue;
+        if (end <= runner.commitIndex || runner.commitIndex >= received.trustedTo) continue;
         const run = await this.#runAt(received.offer, index);
         if (typeof run === 'string' || isClosed()) return;
-        const commit = this.#deps.core.commitIndex;
+        const commit = this.#deps.runner.commitIndex;
         open = [...open, ...run.entries].filter(
           ({ seq }) => seq > commit && seq <= received.trustedTo,
         );
         if (this.#commitEntries(open) === 'refused') return;
-        await core.whenDurable();
+        await runner.whenDurable();
         this.#report((1 + (index + 1) / ends.length) / 2);
       }
     }
@@ -224,24 +223,24 @@ export class HistoryLoader {
    * point, since the real signer may have become a voter only later. After a fork there may be no such voter until a later part.
    */
   #commitEntries(entries: readonly Entry[]): 'committed' | 'no-voter' | 'refused' {
-    const { core } = this.#deps;
-    const [last, log] = [entries.at(-1), core.replica?.inspect()];
+    const { runner } = this.#deps;
+    const [last, log] = [entries.at(-1), runner.replica?.inspect()];
     if (last === undefined || log === undefined) return 'refused';
     const voters =
       log.commitIndex > 0
-        ? [...core.knownPeers.keys()]
+        ? [...runner.knownPeers.keys()]
         : entries
             .flatMap((one) => (one.kind === 'voters' ? votersIn(one) : []))
             .map(({ key }) => key);
-    const by = voters.find((key) => core.replica?.trustsCheckpointBy(key) === true);
+    const by = voters.find((key) => runner.replica?.trustsCheckpointBy(key) === true);
     if (by === undefined) return 'no-voter';
     const prev = log.entryAt(log.commitIndex) ?? POSITION_ZERO;
     const { hash, seq } = last;
     const run = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
     const mail = { kind: 'checkpoint', by, seq, hash, promised: null, run } as const;
-    core.queueAndSchedule({ kind: 'mail', mail });
-    core.drain();
-    return this.#deps.core.commitIndex >= seq ? 'committed' : 'refused';
+    runner.queueAndSchedule({ kind: 'mail', mail });
+    runner.drain();
+    return this.#deps.runner.commitIndex >= seq ? 'committed' : 'refused';
   }
 
   #report(fraction: number): void {

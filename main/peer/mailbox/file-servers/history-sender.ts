@@ -35,7 +35,7 @@ const PAUSE_MS = 6 * HOUR_MS;
 const CHECKPOINT_MS = 60_000;
 const JOB = 'history';
 
-export interface HistorySenderDeps extends BlobContext, Pick<ServiceParts, 'core' | 'store'> {
+export interface HistorySenderDeps extends BlobContext, Pick<ServiceParts, 'runner' | 'store'> {
   readonly composer: Pick<LetterComposer, 'entryRunOf' | 'snapshot'>;
   readonly spool: PartSpool;
   readonly uploader: BlobUploader;
@@ -67,7 +67,7 @@ export class HistorySender {
   /** Tracks from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
     const device = deviceStateIn(this.#deps.mailStore.data.blobs, sender.key);
-    const isFar = this.#deps.core.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
+    const isFar = this.#deps.runner.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
@@ -100,7 +100,7 @@ export class HistorySender {
   step(isFlushing: boolean): void {
     const { topology, spool, mailStore, wakeWithin } = this.#deps;
     const { blobs, checkpoint } = mailStore.data;
-    if (checkpoint !== null && checkpoint.seq <= this.#deps.core.commitIndex)
+    if (checkpoint !== null && checkpoint.seq <= this.#deps.runner.commitIndex)
       blobs.checkpoint = checkpoint;
     const servers = topology.fileServers.join();
     if (servers !== '') this.#shareCheckpoint(isFlushing);
@@ -130,20 +130,20 @@ export class HistorySender {
    * only letters carry checkpoints.
    */
   #shareCheckpoint(isFlushing: boolean): void {
-    const { announce, core, topology, self } = this.#deps;
-    if (!core.isBound(self) || !topology.isPoster) return;
+    const { announce, runner, self, topology } = this.#deps;
+    if (!runner.isBound(self) || !topology.isPoster) return;
     const { absent, others } = topology;
     const { at, seq, to } = this.#lastCheckpointLetter;
     const phones = others
-      .filter((one) => !absent.includes(one) && !core.isBound(one.member.key))
+      .filter((one) => !absent.includes(one) && !runner.isBound(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
       .map(({ member }) => member.key);
-    const isStale = this.#deps.core.commitIndex - seq > LAG_ENTRIES_MAX;
+    const isStale = this.#deps.runner.commitIndex - seq > LAG_ENTRIES_MAX;
     if (!phones.some((key) => isStale || !to.has(key))) return;
     if (!isFlushing && monotonicNow() < at + CHECKPOINT_MS)
       return this.#deps.wakeWithin(CHECKPOINT_MS);
     this.#lastCheckpointLetter = {
-      seq: this.#deps.core.commitIndex,
+      seq: this.#deps.runner.commitIndex,
       at: monotonicNow(),
       to: new Set([...to, ...phones]),
     };
@@ -168,11 +168,11 @@ export class HistorySender {
    * it can offer ends at the newest checkpoint that it holds.
    */
   get #dueDevices(): readonly PeerKey[] {
-    const { core, topology, self, mailStore } = this.#deps;
+    const { mailStore, runner, self, topology } = this.#deps;
     const { blobs } = mailStore.data;
     const end = Math.min(
-      this.#deps.core.commitIndex,
-      core.isBound(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
+      this.#deps.runner.commitIndex,
+      runner.isBound(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
     );
     return topology.absent
       .map(({ member }) => member.key)

@@ -28,7 +28,7 @@ const REPOST_MS = 2 * DAY_MS;
 const CHECK_MS = 60_000;
 
 export interface InvitePreviewPosterDeps
-  extends HighlightDeps, Pick<ServiceParts, 'core' | 'detached' | 'identity'> {
+  extends HighlightDeps, Pick<ServiceParts, 'detached' | 'identity' | 'runner'> {
   readonly joinPushes: Omit<JoinPushes, 'ring'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
@@ -125,8 +125,8 @@ export class InvitePreviewPoster {
 
   /** Null before the replica runs. */
   async #compose(): Promise<InvitePreview | null> {
-    const { core, detached, status } = this.#deps;
-    const log = core.replica?.inspect();
+    const { detached, runner, status } = this.#deps;
+    const log = runner.replica?.inspect();
     if (log === undefined) return null;
     const uncommitted = [...detached.all(), ...uncommittedInReplica(log)];
     const pins = await pinnedMessages(this.#deps, { commit: log.commitIndex, uncommitted });

@@ -37,7 +37,7 @@ export class InvitePreviewReader {
     };
     this.#subscription = relays.subscribe(filter, {
       since: () => 0,
-      item: ({ content }) => {
+      event: ({ content }) => {
         const dated = openInvitePreview(content, invite.ticket);
         if (dated === null || dated.writtenAt <= (this.#latest?.writtenAt ?? 0)) return;
         this.#latest = dated;

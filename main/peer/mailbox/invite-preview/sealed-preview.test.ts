@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { DESCRIPTION_LENGTH_MAX, PINS_MAX } from '../../../../shared/group-info/limits.ts';
 import { createIdentity } from '../../keys/identity.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
-import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
+import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { openInvitePreview, sealInvitePreview } from './sealed-preview.ts';
 
 const ada = createIdentity();
@@ -42,7 +42,7 @@ test('the largest keeps the description and the latest pins, at the size of the 
   }));
   const { content } = sealInvitePreview({ ...dated, preview: { description, pins } }, ticket, ada);
   expect(content.length).toBe(sealInvitePreview(dated, ticket, ada).content.length);
-  expect(content.length).toBeLessThan(ITEM_BYTES_MAX);
+  expect(content.length).toBeLessThan(EVENT_BYTES_MAX);
   expect(openInvitePreview(content, ticket)?.preview).toEqual({
     description,
     pins: pins.slice(0, 7).map(({ author }) => ({ author, text: `${'語'.repeat(999)}…` })),

@@ -14,7 +14,7 @@ import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, type Identity, verifySignature } from '../../keys/identity.ts';
 import type { Ticket } from '../../keys/invite.ts';
-import type { OutgoingItem } from '../../network/nostr-relays.ts';
+import type { OutgoingEvent } from '../../network/nostr-relays.ts';
 import { openWithKey, sealWithKey } from '../envelope.ts';
 
 function derive({ privateKey }: Ticket, purpose: string): Uint8Array {
@@ -33,7 +33,7 @@ export function sealInvitePreview(
   dated: DatedInvitePreview,
   ticket: Ticket,
   inviter: Identity,
-): OutgoingItem {
+): OutgoingEvent {
   const encoded = encodeInvitePreview(dated);
   const signed = concatBytes(inviter.sign(signedBytes(ticket, encoded)), encoded);
   return {

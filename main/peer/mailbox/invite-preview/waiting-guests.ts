@@ -11,7 +11,7 @@ import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type {
   RelayFilter,
-  RelayItem,
+  RelayEvent,
   Relays,
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
@@ -60,9 +60,9 @@ export class WaitingGuests {
     const changed = (): void => this.#alarm.within(BATCH_MS);
     this.#subscription = deps.relays.subscribe(this.#filter, {
       since: (_, tag) => (tag === this.#rendezvous.tag ? Math.max(0, wallNow() - AGE_MS_MAX) : 0),
-      item: (item) => {
-        if (item.tag === this.#rendezvous.tag) this.#addRequest(item);
-        else this.#welcomed.add(item.tag);
+      event: (event) => {
+        if (event.tag === this.#rendezvous.tag) this.#addRequest(event);
+        else this.#welcomed.add(event.tag);
         changed();
       },
       served: () => undefined,
@@ -84,7 +84,7 @@ export class WaitingGuests {
   }
 
   /** The event's signature covers the greetings, and the guest has signed the event's key. */
-  #addRequest({ author, content }: RelayItem): void {
+  #addRequest({ author, content }: RelayEvent): void {
     const { invite, self } = this.#deps;
     const request = openJoinRequest(content, this.#rendezvous.key);
     if (request === null) return;

@@ -6,7 +6,7 @@ import type { SignedSubscription } from '../../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../../shared/push/subscription.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
 import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
-import type { OutgoingItem, Relays } from '../../network/nostr-relays.ts';
+import type { OutgoingEvent, Relays } from '../../network/nostr-relays.ts';
 import type { Greetings } from '../../replica-host/commands/greetings.ts';
 import type { PeerNetwork } from '../../replica-host/runtime/network.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
@@ -99,7 +99,7 @@ export class JoinRequester {
     const { admission, greetings, groupId, keys, network, origin, mailStore } = this.#deps;
     const { key, tag } = rendezvousOf(groupId, admission.invite.key);
     let records: readonly Message[] = [];
-    const build = (): Promise<OutgoingItem> => {
+    const build = (): Promise<OutgoingEvent> => {
       this.#queuedPost = null;
       records = greetings.sign(origin);
       const signed = mailStore.data.subscriptions[keys.identity.publicKey];

@@ -25,7 +25,7 @@ function request() {
 test('the last of 25 devices waits for its turn, except with a request that it finds at its start', async () => {
   const onAdmitted = vi.fn();
   const admitter = new MailAdmitter({
-    core: { commitIndex: 1, isCaughtUp: true },
+    runner: { commitIndex: 1, isCaughtUp: true },
     group: {
       known: { id, admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) } },
       roster: {

@@ -18,7 +18,7 @@ import {
   rendezvousOf,
 } from './join-request.ts';
 import type { MailTopology } from '../mail-topology.ts';
-import type { RelayItem } from '../../network/nostr-relays.ts';
+import type { RelayEvent } from '../../network/nostr-relays.ts';
 import type { MailStore } from '../mail-store.ts';
 
 /** Only this many invites are watched: the newest ones. */
@@ -32,7 +32,7 @@ const LIVE_MS = 60_000;
 
 export interface MailAdmitterDeps extends Pick<
   GroupParts,
-  'core' | 'directories' | 'group' | 'online' | 'outbox'
+  'directories' | 'group' | 'online' | 'outbox' | 'runner'
 > {
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'view'>;
   readonly mailStore: Pick<MailStore, 'data'>;
@@ -76,9 +76,9 @@ export class MailAdmitter {
 
   /** Updates the watched tags, and returns them. A peer without the history admits nobody. */
   tags(): readonly string[] {
-    const { core, group, mailStore } = this.#deps;
+    const { group, mailStore, runner } = this.#deps;
     const { known, roster } = group;
-    const hasHistory = core.commitIndex >= Math.max(1, mailStore.data.seen);
+    const hasHistory = runner.commitIndex >= Math.max(1, mailStore.data.seen);
     const wall = wallNow();
     // An invite's maker keeps watching it, because a joining peer repeats its request until it is answered.
     const invites = [...roster.invites.values()].filter(
@@ -107,8 +107,8 @@ export class MailAdmitter {
       .map(({ tag }) => tag);
   }
 
-  /** Returns false if the item has none of the watched tags. */
-  receive({ author, content, createdAt, tag }: RelayItem): boolean {
+  /** Returns false if the event has none of the watched tags. */
+  receive({ author, content, createdAt, tag }: RelayEvent): boolean {
     const rendezvous = this.#watched.get(tag ?? '');
     if (rendezvous === undefined) return false;
     const waiting = [...this.#requests.values()].filter(
@@ -134,9 +134,9 @@ export class MailAdmitter {
    * If a request's staggered delay has not passed yet, resolves with the monotonic time at which to call again; otherwise with null.
    */
   async admit(skipsDelays: boolean): Promise<number | null> {
-    const { core, group, onAdmitted, onBanned, onRefused, outbox } = this.#deps;
+    const { group, onAdmitted, onBanned, onRefused, outbox, runner } = this.#deps;
     this.#hasReadBacklog = true;
-    if (this.#isAdmitting || this.#requests.size === 0 || !core.isCaughtUp) return null;
+    if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
     this.#isAdmitting = true;
     for (const request of [...this.#requests.values()].sort((a, b) => a.createdAt - b.createdAt)) {
@@ -193,13 +193,13 @@ export class MailAdmitter {
 
   /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */
   #deliverGreetings(author: Member, messages: readonly Message[]): void {
-    const { core, group, topology } = this.#deps;
+    const { group, runner, topology } = this.#deps;
     const isGenuine = (one: Message): boolean =>
       group.isIntact(one) && group.hasValidSignature(one);
     const mayWrite = group.roster.isMember(author.key) && !topology.isForbiddenBrowser(author.key);
     if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
     // The replica must learn the member's name before the messages, so that the notification can show it.
-    core.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: [author] } });
-    core.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
+    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: [author] } });
+    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
   }
 }

@@ -52,7 +52,7 @@ function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   const read = async (relay, preview?) => {
     const [[, listener]] = subscribe.mock.calls;
     await vi.advanceTimersByTimeAsync(100);
-    if (preview) listener.item(sealInvitePreview(preview, ticket, ada));
+    if (preview) listener.event(sealInvitePreview(preview, ticket, ada));
     listener.synced(relay);
     await vi.advanceTimersByTimeAsync(0);
   };

@@ -18,7 +18,7 @@ import {
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import { JoinRequester, type JoinRequesterDeps, REPOST_MS } from './join-requester.ts';
 import { listsRefusal } from './refusal-notice.ts';
-import type { RelayItem, Relays } from '../../network/nostr-relays.ts';
+import type { RelayEvent, Relays } from '../../network/nostr-relays.ts';
 import type { JoinPushes } from '../ringing.ts';
 import { InvitePreviewReader } from '../invite-preview/preview-reader.ts';
 import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
@@ -107,8 +107,8 @@ export class MailJoiner {
     else void this.requester.postIfDue();
   }
 
-  /** Returns false if the item is not a refusal notice. */
-  receive({ content, tag }: RelayItem): boolean {
+  /** Returns false if the event is not a refusal notice. */
+  receive({ content, tag }: RelayEvent): boolean {
     if (this.#invite === null || tag !== this.refusalTag) return false;
     const { group, ticket } = this.#invite;
     const refusalId = refusalIdOf(group, ticket.invite.key, this.#deps.keys.identity.publicKey);

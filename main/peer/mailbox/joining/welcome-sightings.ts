@@ -10,7 +10,7 @@ import type { ReceivedLetter } from '../fragments.ts';
 import { welcomeTagOf } from './join-request.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import { now } from '../now.ts';
-import type { RelayItem } from '../../network/nostr-relays.ts';
+import type { RelayEvent } from '../../network/nostr-relays.ts';
 
 /** The most waiting sightings; the oldest are dropped first. */
 const WAITING_MAX = 256;
@@ -21,7 +21,7 @@ export interface WelcomeSightingsDeps {
   readonly topology: Pick<MailTopology, 'others'>;
 }
 
-interface Sighting extends Pick<RelayItem, 'id' | 'tag'> {
+interface Sighting extends Pick<RelayEvent, 'id' | 'tag'> {
   /** Null if the welcome is not sealed for this device. */
   readonly received: ReceivedLetter | null;
 }
@@ -35,7 +35,7 @@ export class WelcomeSightings {
     this.#deps = deps;
   }
 
-  add({ id, tag }: RelayItem, received: ReceivedLetter | null): void {
+  add({ id, tag }: RelayEvent, received: ReceivedLetter | null): void {
     this.#waiting = [...this.#waiting, { id, tag, received }].slice(-WAITING_MAX);
   }
 

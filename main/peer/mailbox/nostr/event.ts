@@ -1,11 +1,15 @@
-/** Nostr events (NIP-01), and how a mailbox item is written as one. */
+/** Nostr events (NIP-01), and how the mailbox's content is written as one. */
 import { schnorr } from '@noble/curves/secp256k1.js';
 import { crypto } from '#platform/crypto';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
-import { ITEM_BYTES_MAX, type OutgoingItem, type RelayItem } from '../../network/nostr-relays.ts';
+import {
+  EVENT_BYTES_MAX,
+  type OutgoingEvent,
+  type RelayEvent,
+} from '../../network/nostr-relays.ts';
 
 export const STORED_KIND = 4_871;
 /** Relays forward ephemeral kinds (NIP-01, 20000–29999), and keep such events for minutes at most. */
@@ -14,7 +18,7 @@ export const EPHEMERAL_KIND = 24_871;
 const AUTH_KIND = 22_242;
 /** NIP-40. */
 const EXPIRATION_S = RETENTION_MS / 1_000;
-const CONTENT_CHARS_MAX = Math.ceil(ITEM_BYTES_MAX / 3) * 4;
+const CONTENT_CHARS_MAX = Math.ceil(EVENT_BYTES_MAX / 3) * 4;
 const TAGS_MAX = 8;
 const HEX = /^[0-9a-f]*$/;
 const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
@@ -83,11 +87,12 @@ function cacheSignature({ id, sig }: NostrEvent): void {
 }
 
 export function eventOf(
-  { content, createdAt, signer, tag }: OutgoingItem,
+  { content, createdAt, signer, tag }: OutgoingEvent,
   kind: number,
   now = createdAt ?? wallNow(),
 ): NostrEvent {
-  if (content.length > ITEM_BYTES_MAX) throw new RangeError(`An item has ${content.length} bytes`);
+  if (content.length > EVENT_BYTES_MAX)
+    throw new RangeError(`An event has ${content.length} bytes`);
   const created_at = secondsOf(now);
   const tags = [
     ['expiration', String(created_at + EXPIRATION_S)],
@@ -152,10 +157,10 @@ export function isAuthentic(event: NostrEvent): boolean {
 }
 
 /** Null if the content is not base64, or too long. */
-export function itemOf(event: NostrEvent): RelayItem | null {
+export function relayEventOf(event: NostrEvent): RelayEvent | null {
   if (!BASE64.test(event.content)) return null;
   const latin1 = atob(event.content);
-  if (latin1.length > ITEM_BYTES_MAX) return null;
+  if (latin1.length > EVENT_BYTES_MAX) return null;
   const content = new Uint8Array(latin1.length);
   for (let i = 0; i < content.length; i++) content[i] = latin1.charCodeAt(i);
   return {

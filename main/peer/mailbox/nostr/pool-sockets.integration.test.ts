@@ -2,9 +2,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { independentRelay } from '../../../platform/test-relay/testing/independent-relay.mjs';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
-import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
+import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { createRelayPool } from './pool.ts';
-import { authorOf, listen, post, silentLogger, textItem } from './testing/clients.ts';
+import { authorOf, listen, post, silentLogger, textEvent } from './testing/clients.ts';
 
 function poolOf(allowed) {
   const pool = createRelayPool({ allowed, logger: silentLogger });
@@ -22,7 +22,7 @@ test('a reader gets stored and live events once, and a closed pool leaves no soc
   const relays = [await relayOf({ forge: true }), await relayOf({ auth: 'all' })];
   const urls = relays.map(({ url }) => url);
   const [writer, reader] = [poolOf(urls), poolOf(urls)];
-  const largest = 'x'.repeat(ITEM_BYTES_MAX);
+  const largest = 'x'.repeat(EVENT_BYTES_MAX);
   const { id, storedAt } = await post(writer, urls, largest);
   expect(storedAt).toEqual(urls);
   const heard = listen(reader, { relays: urls });
@@ -57,7 +57,7 @@ test('an independent relay accepts, stores and forwards the pool’s events', as
   await writer.post({
     relays: urls,
     priority: () => 'text',
-    build: async () => textItem('for others', otherTag, authorOf(2).signer),
+    build: async () => textEvent('for others', otherTag, authorOf(2).signer),
     signal: new AbortController().signal,
   });
   await post(writer, urls, 'live');

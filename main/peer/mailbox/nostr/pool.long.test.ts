@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { chooseWorkingRelays } from '../choose-relays.ts';
-import { ITEM_BYTES_MAX } from '../../network/nostr-relays.ts';
+import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { EPHEMERAL_KIND, eventOf, signEvent, STORED_KIND } from './event.ts';
 import { createRelayPool } from './pool.ts';
-import { ada, authorOf, listen, post, silentLogger, textItem } from './testing/clients.ts';
+import { ada, authorOf, listen, post, silentLogger, textEvent } from './testing/clients.ts';
 import { fakeRelays } from './testing/fake-relays.ts';
 
 const checks = vi.hoisted(() => ({ count: 0 }));
@@ -31,7 +31,7 @@ const ben = authorOf(2);
 const hexKey = (n) => n.toString(16).padStart(64, '0');
 const pass = (ms) => vi.advanceTimersByTimeAsync(ms);
 const stored = (text, { ago = 0, signer = ada.signer, tag = null } = {}) =>
-  eventOf(textItem(text, tag, signer), STORED_KIND, Date.now() - ago);
+  eventOf(textEvent(text, tag, signer), STORED_KIND, Date.now() - ago);
 
 beforeEach(() => void vi.useFakeTimers({ now: 1_800_000_000_000 }));
 afterEach(() => void vi.useRealTimers());
@@ -114,7 +114,7 @@ describe('posting', () => {
     void pool.post({
       relays: urls,
       priority: () => late,
-      build: async () => textItem('raised'),
+      build: async () => textEvent('raised'),
       signal: new AbortController().signal,
     });
     for (const priority of ['receipt', 'text', 'answer'])
@@ -380,14 +380,14 @@ describe('reading', () => {
     const { pool, relays, urls } = setUp({ flood: 1_000 }, {});
     for (let n = 0; n < 5_000; n++)
       relays[1].events.push(
-        stored(`${n}`.padEnd(n % 10 === 0 ? ITEM_BYTES_MAX : 2_048), { ago: n * 7 }),
+        stored(`${n}`.padEnd(n % 10 === 0 ? EVENT_BYTES_MAX : 2_048), { ago: n * 7 }),
       );
     const [ids, atSync] = [new Set(), []];
     pool.subscribe(
       { relays: urls, authors: [ada.key], tags: [] },
       {
         since: () => 0,
-        item: ({ id }) => ids.add(id),
+        event: ({ id }) => ids.add(id),
         served: () => {},
         synced: (url) => atSync.push([url, ids.size]),
         changed: () => {},
@@ -561,14 +561,14 @@ describe('reading', () => {
     ]);
   });
 
-  test('a signed event whose content is not an item is skipped', async () => {
+  test('a signed event whose content is malformed or too long is skipped', async () => {
     const { pool, relays, urls } = setUp({});
     const { created_at, kind } = stored('');
     for (const content of [
       'a=b=',
       '====',
       'äöüß',
-      btoa('x'.repeat(ITEM_BYTES_MAX + 1)),
+      btoa('x'.repeat(EVENT_BYTES_MAX + 1)),
       btoa('good'),
     ]) {
       relays[0].events.push(signEvent({ created_at, kind, tags: [], content }, ada.signer));

@@ -126,8 +126,8 @@ export class PostQueue {
   ): Promise<PostResult | null> {
     let built: { readonly event: NostrEvent; readonly signer: Uint8Array } | null = null;
     try {
-      const item = request.signal.aborted ? null : await request.build();
-      if (item !== null) built = { event: eventOf(item, kind), signer: item.signer };
+      const outgoing = request.signal.aborted ? null : await request.build();
+      if (outgoing !== null) built = { event: eventOf(outgoing, kind), signer: outgoing.signer };
     } finally {
       if (built === null) {
         for (const relay of targets) relay.limiter.refund();

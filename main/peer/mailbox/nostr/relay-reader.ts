@@ -1,6 +1,6 @@
 /** Reads one relay for all subscribers: their keys share a few live subscriptions, and their backlogs a few queries. */
 import { wallNow } from '../../../util/clock.ts';
-import { itemOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
+import { relayEventOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
 import { type Backlog, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
 import { fetchPages } from './pagination.ts';
 import type { RelayConnection } from './relay-connection.ts';
@@ -181,10 +181,10 @@ export class RelayReader {
   #receive(session: RelaySession, event: NostrEvent): void {
     const wanting = [...this.#subscribers.keys()].filter((subscriber) => subscriber.wants(event));
     const isNew = wanting.some((subscriber) => !subscriber.hasSeen(event.id));
-    const item = isNew && session.verify(event) ? itemOf(event) : null;
+    const decoded = isNew && session.verify(event) ? relayEventOf(event) : null;
     for (const subscriber of wanting) {
       if (!this.#subscribers.has(subscriber)) continue;
-      if (item !== null) subscriber.deliver(item);
+      if (decoded !== null) subscriber.deliver(decoded);
       if (event.kind === STORED_KIND) subscriber.trackServed(this.#connection.url, event.id);
     }
   }

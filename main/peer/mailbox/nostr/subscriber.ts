@@ -1,5 +1,5 @@
 /** One subscription of the pool: its filter, its listener, and the events that it has seen on any relay. */
-import type { RelayFilter, RelayItem, RelayListener } from '../../network/nostr-relays.ts';
+import type { RelayFilter, RelayEvent, RelayListener } from '../../network/nostr-relays.ts';
 import { type NostrEvent, STORED_KIND, tagOf } from './event.ts';
 
 /** An event that is replayed after this many newer ones is delivered again. */
@@ -16,7 +16,7 @@ export class Subscriber {
   keys: Keys = { authors: new Map(), '#t': new Map() };
   /** Grows with each update that adds a key. */
   version = 0;
-  readonly #seen = new Map<string, Omit<RelayItem, 'content'>>();
+  readonly #seen = new Map<string, Omit<RelayEvent, 'content'>>();
 
   constructor(listener: RelayListener) {
     this.listener = listener;
@@ -40,13 +40,13 @@ export class Subscriber {
     return this.#seen.has(id);
   }
 
-  /** The caller must have verified the item: otherwise a forgery under a real event's id would suppress that event. */
-  deliver(item: RelayItem): void {
-    const { author, createdAt, id, tag } = item;
+  /** The caller must have verified the event: otherwise a forgery under a real event's id would suppress that event. */
+  deliver(event: RelayEvent): void {
+    const { author, createdAt, id, tag } = event;
     if (this.#seen.has(id)) return;
     this.#seen.set(id, { author, createdAt, id, tag });
     if (this.#seen.size > SEEN_MAX) this.#seen.delete(this.#seen.keys().next().value as string);
-    this.listener.item(item);
+    this.listener.event(event);
   }
 
   /** A further copy is not verified, so only its id is taken from it. */

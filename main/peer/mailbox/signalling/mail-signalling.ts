@@ -5,7 +5,7 @@ import { secureRandomBytes } from '../../keys/identity.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import type { Answerer, OutgoingOffer, Signalling } from '../../network/webrtc/signalling.ts';
 import { sealWithKey } from '../envelope.ts';
-import type { OutgoingItem } from '../../network/nostr-relays.ts';
+import type { OutgoingEvent } from '../../network/nostr-relays.ts';
 import { liveListener, OfferResponder, type SignallingDeps } from './offer-responder.ts';
 import { encodeOffer, offerKeyOf, openAnswer } from './signals.ts';
 
@@ -80,7 +80,7 @@ export class MailSignalling implements Signalling {
           if (answer !== null) finish(answer);
         }),
       );
-      const build = async (): Promise<OutgoingItem | null> => {
+      const build = async (): Promise<OutgoingEvent | null> => {
         const sdp = over.signal.aborted ? null : await createSdp();
         if (sdp === null || over.signal.aborted) return null;
         clearTimeout(timer);

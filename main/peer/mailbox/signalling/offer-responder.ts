@@ -9,8 +9,8 @@ import type { Answerer } from '../../network/webrtc/signalling.ts';
 import { openWithKey, type Sealer } from '../envelope.ts';
 import type { MailIdentity } from '../mail-identity.ts';
 import type {
-  OutgoingItem,
-  RelayItem,
+  OutgoingEvent,
+  RelayEvent,
   RelayListener,
   Relays,
   RelaySubscription,
@@ -41,10 +41,10 @@ export interface SignallingDeps {
   readonly sealer: Sealer;
 }
 
-export function liveListener(item: RelayListener['item']): RelayListener {
+export function liveListener(event: RelayListener['event']): RelayListener {
   const since = (): number => wallNow() - LOOK_BACK_MS;
   const ignore = (): void => undefined;
-  return { item, since, served: ignore, synced: ignore, changed: ignore };
+  return { event, since, served: ignore, synced: ignore, changed: ignore };
 }
 
 export class OfferResponder {
@@ -77,7 +77,7 @@ export class OfferResponder {
     this.#subscription?.update(filter);
     this.#subscription ??= relays.subscribe(
       filter,
-      liveListener((item) => this.#receive(item)),
+      liveListener((event) => this.#receive(event)),
     );
   }
 
@@ -86,25 +86,25 @@ export class OfferResponder {
     for (const drop of this.#waiting.values()) drop();
   }
 
-  #receive(item: RelayItem): void {
+  #receive(event: RelayEvent): void {
     for (const [{ replyKey }, drop] of this.#waiting)
-      if (openAnswer(replyKey, item.content) !== null) drop();
-    const opened = this.#open(item);
+      if (openAnswer(replyKey, event.content) !== null) drop();
+    const opened = this.#open(event);
     const offer = opened === null ? null : decodeOffer(opened.content);
     if (opened !== null && offer !== null && this.#tryAccept(offer, opened.source))
-      this.#answerInTurn(offer, opened.source, item.tag);
+      this.#answerInTurn(offer, opened.source, event.tag);
   }
 
-  /** Null unless the item is from a current member, or from the holder of an open invite. */
-  #open(item: RelayItem): { readonly content: Uint8Array; readonly source: string } | null {
+  /** Null unless the event is from a current member, or from the holder of an open invite. */
+  #open(event: RelayEvent): { readonly content: Uint8Array; readonly source: string } | null {
     const { directory, sealer } = this.#deps;
-    const invite = directory.openInvites().find(({ tag }) => tag === item.tag);
+    const invite = directory.openInvites().find(({ tag }) => tag === event.tag);
     if (invite !== undefined) {
-      const content = openWithKey(offerKeyOf(invite), item.content);
+      const content = openWithKey(offerKeyOf(invite), event.content);
       return content === null ? null : { content, source: STRANGERS };
     }
-    const devices = directory.members().filter(({ nostr }) => nostr === item.author);
-    const opened = devices.length === 0 ? null : sealer.open(item.content);
+    const devices = directory.members().filter(({ nostr }) => nostr === event.author);
+    const opened = devices.length === 0 ? null : sealer.open(event.content);
     if (opened?.ok !== true || !devices.some(({ box }) => box === opened.value.box)) return null;
     return { content: opened.value.content, source: opened.value.box };
   }
@@ -131,7 +131,7 @@ export class OfferResponder {
       for (const timer of timers) clearTimeout(timer);
       this.#waiting.delete(offer);
     };
-    const build = async (): Promise<OutgoingItem | null> => {
+    const build = async (): Promise<OutgoingEvent | null> => {
       const sdp = (await this.#answerer?.({ sdp: offer.sdp, source })) ?? null;
       if (sdp === null || signal.aborted) return null;
       return { signer: keys.signer, tag, content: sealAnswer(offer.replyKey, sdp) };

@@ -4,7 +4,7 @@ import { identityFromPrivateKey } from '../../keys/identity.ts';
 import { Sealer } from '../envelope.ts';
 import { rendezvousOf } from '../joining/join-request.ts';
 import { mailIdentityOf } from '../mail-identity.ts';
-import type { RelayItem, RelayListener, Relays } from '../../network/nostr-relays.ts';
+import type { RelayEvent, RelayListener, Relays } from '../../network/nostr-relays.ts';
 import { MailSignalling } from './mail-signalling.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
 
@@ -18,8 +18,9 @@ const [LEADER, FOLLOWER, MEMBER, REMOVED] = [keysOf(1), keysOf(2), keysOf(3), ke
 
 function world() {
   const listeners = new Set<RelayListener>();
-  const posted: RelayItem[] = [];
-  const deliver = (item: RelayItem) => [...listeners].forEach((listener) => listener.item(item));
+  const posted: RelayEvent[] = [];
+  const deliver = (event: RelayEvent) =>
+    [...listeners].forEach((listener) => listener.event(event));
   const start = (
     keys: typeof LEADER,
     role: 'offerer' | 'answerer',
@@ -33,9 +34,9 @@ function world() {
       async post({ build }) {
         const built = await build();
         if (built === null) return null;
-        const item = { ...built, id: '', author: keys.nostr, createdAt: Date.now() };
-        posted.push(item);
-        deliver(item);
+        const event = { ...built, id: '', author: keys.nostr, createdAt: Date.now() };
+        posted.push(event);
+        deliver(event);
         return { id: '', storedAt: [] };
       },
     };
@@ -101,10 +102,10 @@ test('a replayed offer is ignored, and so is a stale one by a computer that has 
   const { computer, deliver, offer, posted } = world();
   computer(LEADER, 'v=0 leader');
   await offer(MEMBER);
-  deliver(posted[0] as RelayItem);
+  deliver(posted[0] as RelayEvent);
   await vi.advanceTimersByTimeAsync(60_000);
   computer(FOLLOWER, 'v=0 follower');
-  deliver(posted[0] as RelayItem);
+  deliver(posted[0] as RelayEvent);
   await vi.advanceTimersByTimeAsync(16_000);
   expect(posted).toHaveLength(2);
 });

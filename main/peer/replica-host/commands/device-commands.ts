@@ -4,7 +4,7 @@ import {
   type DeviceInviteKind,
   type InviteTerms,
   type InviteView,
-  isCurrentMember,
+  isFormerMember,
   isInviteUsable,
   type MemberDevice,
   type PeerError,
@@ -32,7 +32,7 @@ export const DEVICE_LINK_MS = 10 * 60_000;
 
 export interface DeviceCommandsDeps extends Pick<
   ServiceParts,
-  'core' | 'group' | 'identity' | 'network' | 'outbox' | 'status'
+  'group' | 'identity' | 'network' | 'outbox' | 'runner' | 'status'
 > {
   readonly membership: Pick<MembershipCommands, 'toInviteView' | 'inviteLinkOf'>;
 }
@@ -113,7 +113,7 @@ export class DeviceCommands {
    * durable, or with the rejection.
    */
   async retire({ device, isLost = false }: Retiring): Promise<SendOutcome> {
-    const { core, group, outbox, status } = this.#deps;
+    const { group, outbox, runner, status } = this.#deps;
     if (device === group.self)
       return badCommand('a device can not retire itself: leave the group on it');
     if (!group.roster.isMember(device)) return badCommand('there is no such device');
@@ -122,7 +122,7 @@ export class DeviceCommands {
     }
     const older = errorForOlderApps(status.current().members.filter(({ key }) => key !== device));
     if (older !== null) return err(older);
-    if (!isLost && core.replica?.canDecideWithout(device) !== true) {
+    if (!isLost && runner.replica?.canDecideWithout(device) !== true) {
       return badCommand({
         message:
           'without that device nothing could become final: leave the group on it, or go on without it',
@@ -148,7 +148,7 @@ export class DeviceCommands {
     }
     const devices = status
       .current()
-      .members.filter((one) => one.key !== device && lineage.has(one.key) && isCurrentMember(one));
+      .members.filter((one) => one.key !== device && lineage.has(one.key) && !isFormerMember(one));
     const invites = this.#deviceInvites()
       .filter((one) => one.device === 'recovery' && isInviteUsable(one, wallNow()))
       .filter(({ key, maker }) => lineage.has(maker) || usedInvites.has(key));

@@ -2,6 +2,7 @@
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import {
+  isFormerMember,
   type SafetyNumber,
   type InviteTerms,
   type InviteView,
@@ -54,7 +55,7 @@ const DIRECT_CHAT_REJECTION = 'this is a chat of two: nobody else can be invited
 
 export type MembershipCommandsDeps = Pick<
   ServiceParts,
-  'clockMonitor' | 'core' | 'directories' | 'group' | 'identity' | 'network' | 'outbox' | 'status'
+  'clockMonitor' | 'directories' | 'group' | 'identity' | 'network' | 'outbox' | 'runner' | 'status'
 >;
 
 interface Removal {
@@ -153,7 +154,7 @@ export class MembershipCommands {
 
   /** For admins. `revokesInvites` also revokes all open invites. */
   async removeMember({ revokesInvites = false, who: key }: Removal): Promise<SendOutcome> {
-    const { core, group, outbox } = this.#deps;
+    const { group, outbox, runner } = this.#deps;
     const who = group.personOf(key);
     if (!group.isAdmin) return onlyAdminsCan('remove somebody');
     if (group.isOwnPerson(who)) {
@@ -162,7 +163,7 @@ export class MembershipCommands {
     if (!this.#hasPerson(who)) return badCommand('there is no such member');
     if (!this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
     const devices = group.roster.devicesOf(who);
-    if (core.replica?.canDecideWithout(...devices) !== true) {
+    if (runner.replica?.canDecideWithout(...devices) !== true) {
       return badCommand({
         message:
           'without them nothing could become final: wait until an earlier removal is final, or go on without them',
@@ -233,7 +234,7 @@ export class MembershipCommands {
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
-      .filter((member) => member.id !== id && !member.departed && !member.removed)
+      .filter((member) => member.id !== id && !isFormerMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;

@@ -14,7 +14,7 @@ import { decodeRemovalEvidence, type RemovalEvidence } from './removal-evidence.
 
 export interface AccessEnforcerDeps extends Pick<
   GroupParts,
-  'core' | 'directories' | 'group' | 'lifecycle' | 'network' | 'online' | 'status'
+  'directories' | 'group' | 'lifecycle' | 'network' | 'online' | 'runner' | 'status'
 > {
   readonly learnerEnforcer: LearnerEnforcer;
 }
@@ -133,17 +133,17 @@ export class AccessEnforcer {
    */
   #persistOwnRemoval(evidence: RemovalEvidence, at: 'front' | 'back'): void {
     const { isFinal, message, vouchers = [] } = evidence;
-    const { core, group } = this.#deps;
+    const { group, runner } = this.#deps;
     if (group.roster.removed.get(group.self)?.id !== message.id) return;
     if (recordTypeOf(message.body) === RETIREMENT && !isFinal) return;
     const records = [...vouchers, message];
     for (const record of at === 'front' ? records.toReversed() : records)
-      core.persistPending(record, at);
+      runner.persistPending(record, at);
   }
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */
   enforce(): void {
-    const { core, directories, group, lifecycle, online } = this.#deps;
+    const { directories, group, lifecycle, online, runner } = this.#deps;
     this.#isDue = false;
     const { removed } = group.roster;
     if (removed.has(group.self)) {
@@ -159,7 +159,7 @@ export class AccessEnforcer {
     const known = this.#formerMembers;
     if (former.size === known.size && [...former].every((key) => known.has(key))) return;
     this.#formerMembers = former;
-    core.queueAndSchedule({ kind: 'former', keys: former });
+    runner.queueAndSchedule({ kind: 'former', keys: former });
   }
 
   /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */

@@ -24,7 +24,7 @@ interface Situation {
   isCatchingUp: boolean;
 }
 
-function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
+function admissionControlIn(now: Situation): AdmissionControl & { roster: Roster } {
   const roster = new Roster(founder.publicKey, {
     hasValidSignature: () => true,
     verify: verifySignature,
@@ -41,10 +41,10 @@ function doorIn(now: Situation): AdmissionControl & { roster: Roster } {
   return Object.assign(control, { roster });
 }
 
-/** A peer that claims to have been admitted with this invite. */
-async function comes(
+/** Authorises a peer that claims to have been admitted with this invite. */
+async function authoriseNewPeer(
   control: AdmissionControl,
-  { ticket, voucher, remoteGroupId = testGroup.id }: Coming,
+  { ticket, voucher, remoteGroupId = testGroup.id }: Claim,
 ): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
   const key = createIdentity().publicKey;
   const admission = admissionFromTicket(ticket, key);
@@ -65,7 +65,7 @@ async function comes(
   return { admission, refusal };
 }
 
-interface Coming {
+interface Claim {
   readonly ticket: Ticket;
   /** The admission record by the admitting member. */
   readonly voucher?: (admission: Admission) => Message;
@@ -73,19 +73,19 @@ interface Coming {
 }
 
 /** The founder's admission record with this timestamp. */
-function letsIn(admission: Admission, sentAt: number): Message {
+function admissionRecordOf(admission: Admission, sentAt: number): Message {
   const body = unsigned(ADMISSION, encodeAdmission(admission));
   return { ...messageOf(2, 1), author: founder.publicKey, sentAt, body };
 }
 
-const over = ticketOf(founder, createInvite(founder, { until: 1_000, uses: 0 }));
+const expiredTicket = ticketOf(founder, createInvite(founder, { until: 1_000, uses: 0 }));
 
 test('without a quorum an unconfirmed admission is judged by its invite, until the log could have confirmed it', async () => {
   const now = { hasQuorum: false, isCatchingUp: false };
-  const control = doorIn(now);
+  const control = admissionControlIn(now);
   const [honest, late] = [
-    await comes(control, { ticket: ticketBy(founder) }),
-    await comes(control, { ticket: ticketBy(founder) }),
+    await authoriseNewPeer(control, { ticket: ticketBy(founder) }),
+    await authoriseNewPeer(control, { ticket: ticketBy(founder) }),
   ];
   expect([honest.refusal, late.refusal]).toEqual([null, null]);
   expect(control.takeUnconfirmed(0)).toEqual([]);
@@ -95,48 +95,54 @@ test('without a quorum an unconfirmed admission is judged by its invite, until t
   now.isCatchingUp = false;
   expect(control.takeUnconfirmed(60_000)).toEqual([]);
   // A member delivers the admission record.
-  control.roster.applyFinal({ ...letsIn(honest.admission, 1), seq: 2 });
+  control.roster.applyFinal({ ...admissionRecordOf(honest.admission, 1), seq: 2 });
   expect(control.takeUnconfirmed(70_000)).toEqual([late.admission.who]);
   expect(control.takeUnconfirmed(80_000)).toEqual([]);
   // The attacker reconnects under a new key each time.
   now.hasQuorum = false;
   const crowd = await Promise.all(
-    Array.from({ length: 300 }, () => comes(control, { ticket: ticketBy(founder) })),
+    Array.from({ length: 300 }, () => authoriseNewPeer(control, { ticket: ticketBy(founder) })),
   );
   expect(crowd.some(({ refusal }) => refusal?.code === 'WAIT')).toBe(true);
 });
 
 test('an expired invite admits only peers with a member’s admission record from before the expiry', async () => {
-  const control = doorIn({ hasQuorum: false, isCatchingUp: false });
-  const codeOf = async (coming: Coming) => (await comes(control, coming)).refusal?.code ?? null;
-  expect(await codeOf({ ticket: over })).toBe('INVITE_EXPIRED');
-  expect(await codeOf({ ticket: over, voucher: (each) => letsIn(each, 999) })).toBeNull();
-  expect(await codeOf({ ticket: over, voucher: (each) => letsIn(each, 1_001) })).toBe(
-    'INVITE_EXPIRED',
-  );
+  const control = admissionControlIn({ hasQuorum: false, isCatchingUp: false });
+  const codeOf = async (claim: Claim) =>
+    (await authoriseNewPeer(control, claim)).refusal?.code ?? null;
+  expect(await codeOf({ ticket: expiredTicket })).toBe('INVITE_EXPIRED');
+  expect(
+    await codeOf({ ticket: expiredTicket, voucher: (each) => admissionRecordOf(each, 999) }),
+  ).toBeNull();
+  expect(
+    await codeOf({ ticket: expiredTicket, voucher: (each) => admissionRecordOf(each, 1_001) }),
+  ).toBe('INVITE_EXPIRED');
   const byNobody = (each: Admission): Message => {
-    return { ...letsIn(each, 999), author: createIdentity().publicKey };
+    return { ...admissionRecordOf(each, 999), author: createIdentity().publicKey };
   };
-  expect(await codeOf({ ticket: over, voucher: byNobody })).toBe('INVITE_EXPIRED');
+  expect(await codeOf({ ticket: expiredTicket, voucher: byNobody })).toBe('INVITE_EXPIRED');
   const ofAnother = (): Message =>
-    letsIn(admissionFromTicket(over, createIdentity().publicKey), 999);
-  expect(await codeOf({ ticket: over, voucher: ofAnother })).toBe('INVITE_EXPIRED');
+    admissionRecordOf(admissionFromTicket(expiredTicket, createIdentity().publicKey), 999);
+  expect(await codeOf({ ticket: expiredTicket, voucher: ofAnother })).toBe('INVITE_EXPIRED');
 });
 
 test('a peer from before a fork learns of the fork only if it was admitted', async () => {
-  const control = doorIn({ hasQuorum: true, isCatchingUp: false });
+  const control = admissionControlIn({ hasQuorum: true, isCatchingUp: false });
   const remoteGroupId = new Uint8Array(16).fill(3);
-  const inTime = await comes(control, { ticket: ticketBy(founder), remoteGroupId });
+  const inTime = await authoriseNewPeer(control, { ticket: ticketBy(founder), remoteGroupId });
   expect(inTime.refusal).toBeNull();
   // Its credentials do not lead into this group.
   expect(control.roster.isMember(inTime.admission.who)).toBe(false);
   const stranger = createIdentity();
-  const { refusal } = await comes(control, { ticket: ticketBy(stranger), remoteGroupId });
+  const { refusal } = await authoriseNewPeer(control, {
+    ticket: ticketBy(stranger),
+    remoteGroupId,
+  });
   expect(refusal?.code).toBe('NOT_INVITED');
 });
 
 test('a fork by an unknown peer is trusted only if its invite chain leads to a member', () => {
-  const control = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const control = admissionControlIn({ hasQuorum: false, isCatchingUp: false });
   const forks = new ForkEvidence(testGroup, control);
   const { roots } = testGroup;
   const newcomer = createIdentity().publicKey;
@@ -151,14 +157,17 @@ test('a fork by an unknown peer is trusted only if its invite chain leads to a m
   expect(forks.isByMember(newcomer, encodeRoots(roots))).toBe(false);
   // The invite was revoked after it had been used.
   const other = createIdentity().publicKey;
-  control.roster.applyFinal({ ...letsIn(admissionFromTicket(ticket, other), 1), seq: 2 });
+  control.roster.applyFinal({
+    ...admissionRecordOf(admissionFromTicket(ticket, other), 1),
+    seq: 2,
+  });
   const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
   control.roster.applyFinal({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
   expect(isBelieved(ticket)).toBe(false);
 });
 
 test('a long invite chain is not verified', async () => {
-  const control = doorIn({ hasQuorum: false, isCatchingUp: false });
+  const control = admissionControlIn({ hasQuorum: false, isCatchingUp: false });
   const members = [founder, ...Array.from({ length: 17 }, () => createIdentity())];
   const way = members
     .slice(1)

@@ -148,7 +148,7 @@ export class AdmissionControl {
   }
 
   /** Whether `who` is a member, or has an invite chain from one whose terms admit it. */
-  isMemberOrInvited(who: PeerKey, credentials: Credentials | null): boolean {
+  wouldAdmit(who: PeerKey, credentials: Credentials | null): boolean {
     if (this.#roster.removed.has(who)) return false;
     if (this.#roster.isMember(who)) return true;
     if (credentials?.kind !== 'member') return false;
@@ -174,8 +174,8 @@ export class AdmissionControl {
     return this.#isValidChainTo(who, inviteChain) ? null : NOT_INVITED;
   }
 
-  /** True for a member, and for a peer with a valid invite chain from one. */
-  hasMembershipProof({ credentials, peer: { key } }: AuthenticatedPeer): boolean {
+  /** True for a member, and for a peer with an invite chain from one. Unlike {@link wouldAdmit}, it checks no invite's terms. */
+  isMemberBySignatures({ credentials, peer: { key } }: AuthenticatedPeer): boolean {
     if (this.#roster.removed.has(key)) return false;
     if (this.#roster.isMember(key)) return true;
     if (credentials.kind !== 'member') return false;

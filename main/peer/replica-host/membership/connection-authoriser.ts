@@ -9,7 +9,7 @@ import type { AuthenticatedPeer, Refusal } from '../../network/connections.ts';
 import { NO_BROWSERS } from './admission-refusals.ts';
 import type { GroupState, GroupStateDeps } from './group-state.ts';
 
-export interface ConnectionAuthoriserDeps extends Pick<GroupStateDeps, 'core' | 'invite'> {
+export interface ConnectionAuthoriserDeps extends Pick<GroupStateDeps, 'invite' | 'runner'> {
   readonly group: GroupState;
 }
 
@@ -56,8 +56,8 @@ export class ConnectionAuthoriser {
   /** The last check of a handshake: refuses an app that is too old, an id that is taken, and a promise that was rolled back. */
   refusalFor(peer: ConnectedPeer): Refusal | null {
     if (this.#outdated.has(peer.key)) return LACKS_MULTI_DEVICE;
-    const { core, group } = this.#deps;
-    return refusalForIdConflict(peer, core.knownPeers, group.learners.memberWithId(peer.id));
+    const { group, runner } = this.#deps;
+    return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
   }
 
   refusalForLearner(key: PeerKey): Refusal | null {
@@ -80,9 +80,9 @@ export class ConnectionAuthoriser {
     this.#outdated.add(key);
   }
 
-  hasMembershipProof(remote: AuthenticatedPeer): boolean {
+  isMemberBySignatures(remote: AuthenticatedPeer): boolean {
     const { group, invite } = this.#deps;
-    return (group.known?.admissionControl ?? invite).hasMembershipProof(remote);
+    return (group.known?.admissionControl ?? invite).isMemberBySignatures(remote);
   }
 }
 

@@ -46,6 +46,6 @@ export class ForkEvidence {
     readRoots(r);
     // Older apps send the roots alone.
     const credentials = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
-    return this.#admissions.isMemberOrInvited(by, credentials?.ok ? credentials.value : null);
+    return this.#admissions.wouldAdmit(by, credentials?.ok ? credentials.value : null);
   }
 }

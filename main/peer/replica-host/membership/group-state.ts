@@ -33,7 +33,7 @@ import { TurnedAwayLog } from './turned-away-log.ts';
 
 export interface GroupStateDeps extends Pick<
   BaseParts,
-  'core' | 'identity' | 'logger' | 'metadata' | 'outbox' | 'store'
+  'identity' | 'logger' | 'metadata' | 'outbox' | 'runner' | 'store'
 > {
   /** Used until the group is known. */
   readonly invite: InviteCredentials;
@@ -124,12 +124,12 @@ export class GroupState {
 
   /** Whether a committed voter set has bound this peer's current id to its key. */
   get isBound(): boolean {
-    return this.#deps.core.isBoundTo(this.self, this.#deps.metadata.current.selfId);
+    return this.#deps.runner.isBoundTo(this.self, this.#deps.metadata.current.selfId);
   }
 
   /** Whether `key` has never been a voter. Always false while this peer is joining and may lack voter sets. */
   readonly wasNeverVoter = (key: PeerKey): boolean =>
-    (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.core.isBound(key);
+    (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.runner.isBound(key);
 
   /** Whether `key` was never a voter and is no learner. All such peers share one read budget. */
   readonly isStranger = (key: PeerKey): boolean =>
@@ -137,7 +137,7 @@ export class GroupState {
 
   /** Whether `key` is in the newest voter set. */
   readonly hasVote = (who: PeerKey): boolean =>
-    this.#deps.core.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
+    this.#deps.runner.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
     true;
 
   /** Whether an admin's ban of browsers applies to this learner. One that is still a voter is exempt: it has to hand over its vote. */
@@ -206,15 +206,15 @@ export class GroupState {
   }
 
   initialise(group: GroupIdentity): void {
-    const { core, outbox } = this.#deps;
+    const { outbox, runner } = this.#deps;
     const { roots } = group;
     const checks = { hasValidSignature: this.hasValidSignature, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
     const admissionControl = new AdmissionControl(group, {
       roster: this.#roster,
-      commitIndex: () => core.commitIndex,
-      hasQuorum: () => core.replica?.status().established === true,
-      isCatchingUp: () => !core.isCaughtUp,
+      commitIndex: () => runner.commitIndex,
+      hasQuorum: () => runner.replica?.status().established === true,
+      isCatchingUp: () => !runner.isCaughtUp,
       wouldBeRefused: this.#deps.wouldBeRefused,
       writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
       onRefused: (admission, name) => this.turnedAway.track(admission, name),

@@ -84,11 +84,11 @@ export class InviteCredentials {
 
   /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
   authorise(remote: AuthenticatedPeer): Refusal | null {
-    return this.hasMembershipProof(remote) ? null : NO_MEMBER;
+    return this.isMemberBySignatures(remote) ? null : NO_MEMBER;
   }
 
   /** Whether the peer has a valid invite chain from the founder of the group to be joined. */
-  hasMembershipProof({ credentials, groupId, knock, peer }: AuthenticatedPeer): boolean {
+  isMemberBySignatures({ credentials, groupId, knock, peer }: AuthenticatedPeer): boolean {
     if (credentials.kind !== 'member' || !this.#isInvitedGroup(credentials.roots, knock))
       return false;
     return verifyMemberCredentials(credentials, groupId, peer.key, verifySignature);

@@ -6,7 +6,7 @@ import type { GroupParts } from '../group-parts.ts';
 
 export interface LearnerEnforcerDeps extends Pick<
   GroupParts,
-  'authoriser' | 'core' | 'group' | 'network' | 'online' | 'outbox'
+  'authoriser' | 'group' | 'network' | 'online' | 'outbox' | 'runner'
 > {
   /** `PeerOptions.learner`. */
   readonly isLearner: boolean;
@@ -39,7 +39,7 @@ export class LearnerEnforcer {
       this.#reported[i]?.member === member && this.#reported[i].isFinal === isFinal;
     if (learners.length === this.#reported.length && learners.every(isReported)) return;
     this.#reported = learners;
-    this.#deps.core.queueAndSchedule({ kind: 'learners', learners });
+    this.#deps.runner.queueAndSchedule({ kind: 'learners', learners });
   }
 
   /**

@@ -21,7 +21,7 @@ function open({ folder = temporaryFolder(), logged = [], stranger = '' } = {}) {
   const detached = new DetachedMessages({
     folder,
     logger: SILENT,
-    core: {
+    runner: {
       queueAndSchedule: ({ mail }) => fed.push(idsOf(mail.messages)),
       schedule: () => undefined,
       pendingMessage: () => undefined,

@@ -20,7 +20,7 @@ const BYTES_MAX = 32 * 1024 * 1024;
 /** Control records are never evicted. Beyond this many bytes of them, which only a flood reaches, new ones are refused. */
 const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
 
-export interface DetachedMessagesDeps extends Pick<BaseParts, 'core' | 'logger' | 'store'> {
+export interface DetachedMessagesDeps extends Pick<BaseParts, 'logger' | 'runner' | 'store'> {
   readonly folder: string;
   readonly group: Pick<GroupState, 'roster' | 'self'>;
   /** Applies a new detached message like a pending one. */
@@ -83,15 +83,15 @@ export class DetachedMessages implements MessageListener {
    * the given order. Of the other records only members' are kept.
    */
   add(messages: readonly Message[]): void {
-    const { core, group, onAdded } = this.#deps;
+    const { group, onAdded, runner } = this.#deps;
     if (this.#isClosed) return;
     const added: MessageId[] = [];
     const addIfNew = (message: Message): boolean => {
       const { after, body, id } = message;
-      if (this.has(id) || core.pendingMessage(id) !== undefined) return false;
+      if (this.has(id) || runner.pendingMessage(id) !== undefined) return false;
       // A body is a slice of a frame or an envelope, which it would keep alive.
       this.#keep({ ...messageOf(message), body: Uint8Array.from(body) });
-      if (core.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
+      if (runner.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
       added.push(id);
       return true;
     };
@@ -108,7 +108,7 @@ export class DetachedMessages implements MessageListener {
     const kept = added.flatMap((id) => this.get(id) ?? []);
     this.#file.append(kept);
     for (const message of kept) if (!isControlRecord(message.body)) onAdded(message);
-    core.schedule();
+    runner.schedule();
   }
 
   /** Like {@link add}, for messages that the log may have. */
@@ -141,9 +141,9 @@ export class DetachedMessages implements MessageListener {
    * since the catch-up is about to deliver them as entries.
    */
   afterTurn(): void {
-    const { core } = this.#deps;
+    const { runner } = this.#deps;
     this.#rewriteIfNeeded();
-    if (this.#attachable.size === 0 || !core.isCaughtUp) return;
+    if (this.#attachable.size === 0 || !runner.isCaughtUp) return;
     const chains = new Set<MessageId>();
     for (const first of this.#attachable) {
       let id: MessageId | undefined = first;
@@ -154,7 +154,7 @@ export class DetachedMessages implements MessageListener {
       [...chains].flatMap((id) => this.get(id) ?? []),
       { self: this.#deps.group.self, now: wallNow() },
     );
-    core.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
+    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
   }
 
   /** Resolves once everything that was added is on disk. */

@@ -39,7 +39,7 @@ describe('the limits of the exchange', () => {
   function connect({ features = OWN_FEATURES, isMember = true, isIntact = true } = {}) {
     const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn(async () => {})];
     const exchange = new RecentExchange({
-      core: { commitIndex: 10 },
+      runner: { commitIndex: 10 },
       detached: { addUnlessLogged },
       group: {
         roster: { isMember: () => isMember },

@@ -28,7 +28,7 @@ const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
 
 export interface RecentExchangeDeps extends Pick<
   GroupParts,
-  'core' | 'detached' | 'group' | 'network'
+  'detached' | 'group' | 'network' | 'runner'
 > {
   readonly source: Pick<RecentSource, 'select'>;
 }
@@ -67,7 +67,7 @@ export class RecentExchange {
   /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
   trackCommit(from: PeerId, theirs: Seq): void {
     if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
-    const commit = this.#deps.core.commitIndex;
+    const commit = this.#deps.runner.commitIndex;
     const partner = this.#partners.get(from);
     const now = monotonicNow();
     this.#lagLimit = commit + LAG_THRESHOLD;
@@ -110,7 +110,7 @@ export class RecentExchange {
     this.#answerBuckets.set(key, answers);
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
     if (isCongested || !answers.tryTake(1, monotonicNow())) return;
-    const commit = this.#deps.core.commitIndex;
+    const commit = this.#deps.runner.commitIndex;
     const selected = await source.select(after, commit);
     if (this.#partners.get(to)?.key !== key) return;
     for (const messages of batchesOf(selected)) this.#send(to, { kind: 'reply', commit, messages });

@@ -9,7 +9,7 @@ import type { CoreRunner } from './core-runner.ts';
 type Send = Ready['sends'][number];
 
 export interface CatchUpGateDeps {
-  readonly core: Pick<CoreRunner, 'replica'>;
+  readonly runner: Pick<CoreRunner, 'replica'>;
   readonly send: (send: Send) => void;
   readonly holdCatchUp: PeerOptions['holdCatchUp'];
 }
@@ -35,8 +35,8 @@ export class CatchUpGate {
   }
 
   #shouldClose(): boolean {
-    const { core, holdCatchUp } = this.#deps;
-    const progress = core.replica?.status().progress ?? null;
+    const { holdCatchUp, runner } = this.#deps;
+    const progress = runner.replica?.status().progress ?? null;
     const allowed = progress === null ? null : (holdCatchUp?.(progress) ?? null);
     void allowed?.then(() => this.#open());
     return allowed !== null;

@@ -33,7 +33,7 @@ export type NetworkEvents = Omit<
 
 export interface PeerNetworkDeps extends Pick<
   BaseParts,
-  'checkedOptions' | 'core' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options'
+  'checkedOptions' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options' | 'runner'
 > {
   readonly authoriser: ConnectionAuthoriser;
   readonly group: GroupState;
@@ -58,7 +58,7 @@ export class PeerNetwork {
   constructor(deps: PeerNetworkDeps) {
     this.#deps = deps;
     this.#gate = new CatchUpGate({
-      core: deps.core,
+      runner: deps.runner,
       holdCatchUp: deps.holdCatchUp,
       send: ({ message, to }) => this.#connections?.send(to, message),
     });
@@ -183,7 +183,7 @@ export class PeerNetwork {
   }
 
   #createConnections(port: number): ConnectionManager {
-    const { authoriser, checkedOptions, core, group, identity, metadata, nonce, options } =
+    const { authoriser, checkedOptions, group, identity, metadata, nonce, options, runner } =
       this.#deps;
     const { host, name, selfId } = metadata.current;
     const { features = OWN_FEATURES } = options;
@@ -198,12 +198,12 @@ export class PeerNetwork {
         forkRefusalFor: (remoteGroupId) =>
           group.known?.forkEvidence.refusalFor(remoteGroupId) ?? null,
         authorise: (remote) => authoriser.authorise(remote),
-        hasMembershipProof: (remote) => authoriser.hasMembershipProof(remote),
-        promised: () => core.durablePromise,
+        isMemberBySignatures: (remote) => authoriser.isMemberBySignatures(remote),
+        promised: () => runner.durablePromise,
         refusalFor: (peer) => authoriser.refusalFor(peer),
         hasVote: group.hasVote,
         isStranger: group.isStranger,
-        mayReach: (member, to) => core.replica?.mayHear(member, to) !== false,
+        mayReach: (member, to) => runner.replica?.mayHear(member, to) !== false,
         host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
         port,
         dialOverrides: checkedOptions.dial,
@@ -251,7 +251,7 @@ export class PeerNetwork {
     if (this.#listening === null) return;
     this.#listening = { ...this.#listening, address };
     this.#deps.events().changed();
-    this.#deps.core.queueAndSchedule({ kind: 'moved', address });
+    this.#deps.runner.queueAndSchedule({ kind: 'moved', address });
   }
 
   #onHostMissing(): void {

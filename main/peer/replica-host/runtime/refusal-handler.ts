@@ -141,7 +141,7 @@ export function fatalError(code: FatalCode, detail: string | null = null): PeerE
 
 export interface RefusalHandlerDeps extends Pick<
   GroupParts,
-  'checkedOptions' | 'core' | 'group' | 'lifecycle' | 'status'
+  'checkedOptions' | 'group' | 'lifecycle' | 'runner' | 'status'
 > {
   readonly invite: InviteCredentials;
 }
@@ -175,7 +175,7 @@ export class RefusalHandler {
     else if (mismatch !== null) this.#reportVersion(mismatch);
     else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.proven) {
       if (refused.peer !== null)
-        this.#deps.core.queueAndSchedule({ kind: 'refused-as-diverged', by: refused.peer });
+        this.#deps.runner.queueAndSchedule({ kind: 'refused-as-diverged', by: refused.peer });
     }
   }
 
@@ -186,8 +186,8 @@ export class RefusalHandler {
   }
 
   #fatalErrorFor(refused: ConnectionRefused): PeerError | null {
-    const { core, group, invite } = this.#deps;
-    const isTrusted = isTrustedToRefuse(refused.key, group.self, core.knownPeers);
+    const { group, invite, runner } = this.#deps;
+    const isTrusted = isTrustedToRefuse(refused.key, group.self, runner.knownPeers);
     const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;

@@ -9,7 +9,7 @@ import type { Directories } from '../directories.ts';
 import type { PeerNetwork } from './network.ts';
 import { disconnectedStatus, joiningStatus } from './status.ts';
 
-export interface StatusReporterDeps extends Pick<BaseParts, 'core' | 'lifecycle'> {
+export interface StatusReporterDeps extends Pick<BaseParts, 'lifecycle' | 'runner'> {
   readonly directories: Pick<Directories, 'profile' | 'topics'>;
   readonly group: GroupState;
   readonly memberDescriber: MemberDescriber;
@@ -35,12 +35,12 @@ export class StatusReporter {
   /** Something outside the replica has changed. The end of this turn, or else the next turn, emits the status. */
   invalidate(): void {
     this.#isDirty = true;
-    this.#deps.core.schedule();
+    this.#deps.runner.schedule();
   }
 
   current(): PeerStatus {
-    const { core, lifecycle, network } = this.#deps;
-    const status = core.replica?.status();
+    const { lifecycle, network, runner } = this.#deps;
+    const status = runner.replica?.status();
     if (status === undefined) return { ...joiningStatus(network.member), ...this.#mailbox() };
     return this.extend(lifecycle.isReadOnly ? disconnectedStatus(status) : status);
   }
@@ -72,8 +72,8 @@ export class StatusReporter {
 
   /** Emits a status event if anything has changed, and returns whether it has. `changed` is the replica's new status, or null if that is unchanged. */
   flush(changed: ReplicaStatus | null): boolean {
-    const { core, lifecycle } = this.#deps;
-    const status = changed ?? (this.#isDirty ? core.replica?.status() : undefined);
+    const { lifecycle, runner } = this.#deps;
+    const status = changed ?? (this.#isDirty ? runner.replica?.status() : undefined);
     this.#isDirty = false;
     if (status !== undefined) lifecycle.emit({ kind: 'status', status: this.extend(status) });
     return status !== undefined;

@@ -5,7 +5,7 @@ import type { Logger } from '../../../../util/logger.ts';
 import type {
   PostPriority,
   RelayFilter,
-  RelayItem,
+  RelayEvent,
   Relays,
 } from '../../../network/nostr-relays.ts';
 
@@ -24,7 +24,7 @@ export function authorOf(seed: number) {
 
 export const ada = authorOf(1);
 
-export function textItem(text: string, tag: string | null = null, signer = ada.signer) {
+export function textEvent(text: string, tag: string | null = null, signer = ada.signer) {
   return { signer, tag, content: new TextEncoder().encode(text) };
 }
 
@@ -41,7 +41,7 @@ export function post(
   return pool.post({
     relays,
     priority: () => priority,
-    build: () => Promise.resolve(textItem(text, tag)),
+    build: () => Promise.resolve(textEvent(text, tag)),
     signal,
   });
 }
@@ -54,7 +54,7 @@ export function listen(
 ) {
   const filter = { relays: [], authors: [ada.key], tags: [], ...partial };
   const heard = {
-    items: [] as RelayItem[],
+    events: [] as RelayEvent[],
     texts: [] as string[],
     served: [] as [relay: string, id: string][],
     synced: [] as string[],
@@ -62,9 +62,9 @@ export function listen(
   };
   const subscription = pool.subscribe(filter, {
     since,
-    item: (item) => {
-      heard.items.push(item);
-      heard.texts.push(new TextDecoder().decode(item.content));
+    event: (event) => {
+      heard.events.push(event);
+      heard.texts.push(new TextDecoder().decode(event.content));
     },
     served: (relay, { id }) => void heard.served.push([relay, id]),
     synced: (relay) => void heard.synced.push(relay),
