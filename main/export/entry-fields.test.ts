@@ -8,7 +8,8 @@ import { entryFields } from './entry-fields.ts';
 /** The JSON of the `text` field. */
 function written(text: Uint8Array): string {
   const [entry] = chain(epoch(1, 1), [{ ...messageOf(1, 1), body: unsignedText(text) }]);
-  return /"text":(.*),"sentAt"/s.exec(entryFields(entry!, null))?.[1] ?? '';
+  const hash = new Uint8Array(32);
+  return /"text":(.*),"sentAt"/s.exec(entryFields({ ...entry!, hash }, null))?.[1] ?? '';
 }
 
 test('strings', () => {
