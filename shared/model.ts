@@ -205,14 +205,14 @@ export function isAdmittedMember({ removed, uninvited }: MemberDevice): boolean 
   return removed !== true && uninvited !== true;
 }
 
-/** Whether the member has left permanently or been removed. */
-export function isFormerMember({ departed, removed }: MemberDevice): boolean {
-  return departed === true || removed === true;
+/** Whether the member has neither left permanently nor been removed. */
+export function isCurrentMember({ departed, removed }: MemberDevice): boolean {
+  return departed !== true && removed !== true;
 }
 
 /** Whether the member was admitted, and has neither left nor been removed. */
 export function isActiveMember(member: MemberDevice): boolean {
-  return isAdmittedMember(member) && !isFormerMember(member);
+  return isAdmittedMember(member) && isCurrentMember(member);
 }
 
 /** Whether a peer is connected, and the failure detector does not suspect it. */

@@ -1,6 +1,6 @@
 /** Groups a member list, which has one entry per device, by person. The UI counts persons; votes, ids and replicas count devices. */
 import {
-  isFormerMember,
+  isCurrentMember,
   type MemberDevice,
   type PeerStatus,
   type PeerId,
@@ -59,7 +59,7 @@ export function personsOf(members: readonly MemberDevice[]): readonly MemberDevi
 function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberDevice {
   const first = devices.find((device) => device.key === key);
   if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
-  const current = devices.filter((one) => !isFormerMember(one));
+  const current = devices.filter(isCurrentMember);
   const shown =
     current.find(({ learner }) => learner !== true) ??
     current[0] ??

@@ -4,7 +4,7 @@ import { DAY_MS } from '../../shared/durations.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
-  isFormerMember,
+  isCurrentMember,
   isLive,
   type MemberDevice,
   type PeerId,
@@ -112,8 +112,7 @@ export function deviceName(status: PeerStatus, key: PeerKey): string {
   if (isSelf(status, key) && key !== status.key) return t.people.ownDevice;
   const name = authorName(status, key);
   const hasOthers =
-    devicesOf(personOf(key, status.members), status.members).filter((one) => !isFormerMember(one))
-      .length > 1;
+    devicesOf(personOf(key, status.members), status.members).filter(isCurrentMember).length > 1;
   return hasOthers ? t.people.deviceOf(name) : name;
 }
 
@@ -212,7 +211,7 @@ export function peopleOf(status: PeerStatus): {
 } {
   const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
   const leader = leaderOf(status);
-  const members = status.members.filter((one) => !isFormerMember(one));
+  const members = status.members.filter(isCurrentMember);
   const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
   const devices = members.map((member): Person => {
     const { id, key } = member;
@@ -255,7 +254,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
     devices.toSorted((a, b) => weight(a) - weight(b)).map((one) => [one.key, one]),
   );
   return personsOf(status.members)
-    .filter((one) => !isFormerMember(one))
+    .filter(isCurrentMember)
     .map(
       ({ id, key }) =>
         best.get(key) ?? {
@@ -286,7 +285,7 @@ export function awaitedAmong(offline: readonly Person[]): string {
 export function awaitedVoters(status: PeerStatus): string {
   const { absent, anyOneOf } = viewQuorum(status);
   if (absent.length > AWAITED_MAX) return '';
-  const voters = status.members.filter((one) => anyOneOf.includes(one.id) && !isFormerMember(one));
+  const voters = status.members.filter((one) => anyOneOf.includes(one.id) && isCurrentMember(one));
   const names = new Set(voters.map(({ key }) => deviceName(status, key)));
   return t.or([...names].toSorted(t.compare));
 }

@@ -3,7 +3,7 @@ import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
 import {
-  isFormerMember,
+  isCurrentMember,
   isLive,
   type MemberDevice,
   type PeerKey,
@@ -75,7 +75,7 @@ export class Memberships {
     const { status } = running;
     const state = deviceStore.group(ref);
     const own = identify(status, state, deviceStore.state.self.id);
-    const siblings = own.filter((member) => member.key !== status.key && !isFormerMember(member));
+    const siblings = own.filter((member) => member.key !== status.key && isCurrentMember(member));
     return { ...running, ref, stored, state, own, siblings };
   }
 
@@ -98,7 +98,7 @@ function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): reado
       if (key === status.key) return { ...member, device: self };
       const claimed = state.issued[invitedWith] ?? state.keys[key]?.id ?? key;
       const device = taken.has(claimed) ? key : claimed;
-      if (!isFormerMember(member)) taken.add(device);
+      if (isCurrentMember(member)) taken.add(device);
       return { ...member, device };
     });
 }

@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
+import { isCurrentMember, isLive, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, personOf, personKeyOf } from '../../../shared/persons.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -165,7 +165,7 @@ function isLost(
   self: MemberDevice,
   others: readonly MemberDevice[],
 ): boolean {
-  if (isFormerMember(device)) return false;
+  if (!isCurrentMember(device)) return false;
   for (let at: MemberDevice | undefined = device; at !== undefined;) {
     const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = at;
     if (linkedBy === self.key) return false;

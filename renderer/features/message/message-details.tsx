@@ -7,7 +7,7 @@ import type { MessageDetails as Details, MessageVersion } from '../../../shared/
 import { isOnServer } from '../../../shared/mailbox/status.ts';
 import {
   type FileState,
-  isFormerMember,
+  isCurrentMember,
   type PeerKey,
   type PeerStatus,
 } from '../../../shared/model.ts';
@@ -101,7 +101,7 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const namesOf = (keys: readonly PeerKey[]): readonly string[] => ownerNamesOf(status, keys);
   const holders = t.and(namesOf(stored));
   const isComplete = status?.members
-    .filter((one) => !isFormerMember(one))
+    .filter(isCurrentMember)
     .every(({ key }) => stored.includes(key));
   return (
     <>

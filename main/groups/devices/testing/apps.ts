@@ -6,7 +6,7 @@ import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
 import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
 import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
-import { isFormerMember, type PeerStatus } from '../../../../shared/model.ts';
+import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import { err } from '../../../../shared/result.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../../peer/assembly/peer.ts';
@@ -163,7 +163,7 @@ export class TestApp {
   }
 
   people(name: string): readonly string[] {
-    const persons = personsOf(this.status(name).members).filter((one) => !isFormerMember(one));
+    const persons = personsOf(this.status(name).members).filter(isCurrentMember);
     return persons.map((person) => person.name).sort();
   }
 

@@ -2,7 +2,7 @@
 import { must } from '../../../../shared/assert.ts';
 import { encodeLetter, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
 import { sizeOf } from '../../../../shared/mailbox/plan.ts';
-import { isFormerMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
+import { isCurrentMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
 import { contextSlotOf, subjectOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
@@ -44,7 +44,7 @@ export async function composeWelcome(
   const uncommitted = [...detached.all(), ...attached];
   const credentials = group.known?.admissionControl.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
-  const current = status.current().members.filter((one) => !isFormerMember(one));
+  const current = status.current().members.filter(isCurrentMember);
   const members = current
     .toSorted((a, b) => Number(b.voter) - Number(a.voter))
     .slice(0, ADDRESSES_MAX)

@@ -2,7 +2,7 @@
 import { invitePeople, type InvitePeople } from '../../../../shared/invites/people.ts';
 import { isUsableWithinGrace } from '../../../../shared/mailbox/status.ts';
 import {
-  isFormerMember,
+  isCurrentMember,
   type SafetyNumber,
   type InviteTerms,
   type InviteView,
@@ -234,7 +234,7 @@ export class MembershipCommands {
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
-      .filter((member) => member.id !== id && !isFormerMember(member))
+      .filter((member) => member.id !== id && isCurrentMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;
