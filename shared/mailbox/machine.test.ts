@@ -363,6 +363,13 @@ test.each([
     ({ hear, now }) => hear({ sentAt: now.wall + 1, receipt: { wantsRefill: true } }),
     true,
   ],
+  [
+    '15 days, and a text from another device that still asks',
+    [15],
+    ({ hear, now }) =>
+      hear({ sentAt: now.wall + 1, messages: [text(1)], receipt: { wantsRefill: true } }),
+    true,
+  ],
   ['15 days, and a silent week', [15, 8], () => undefined, false],
 ])('the warning of expired mail after an absence of %s', (_, absences, happens, isShown) => {
   const device = adaWith();
@@ -381,10 +388,27 @@ test.each([
   ['a longer log', { commit: 3 }, true],
   ['another message', { heads: [{ author: ben.member.key, first: null, last: idOf(7) }] }, true],
   ['a request for a refill', { wantsRefill: true }, true],
-])('the warning of expired mail, when a waiting receipt has %s', (_, receipt, isShown) => {
-  const { hear, machine, now, plan } = adaWith();
+  ['a request for a refill, from the only other device', { wantsRefill: true }, false, [ada, ben]],
+])(
+  'the warning of expired mail, when a waiting receipt has %s',
+  (_, receipt, isShown, devices = [ada, ben, cleo]) => {
+    const { hear, machine, now, plan } = adaWith({ devices });
+    now.wall += 20 * DAY_MS;
+    hear({ sentAt: now.wall - 5 * DAY_MS, receipt });
+    plan();
+    expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
+  },
+);
+
+test('a device asks for a refill in every letter until it is answered, so that nobody takes its letters for complete', () => {
+  const { hear, machine, now, plan, post, write } = adaWith({ devices: [ada, ben, cleo] });
+  const asks = () => {
+    write();
+    return machine.begin(plan({ isFlushing: true }), now).wantsRefill;
+  };
   now.wall += 20 * DAY_MS;
-  hear({ sentAt: now.wall - 5 * DAY_MS, receipt });
-  plan();
-  expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
+  post();
+  expect(asks()).toBe(true);
+  hear({ sentAt: now.wall + 10 });
+  expect(asks()).toBe(false);
 });

@@ -129,7 +129,11 @@ export class MailMachine {
 
   /** See `MailboxStatus.mayLackExpiredMail`. In a group that stays silent, the warning ends after a week. */
   mayLackExpiredMail(absent: readonly MailPeer[], wall: number): boolean {
-    return absent.length > 0 && Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;
+    return absent.length > 0 && this.#awaitsExpiredMail(wall);
+  }
+
+  #awaitsExpiredMail(wall: number): boolean {
+    return Math.abs(wall - this.#state.returnedAt) < SILENCE_MS;
   }
 
   /** The relays to read and to check, replaced ones included. */
@@ -217,9 +221,8 @@ export class MailMachine {
     Object.assign(correspondent, update);
     correspondent.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
-    // Another returning device's bare request for a refill is no answer.
-    const isAnswer = !wantsRefill || recordsIn(letter).length > 0;
-    if (isAnswer && sentAt > state.returnedAt) state.returnedAt = 0;
+    // A device that asks for a refill itself may lack the same messages.
+    if (!wantsRefill && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) correspondent.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     correspondent.missedUpTo = Math.max(correspondent.missedUpTo, missedUpTo);
@@ -325,14 +328,15 @@ export class MailMachine {
     ).decide();
   }
 
-  /** Whether this device has all that the unexpired receipts acknowledge, one of which is from a device that asks for nothing. */
+  /** Whether this device has all that the unexpired receipts acknowledge, and they are from all other devices, or one asks for nothing. */
   #hasCaughtUp({ committed, now, pending }: Situation): boolean {
     const receipts = this.#group.absent
       .map((device) => this.#correspondent(device))
       .filter(({ letterAt }) => now.wall - letterAt < RETENTION_MS);
     const held = new Set([...committed, ...pending.map(({ id }) => id)]);
     return (
-      receipts.some(({ letterAt, missedUpTo }) => missedUpTo < letterAt) &&
+      (receipts.length === this.#group.absent.length ||
+        receipts.some(({ letterAt, missedUpTo }) => missedUpTo < letterAt)) &&
       receipts.every(
         ({ commit, heads }) =>
           commit <= this.#group.commit && heads.every(({ last }) => held.has(last)),
@@ -401,7 +405,7 @@ export class MailMachine {
     }
     state.clock = Math.max(wall, state.clock + 1);
     if (!this.#isForAll(job)) return { sentAt: state.clock, wantsRefill: false };
-    const wantsRefill = state.receipt === 'refill';
+    const wantsRefill = state.receipt === 'refill' || this.#awaitsExpiredMail(wall);
     state.receipt = 'none';
     return { sentAt: state.clock, wantsRefill };
   }

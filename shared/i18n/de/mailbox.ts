@@ -133,7 +133,7 @@ export const mailbox = {
     },
     fetching: 'Wird aktualisiert …',
     expired:
-      'Nachrichten warten zwei Wochen. Falls du ältere verpasst hast, kommen sie, wenn ein Mitglied Lockstep öffnet.',
+      'Nachrichten, die älter als zwei Wochen sind, können fehlen. Sie kommen, wenn ein Mitglied Lockstep öffnet.',
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',
   },
 } satisfies typeof texts;

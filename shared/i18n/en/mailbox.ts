@@ -133,7 +133,7 @@ export const mailbox = {
     },
     fetching: 'Updating…',
     expired:
-      'Messages wait for up to two weeks. Any older ones that you missed arrive when a member opens Lockstep.',
+      'Messages from over two weeks ago may be missing. They arrive when a member opens Lockstep.',
     closing: 'Lockstep is still trying to leave that in the mailbox.',
   },
 };
