@@ -72,6 +72,16 @@ test.each([
   ['is Ben’s', { mail: received, row: { author: ben } }, null],
   ['has a file that is only here', { mail: received, file: { isUndelivered: true } }, 'Sending…'],
   ['has a file on servers', { mail: received, file: onServers() }, 'Sent'],
+  [
+    'has a file that has expired there',
+    { mail: received, file: { isUndelivered: true, mail: { kind: 'gone' } } },
+    'Sent',
+  ],
+  [
+    'is read, with a file on servers',
+    { presence: { readOwnTo: { [ben]: 'm6' } }, file: onServers() },
+    'Read by 1 of 2',
+  ],
   ['is slower than its file', { file: onServers() }, 'Sending…'],
   [
     'has a file that her phone has fetched',

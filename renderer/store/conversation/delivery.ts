@@ -37,9 +37,9 @@ export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
   const state = file === undefined ? undefined : files.get(file.digest);
   if (state === undefined || !canSendToGroup(status)) return ofRecord;
   const ofFile = deliveryOfFile(status, state, reduced !== undefined);
-  // A message with a file has the less advanced of two delivery states: its record's and its file's.
+  // A message with a file has the less advanced of two delivery states: its record's and its file's. Reading it needs no download.
   if (ofFile.kind === 'delivered') return ofRecord;
-  return ofFile.kind === 'sent' && ofRecord.kind === 'sending' ? ofRecord : ofFile;
+  return ofFile.kind === 'sent' && ofRecord.kind !== 'delivered' ? ofRecord : ofFile;
 }
 
 function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): Delivery | null {
@@ -109,7 +109,7 @@ function deliveryByMail(
 function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
   const { isUndelivered, mail } = file;
   if (fileHoldersOf(status, file).some((key) => !isSelf(status, key))) return DELIVERED;
-  if (isOnServer(mail)) return SENT;
+  if (isOnServer(mail) || mail?.kind === 'gone') return SENT;
   if (!isUndelivered) return DELIVERED;
   if (mail?.kind === 'uploading')
     return { kind: 'sending', percent: Math.floor(100 * mail.fraction) };

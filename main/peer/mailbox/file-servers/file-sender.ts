@@ -72,7 +72,8 @@ export class FileSender {
   /** Null unless this is a recent file of the user. */
   mailOf(file: SentFile): FileMail | null {
     const { topology, self, uploader } = this.#deps;
-    if (file.author !== self || !isRecent(file)) return null;
+    if (file.author !== self) return null;
+    if (!isRecent(file)) return this.#isPointerPublished(file) ? { kind: 'gone' } : null;
     const keys = topology.others.map(({ member }) => member.key);
     const receivedBy = keys.filter((key) => this.#has(key, file));
     const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#supportsBlobs(key));
