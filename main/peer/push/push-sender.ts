@@ -122,7 +122,8 @@ export class PushSender implements Ringing {
       kind: 'admission',
       id: null,
       author: letter.sender.key,
-      isValid: () => true,
+      // Who has accepted a direct chat is in it already, as far as they can tell.
+      isValid: () => this.#deps.group.roster.direct === null,
     };
     return {
       claim,
