@@ -72,16 +72,22 @@ export interface PreviewPin {
   readonly apply: () => void;
 }
 
-/** While the founder is alone, preselects their message as a pin for the invite preview. Null if there is nothing to pin. */
+/** While the founder is alone, preselects their last message as a pin for an invite preview without a description. Null if there is nothing to pin. */
 export function usePreviewPin(link: string): PreviewPin | null {
   const { pinMessage } = useActions();
-  const offersDescription = useOffersDescription(link);
   const message = useChat((state) => founderMessageIn(state)?.id);
+  const isOffered =
+    useChat(
+      ({ status }) =>
+        mayEditInfo(status) &&
+        status?.description === undefined &&
+        status?.pins?.some((pin) => pin.message === message) !== true,
+    ) && isMailLink(link);
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
   const [choice, setChoice] = useState<boolean | null>(null);
   const [isApplied, setApplied] = useState(false);
   const line = sanitizeLine(concealSpoilers(text));
-  if (message === undefined || line === '' || !(offersDescription || isApplied)) return null;
+  if (message === undefined || line === '' || !(isOffered || isApplied)) return null;
   const isOn = choice ?? !declined.has(message);
   return {
     quote: truncateWithEllipsis(line, QUOTE_LENGTH_MAX),
