@@ -116,7 +116,11 @@ function fakePeer(shown: JsonInterface): Peer {
     history: {
       find: () => Promise.resolve({ author }),
       entries: (from: number, limit: number) =>
-        Promise.resolve(entries.slice(from - 1, from - 1 + limit)),
+        Promise.resolve(
+          entries
+            .slice(from - 1, from - 1 + limit)
+            .map((one) => ({ ...one, hash: new Uint8Array(32) })),
+        ),
     },
     status: () => ({ ...joiningStatus({ id: 1, key: author }), commit: entries.length }),
   };
