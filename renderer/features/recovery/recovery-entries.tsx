@@ -4,6 +4,7 @@ import { lazy } from 'react';
 import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { useMediaQuery } from '../../hooks/use-media-query.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -47,11 +48,12 @@ function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
   );
 }
 
-/** Offers a recovery file while the user has only this device. */
+/** Offers a recovery file while the user has only this device, and the window has room beside the messages. */
 export function RecoveryOffer() {
   const { dismissRecoveryNotice, openDialog } = useActions();
   const isTouch = useIsTouch();
-  if (!useChat((state) => isOffered(state, isTouch))) return null;
+  const hasRoom = useMediaQuery('(min-height: 480px)');
+  if (!useChat((state) => isOffered(state, isTouch)) || !hasRoom) return null;
   return (
     <Banner kind="recovery">
       <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>

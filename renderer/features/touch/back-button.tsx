@@ -2,13 +2,20 @@
 import { ArrowLeft } from 'lucide-react';
 import { IconButton } from '../../ui/icon-button.tsx';
 
-export function BackButton(props: { readonly label: string; readonly onClick: () => void }) {
+export function BackButton(props: {
+  readonly label: string;
+  /** The number of unread messages on the screen that it leads to. */
+  readonly unread?: number;
+  readonly onClick: () => void;
+}) {
+  const { unread = 0 } = props;
   return (
     <IconButton
       className="back-button"
       Icon={ArrowLeft}
       label={props.label}
       title={undefined}
+      data-unread={unread > 0 ? Math.min(unread, 99) : undefined}
       onClick={props.onClick}
     />
   );

@@ -330,6 +330,18 @@ test.each([true, false])(
   },
 );
 
+test('the way back to the list counts what is unread in the other chats, unless they are muted', async () => {
+  const others = [
+    groupCard({ ref: 'b', unread: 2 }),
+    groupCard({ ref: 'c', unread: 5, notificationLevel: 'off' }),
+  ];
+  onTouchScreen(BROWSER_CAPABILITIES, {
+    app: appView({ groups: [groupCard({ unread: 1 }), ...others] }),
+    snapshot: snapshot(),
+  });
+  expect((await button(t.groups.title)).dataset.unread).toBe('2');
+});
+
 test.each([
   [{}, 'Lockstep'],
   [{ isFetching: true }, t.mailbox.fetching],
