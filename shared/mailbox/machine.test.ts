@@ -412,3 +412,11 @@ test('a device asks for a refill in every letter until it is answered, so that n
   hear({ sentAt: now.wall + 10 });
   expect(asks()).toBe(false);
 });
+
+test('two devices that both ask for a refill do not acknowledge each other’s repairs', () => {
+  const { hear, now, post, state } = adaWith({ devices: [ada, ben, cleo] });
+  now.wall += 20 * DAY_MS;
+  post();
+  hear({ sentAt: now.wall + 10, messages: [text(1)], receipt: { wantsRefill: true } });
+  expect(state.receipt).toBe('none');
+});

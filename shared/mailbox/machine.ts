@@ -230,7 +230,8 @@ export class MailMachine {
     this.deliveries.received(sender.key, commit, own ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
-      this.requireReceipt('due');
+      // Between two devices that keep asking, each receipt would bring the same repair again. The host acknowledges new records.
+      if (!wantsRefill || !this.#awaitsExpiredMail(now.wall)) this.requireReceipt('due');
       this.pacing.trackText(now.monotonic);
       this.#reading.mailedTo = this.#group.commit;
       this.#unnumbered = letter.messages.at(-1)?.id ?? this.#unnumbered;

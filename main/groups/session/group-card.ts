@@ -75,7 +75,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     ...(stored?.pinnedAt !== undefined && { isPinned: true }),
     ...(stored?.isArchived === true && { isArchived: true }),
     ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
-    ...(status?.mailbox?.isFetching === true && { isFetching: true }),
+    ...(phase.kind === 'open' && status?.mailbox?.isFetching === true && { isFetching: true }),
     reach: stored?.inviteReach ?? null,
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {

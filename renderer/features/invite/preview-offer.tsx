@@ -1,6 +1,7 @@
 /** Offers to fill an empty invite preview: with the founder's message as a pin, or with a description. */
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { PINS_MAX } from '../../../shared/group-info/limits.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
@@ -76,13 +77,7 @@ export interface PreviewPin {
 export function usePreviewPin(link: string): PreviewPin | null {
   const { pinMessage } = useActions();
   const message = useChat((state) => founderMessageIn(state)?.id);
-  const isOffered =
-    useChat(
-      ({ status }) =>
-        mayEditInfo(status) &&
-        status?.description === undefined &&
-        status?.pins?.some((pin) => pin.message === message) !== true,
-    ) && isMailLink(link);
+  const isOffered = useChat(({ status }) => mayPinForGuests(status, message)) && isMailLink(link);
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
   const [choice, setChoice] = useState<boolean | null>(null);
   const [isApplied, setApplied] = useState(false);
@@ -103,6 +98,12 @@ export function usePreviewPin(link: string): PreviewPin | null {
       if (isOn && !isApplied) void pinMessage({ message, isOn });
     },
   };
+}
+
+function mayPinForGuests(status: PeerStatus | null, message: MessageId | undefined): boolean {
+  const pins = status?.pins ?? [];
+  const fits = pins.length < PINS_MAX && pins.every((pin) => pin.message !== message);
+  return fits && mayEditInfo(status) && status?.description === undefined;
 }
 
 function founderMessageIn(state: ChatState): TextRow | null {

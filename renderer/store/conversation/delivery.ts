@@ -109,7 +109,7 @@ function deliveryByMail(
 function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
   const { isUndelivered, mail } = file;
   if (fileHoldersOf(status, file).some((key) => !isSelf(status, key))) return DELIVERED;
-  if (isOnServer(mail) || mail?.kind === 'gone') return SENT;
+  if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
   if (!isUndelivered) return DELIVERED;
   if (mail?.kind === 'uploading')
     return { kind: 'sending', percent: Math.floor(100 * mail.fraction) };

@@ -153,3 +153,10 @@ test('a row keeps its identity when other pages load, so it is not re-rendered',
   expect(rowAt(after, 500).kind).toBe('message');
   expect(rowAt(after, 2)).toBe(rowAt(before, 2));
 });
+
+test('a line of several joins names only the uninvited person as such', () => {
+  const members = status().members.map((one) => (one.id === 3 ? { ...one, uninvited: true } : one));
+  expect(describeRow(status({ members }), joinedRow(2, [1, 3]))).toBe(
+    'Ann joined · Chiara joined, and nobody has invited them',
+  );
+});

@@ -324,9 +324,17 @@ export function describePendingJoin(
 
 /** “Ben joined, invited by Ann”. */
 export function describeJoin(status: PeerStatus | null, people: readonly PersonKey[]): string {
+  const uninvited = people.filter((who) => personEntryOf(status, who)?.uninvited === true);
+  const invited = people.filter((who) => !uninvited.includes(who));
+  return [
+    ...(invited.length > 0 ? [describeInvited(status, invited)] : []),
+    ...(uninvited.length > 0 ? [t.rows.uninvited(namesIn(status, uninvited))] : []),
+  ].join(' · ');
+}
+
+function describeInvited(status: PeerStatus | null, people: readonly PersonKey[]): string {
   const names = namesIn(status, people);
   const members = people.map((who) => personEntryOf(status, who));
-  if (members.some((member) => member?.uninvited === true)) return t.rows.uninvited(names);
   if (status?.direct !== undefined) return t.direct.accepted(names.join(', '));
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
   const isOne = by !== undefined && others.length === 0;
