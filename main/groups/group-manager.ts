@@ -94,7 +94,7 @@ export class GroupManager {
       .map((session) => ({
         name: session.card().name,
         ...unreplicatedMessagesOf(session.context),
-        files: session.unreplicatedFiles,
+        files: session.undeliveredFiles,
       }))
       .filter(({ files, messages }) => files + messages > 0);
   }

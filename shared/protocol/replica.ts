@@ -215,7 +215,7 @@ export class Replica {
     return this.#state.pending.get(id);
   }
 
-  /** A read-only view of the internals, for checkers and protocol scripts. */
+  /** A read-only view of the log and the state, for the host, the checkers and the protocol scripts. */
   inspect(): Inspection {
     const s = this.#state;
     const { epoch, seq } = s.log.last;

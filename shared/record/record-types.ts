@@ -45,7 +45,9 @@ export function hasTrait(type: number | undefined, trait: Trait): boolean {
   return definitions.get(type)?.traits.includes(trait) === true;
 }
 
-/** Types 1 to 63 are user content, which authors can delete. */
+// Types 1 to 63 are user content, which authors can delete.
+
+/** A plain text in UTF-8. */
 export const TEXT = define(1, 'member');
 /** A text that is a reply or has mentions (contents.ts). */
 export const REFERRING_TEXT = define(2, 'member');
@@ -53,10 +55,11 @@ export const REFERRING_TEXT = define(2, 'member');
 export const FILE = define(3, 'member');
 /** A question with options that people can pick (list.ts). */
 export const LIST = define(4, 'member');
-/**
- * Types from here to 63 are *amendments*, most of which change an earlier message. They get no row of their own, even in a version that
- * does not know them. An edit replaces the text of a message of the same author.
- */
+
+// Types 32 to 63 are *amendments*, most of which change an earlier message. They get no row of their own, even in a version that does
+// not know them.
+
+/** Replaces the text of a message of the same author. */
 export const EDIT = define(32, 'member', ['addition']);
 /** An emoji reaction, by any member. */
 export const REACTION = define(33, 'member');
@@ -72,11 +75,11 @@ export const MOVE = define(37, 'member');
 export const NOTE = define(38, 'member');
 /** A screen-sized copy of the picture in a message of the same author (attachment.ts). */
 export const REDUCED_PICTURE = define(39, 'member', ['addition']);
-/**
- * Types from here to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted,
- * because members who join later need them. A deletion holds the id of an earlier record of the same author, which all
- * peers erase.
- */
+
+// Types 64 to 127 are *control records*: every peer interprets them, headless ones too. They cannot be deleted, because members who
+// join later need them.
+
+/** The id of an earlier record of the same author, which all peers erase. */
 export const DELETION = define(64, 'member');
 /** Holds the group's new name. */
 export const GROUP_NAME = define(65, 'member', ['catch-up', 'welcome']);

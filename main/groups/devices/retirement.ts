@@ -94,7 +94,7 @@ export class Retirement {
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
       );
       const isAllReplicated =
-        unreplicatedMessagesOf(session.context).messages + session.unreplicatedFiles === 0;
+        unreplicatedMessagesOf(session.context).messages + session.undeliveredFiles === 0;
       if (hasSuccessor && isAllReplicated && session.hasConnectedPeer)
         await this.#deps.manager.leavePermanently(session);
     }

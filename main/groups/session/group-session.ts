@@ -127,7 +127,7 @@ export class GroupSession {
   }
 
   /** How many of the user's new files no other member has downloaded yet. */
-  get unreplicatedFiles(): number {
+  get undeliveredFiles(): number {
     const peer = this.openGroup?.peer;
     return peer !== undefined && hasRecipients(peer.status())
       ? peer.latestInstance.files.undelivered

@@ -89,7 +89,7 @@ export class SessionContext {
 
   /**
    * Adds to a peer's status what its log may lack: the group's name from the invite, until the log's first entries have arrived, and the
-   * departure of a direct chat's partner, of which a note has told.
+   * departure of a direct chat's partner, which a note has reported.
    */
   completeStatus(status: PeerStatus): PeerStatus {
     const groupName = status.groupName || (this.attempt?.params.route.link?.name ?? '');

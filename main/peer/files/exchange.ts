@@ -19,7 +19,7 @@ import { Download } from './download.ts';
 import { DownloadFlowControl } from './flow-control.ts';
 import { Uploader } from './upload.ts';
 import type { KnownFile } from './known-file.ts';
-import { FindResponder } from './offers.ts';
+import { FindResponder } from './find-responder.ts';
 import type { BlobStore } from './blob-store.ts';
 
 /** Limit on FINDs per round, since the files of a whole history may be missing. */

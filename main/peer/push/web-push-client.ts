@@ -33,7 +33,7 @@ export interface PushRequest {
  */
 export type PushOutcome = 'sent' | 'gone' | 'forbidden' | 'failed';
 
-/** Makes a push whose token is valid at the time `now`. Null if there is none. */
+/** Makes a push whose token is valid at the time `now`. Null if no token is valid then. */
 type PushMaker = (now: number) => SealedPush | null;
 
 /** Sealing one push takes milliseconds, so a batch yields to the heartbeats this often. */

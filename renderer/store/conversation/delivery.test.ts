@@ -82,7 +82,11 @@ test.each([
     { presence: { readOwnTo: { [ben]: 'm6' } }, file: onServers() },
     'Read by 1 of 2',
   ],
-  ['has a file that was fetched before it expired', { mail: received, file: { mail: { kind: 'gone' } } }, 'Delivered'],
+  [
+    'has a file that was fetched before it expired',
+    { mail: received, file: { mail: { kind: 'gone' } } },
+    'Delivered',
+  ],
   ['is slower than its file', { file: onServers() }, 'Sending…'],
   [
     'has a file that her phone has fetched',

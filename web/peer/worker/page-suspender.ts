@@ -13,7 +13,7 @@ export const UNFINISHED_MS_MAX = 10 * 60_000;
 /** Why a group has to run in a hidden page. `unfinished` counts for a limited time, `needed` while it lasts. */
 export type BackgroundDemand = 'none' | 'unfinished' | 'needed';
 
-type GroupFacts = Pick<GroupSession, 'hasConnectedPeer' | 'phase' | 'status' | 'unreplicatedFiles'>;
+type GroupFacts = Pick<GroupSession, 'hasConnectedPeer' | 'phase' | 'status' | 'undeliveredFiles'>;
 
 export function demandOf(group: GroupFacts): BackgroundDemand {
   const { hasConnectedPeer, phase, status } = group;
@@ -23,8 +23,7 @@ export function demandOf(group: GroupFacts): BackgroundDemand {
   // A browser votes only if it founded the group, and then orders the others' messages. If no peer is connected, the user may have
   // just sent an invite from another app.
   if (status.voters.includes(status.id)) return hasConnectedPeer ? 'needed' : 'unfinished';
-  const isExchanging =
-    status.pending > 0 || status.progress !== null || group.unreplicatedFiles > 0;
+  const isExchanging = status.pending > 0 || status.progress !== null || group.undeliveredFiles > 0;
   const isPosting = (status.mailbox?.unposted ?? 0) > 0 || status.mailbox?.isTransferring === true;
   return isPosting || (hasConnectedPeer && isExchanging) ? 'unfinished' : 'none';
 }
