@@ -88,6 +88,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-seq={seq ?? undefined}
       data-state={state}
       data-message={id}
+      data-author={author}
       data-own={author === self}
       data-direct={isDirect || undefined}
       data-first={first}
