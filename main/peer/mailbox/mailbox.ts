@@ -198,7 +198,7 @@ export class Mailbox {
     this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
   }
 
-  /** Called after each turn of the replica. What is due depends on the whole status, also on the parts that the replica does not know. */
+  /** Called after each turn of the replica. It needs `hasStatusChanged`, because `Ready.status` covers only the replica. */
   afterTurn({ committed, events, status }: Ready, hasStatusChanged: boolean): void {
     if (this.#deps.directories.mail.isEmpty && this.#switch.mailStore === null) return;
     // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
