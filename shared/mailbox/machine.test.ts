@@ -367,8 +367,23 @@ test.each([
     '15 days, and a text from another device that still asks',
     [15],
     ({ hear, now }) =>
-      hear({ sentAt: now.wall + 1, messages: [text(1)], receipt: { wantsRefill: true } }),
+      hear({
+        sentAt: now.wall + 1,
+        messages: [{ ...text(1), sentAt: now.wall }],
+        receipt: { wantsRefill: true },
+      }),
     true,
+  ],
+  [
+    '15 days, and an expired text from a device that asks too',
+    [15],
+    ({ hear, now }) =>
+      hear({
+        sentAt: now.wall + 1,
+        messages: [{ ...text(1), sentAt: START }],
+        receipt: { wantsRefill: true },
+      }),
+    false,
   ],
   ['15 days, and a silent week', [15, 8], () => undefined, false],
 ])('the warning of expired mail after an absence of %s', (_, absences, happens, isShown) => {
@@ -417,6 +432,10 @@ test('two devices that both ask for a refill do not acknowledge each other’s r
   const { hear, now, post, state } = adaWith({ devices: [ada, ben, cleo] });
   now.wall += 20 * DAY_MS;
   post();
-  hear({ sentAt: now.wall + 10, messages: [text(1)], receipt: { wantsRefill: true } });
+  hear({
+    sentAt: now.wall + 10,
+    messages: [{ ...text(1), sentAt: now.wall }],
+    receipt: { wantsRefill: true },
+  });
   expect(state.receipt).toBe('none');
 });

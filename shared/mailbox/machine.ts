@@ -221,8 +221,9 @@ export class MailMachine {
     Object.assign(correspondent, update);
     correspondent.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
-    // A device that asks for a refill itself may lack the same messages.
-    if (!wantsRefill && sentAt > state.returnedAt) state.returnedAt = 0;
+    // A device that asks for a refill itself may lack the same messages, unless it sends some that had expired.
+    const hasExpired = recordsIn(letter).some((one) => one.sentAt < now.wall - RETENTION_MS);
+    if ((!wantsRefill || hasExpired) && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) correspondent.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     correspondent.missedUpTo = Math.max(correspondent.missedUpTo, missedUpTo);

@@ -72,9 +72,11 @@ describe('staying in step', () => {
     expect(desktop.people('Choir')).toEqual(['Ada L.', 'Ben']);
     await until(() => expect(desktop.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]));
     expect(books.status().members).toHaveLength(3);
-    expect(
-      desktop.group('Books').context.peerHandle?.latestInstance.devices.invites(),
-    ).toHaveLength(1);
+    await until(() =>
+      expect(
+        desktop.group('Books').context.peerHandle?.latestInstance.devices.invites(),
+      ).toHaveLength(1),
+    );
 
     // Notes move the read marks, but must not cause further notes.
     desktop.read('Choir');
