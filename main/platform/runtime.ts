@@ -10,5 +10,6 @@ export const runtime: Runtime = {
   allocUnsafe: (length) => Buffer.allocUnsafe(length),
   crc32,
   toHex: (bytes) => asBuffer(bytes).toString('hex'),
+  utf8Length: (text) => Buffer.byteLength(text),
   toUtf8: (text) => Buffer.from(text),
 };

@@ -51,8 +51,9 @@ export function describeRuntimeContract(runtime: Runtime): void {
     expect(runtime.toHex(Uint8Array.of(1, 0, 0x0a, 0xff, 1).subarray(1, 4))).toBe('000aff');
   });
 
-  test('toUtf8 encodes a lone surrogate as a replacement character', () => {
+  test('a lone surrogate is encoded and counted as a replacement character', () => {
     const texts = ['', 'a', 'ë', '€', '😀', '\ud83d'];
+    expect(texts.map((text) => runtime.utf8Length(text))).toEqual([0, 1, 2, 3, 4, 3]);
     expect(texts.map((text) => runtime.toUtf8(text).length)).toEqual([0, 1, 2, 3, 4, 3]);
   });
 }

@@ -18,6 +18,8 @@ export interface Runtime {
   readonly crc32: (bytes: Uint8Array, previous?: number) => number;
   /** Lower-case hex. */
   readonly toHex: (bytes: Uint8Array) => string;
+  /** The length of `text` in UTF-8, bytes. */
+  readonly utf8Length: (text: string) => number;
   /** `text` in UTF-8, in memory like that of `allocUnsafe`. */
   readonly toUtf8: (text: string) => Uint8Array;
 }

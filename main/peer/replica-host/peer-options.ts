@@ -236,7 +236,7 @@ export function nameError(name: string): Rejection | null {
   if (decodeUtf8(encodeUtf8(name)) !== name) {
     return { message: 'the name is not well-formed text', reason: 'name-invalid' };
   }
-  if (runtime.toUtf8(name).length <= NAME_BYTES_MAX) return null;
+  if (runtime.utf8Length(name) <= NAME_BYTES_MAX) return null;
   return { message: `the name is longer than ${NAME_BYTES_MAX} bytes`, reason: 'name-too-long' };
 }
 

@@ -21,5 +21,6 @@ export const runtime: Runtime = {
   allocUnsafe: (length) => new Uint8Array(length),
   crc32,
   toHex: bytesToHex,
+  utf8Length: (text) => encoder.encode(text).length,
   toUtf8: (text) => encoder.encode(text),
 };

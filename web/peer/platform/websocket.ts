@@ -43,7 +43,7 @@ export const webSockets: WebSockets = {
       listener.ended(cause);
     };
     const receive = ({ data }: MessageEvent<unknown>): void => {
-      if (typeof data === 'string' && runtime.toUtf8(data).length <= messageBytesMax) {
+      if (typeof data === 'string' && runtime.utf8Length(data) <= messageBytesMax) {
         listener.message(data);
       } else end('lost');
     };

@@ -244,7 +244,7 @@ export class MessageCommands {
 
   /** Checks the length, and resolves the mentions. */
   #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 're'>, PeerError> {
-    const { length } = runtime.toUtf8(text);
+    const length = runtime.utf8Length(text);
     if (length > TEXT_BYTES_MAX) {
       const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
       return err({ code: 'TOO_LONG', message, fatal: false });
