@@ -12,7 +12,7 @@ import { serialize } from 'node:v8';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { recordTrace } from '../main/app/inspector/trace-recording.ts';
 import type { Peer } from '../main/peer/assembly/peer.ts';
-import type { PeerTraceListener } from '../main/peer/replica-host/runtime/tracer.ts';
+import type { PeerTraceListener } from '../main/peer/runtime/tracer.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { drain, percentilesOf, textOf } from './measure.ts';
 import { startPeer } from './local-peer.ts';

@@ -73,7 +73,7 @@ import { fileServerSourceOf, relaySourceOf, serversOf } from './app/relay-source
 import { answerWebRtc } from './platform/webrtc/webrtc-host.ts';
 import { startWebRtcUtility } from './app/webrtc-utility-process.ts';
 import { RelayProvider } from './groups/mailbox/relay-provider.ts';
-import type { PeerOptions } from './peer/replica-host/peer-options.ts';
+import type { PeerOptions } from './peer/peer-options.ts';
 import { serveControlSocket } from './platform/control-socket.ts';
 import { LINK_PREVIEW_NETWORK } from './link-preview/network.ts';
 import { DiskQuota, GIGABYTE } from './peer/files/disk-quota.ts';

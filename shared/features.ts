@@ -25,7 +25,7 @@ export const FEATURE = {
   topics: 6,
   /** Can use the mailbox. Older apps get no mail. */
   mailbox: 7,
-  /** Sends the newest messages to a peer that is far behind (main/peer/replica-host/recent/). */
+  /** Sends the newest messages to a peer that is far behind (main/peer/services/recent-source.ts). */
   recent: 8,
   /** Supports persons with several devices. Older apps would compute a different roster. */
   devices: 9,

@@ -464,6 +464,21 @@ export function meansInvalidInvite(code: string): boolean {
   return INVALID_INVITE_CODES.includes(code);
 }
 
+/** Failures at a peer's start that no option can fix: they come from the data, the disk or another process. */
+const GROUP_ENDING_CODES: ReadonlySet<FatalCode | WarningCode> = new Set([
+  'DATA_IN_USE',
+  'ID_IN_USE',
+  'ID_MISMATCH',
+  'CORRUPT',
+  'DISK',
+  'INCOMPLETE',
+]);
+
+/** Whether this startup failure ends the group on this device, instead of returning to the form. */
+export function endsGroup({ code }: Pick<PeerError, 'code'>): boolean {
+  return GROUP_ENDING_CODES.has(code);
+}
+
 /** True for a fatal error that reopening cannot fix: the user must rejoin under a new identity. */
 export function requiresRejoin({ code }: Pick<PeerError, 'code'>): boolean {
   return code === 'CORRUPT' || meansInvalidInvite(code);

@@ -13,6 +13,13 @@ export function personKeyOf({ key, person }: Pick<MemberDevice, 'key' | 'person'
   return person ?? key;
 }
 
+/** This peer's own entry in the member list; null before its admission. */
+export function ownMemberOf(
+  status: Pick<PeerStatus, 'key' | 'members'> | null,
+): MemberDevice | null {
+  return status?.members.find(({ key }) => key === status.key) ?? null;
+}
+
 interface Index {
   readonly owners: ReadonlyMap<PeerKey, PersonKey>;
   readonly devices: ReadonlyMap<PersonKey, readonly MemberDevice[]>;

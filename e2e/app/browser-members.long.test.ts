@@ -1,6 +1,6 @@
 /** Members in browsers, on the real page: one invites another, and an admin shuts both out. */
 import { expect, test } from 'vitest';
-import { finalAt } from '../../main/peer/replica-host/testing/peers.ts';
+import { finalAt } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { groupOnSite } from './browser-peer.ts';
 import { launcher } from './launcher-per-file.ts';

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
 import type { Peer } from '../../main/peer/assembly/peer.ts';
-import { finalAt, linkOf, SILENT, startPeer } from '../../main/peer/replica-host/testing/peers.ts';
+import { finalAt, linkOf, SILENT, startPeer } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';

@@ -2,7 +2,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { linkOf, startPeer } from '../../main/peer/replica-host/testing/peers.ts';
+import { linkOf, startPeer } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { personsOf } from '../../shared/persons.ts';
 import { axeViolations } from './axe.ts';

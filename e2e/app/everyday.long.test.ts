@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Locator } from '@playwright/test';
 import { expect, onTestFinished, test } from 'vitest';
-import { finalAt, linkOf, SILENT, startPeer } from '../../main/peer/replica-host/testing/peers.ts';
+import { finalAt, linkOf, SILENT, startPeer } from '../../main/peer/testing/peers.ts';
 import { PageHost } from '../../main/platform/pages/page-host.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';

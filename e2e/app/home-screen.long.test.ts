@@ -1,7 +1,7 @@
 /** Safari's tab and the Home Screen app of an iPhone, as two Chromium profiles that claim to be them. */
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { linkOf, SILENT } from '../../main/peer/replica-host/testing/peers.ts';
+import { linkOf, SILENT } from '../../main/peer/testing/peers.ts';
 import { answerWebRtc, forkHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { serveFolder } from '../../scripts/lib/serve-folder.mjs';

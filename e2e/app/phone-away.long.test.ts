@@ -1,6 +1,6 @@
 /** A phone whose inviter is away, and a phone that is put away. */
 import { expect, test } from 'vitest';
-import { linkOf, startVoter } from '../../main/peer/replica-host/testing/peers.ts';
+import { linkOf, startVoter } from '../../main/peer/testing/peers.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { finalAt } from '../../main/peer/replica-host/testing/peers.ts';
+import { finalAt } from '../../main/peer/testing/peers.ts';
 import { startBrowserPeer } from '../../main/platform/pages/testing/browser-peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
-import { finalAt, linkOf } from '../../main/peer/replica-host/testing/peers.ts';
+import { finalAt, linkOf } from '../../main/peer/testing/peers.ts';
 import { startTestFileServer } from '../../main/platform/test-relay/test-file-server.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';

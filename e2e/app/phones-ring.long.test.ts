@@ -1,6 +1,6 @@
 /** Phones ring each other through the forwarder. The mock push service decrypts with code of its own. */
 import { expect, onTestFinished, test } from 'vitest';
-import { linkOf } from '../../main/peer/replica-host/testing/peers.ts';
+import { linkOf } from '../../main/peer/testing/peers.ts';
 import { ringsAt, subscriptionAt } from '../../main/peer/push/testing/phones.ts';
 import { MockPushService } from '../../main/platform/web-push/testing/mock-push-service.ts';
 import { t } from '../../shared/i18n/texts.ts';

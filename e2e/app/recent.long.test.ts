@@ -2,14 +2,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { identityFromPrivateKey } from '../../main/peer/keys/identity.ts';
-import { DetachedFile } from '../../main/peer/replica-host/recent/detached-file.ts';
-import {
-  finalAt,
-  linkOf,
-  SILENT,
-  startPeer,
-  valueOf,
-} from '../../main/peer/replica-host/testing/peers.ts';
+import { DetachedFile } from '../../main/peer/group/detached-file.ts';
+import { finalAt, linkOf, SILENT, startPeer, valueOf } from '../../main/peer/testing/peers.ts';
 import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts';
 import { t } from '../../shared/i18n/texts.ts';

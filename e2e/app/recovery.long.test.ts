@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { startVoter } from '../../main/peer/replica-host/testing/peers.ts';
+import { startVoter } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { isCurrentMember } from '../../shared/model.ts';
 import { axeViolations } from './axe.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';
-import { copyOfFolder } from '../../main/peer/replica-host/testing/peers.ts';
+import { copyOfFolder } from '../../main/peer/testing/peers.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { releasesSince } from '../processes/releases.ts';

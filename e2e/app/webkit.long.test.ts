@@ -9,7 +9,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Peer } from '../../main/peer/assembly/peer.ts';
-import { until } from '../../main/peer/replica-host/testing/peers.ts';
+import { until } from '../../main/peer/testing/peers.ts';
 import { must } from '../../shared/assert.ts';
 import { sizeOfWebp } from '../../shared/files/webp.ts';
 import { t } from '../../shared/i18n/texts.ts';

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { sendFileAt } from '../../main/cli/files.ts';
-import { SILENT } from '../../main/peer/replica-host/testing/peers.ts';
+import { SILENT } from '../../main/peer/testing/peers.ts';
 import { answerWebRtc, type StartHostProcess } from '../../main/platform/webrtc/webrtc-host.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../main/peer/replica-host/testing/peers.ts';
+import { temporaryFolder } from '../../main/peer/testing/peers.ts';
 import { exchangeMessages, restartPeers } from './churn-scenario.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { released, RELEASES, releasesBefore } from './releases.ts';

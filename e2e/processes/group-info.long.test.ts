@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../main/peer/replica-host/testing/peers.ts';
+import { temporaryFolder } from '../../main/peer/testing/peers.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
 import type { PeerStatus } from '../../shared/model.ts';
 import { groupOf, leaves, reads, twoRelays } from './fixtures/mailbox.ts';

@@ -1,12 +1,6 @@
 /** Released peers stay in a group with learners: as the admitter, and as a founding learner's successor. */
 import { expect, test } from 'vitest';
-import {
-  finalAt,
-  joinPeer,
-  linkOf,
-  startPeer,
-  until,
-} from '../../main/peer/replica-host/testing/peers.ts';
+import { finalAt, joinPeer, linkOf, startPeer, until } from '../../main/peer/testing/peers.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { released, RELEASES } from './releases.ts';
 

@@ -11,7 +11,7 @@ import {
   writeTo,
 } from '../../main/groups/direct/testing/chats.ts';
 import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
-import { temporaryFolder, until, valueOf } from '../../main/peer/replica-host/testing/peers.ts';
+import { temporaryFolder, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { pack } from '../../main/platform/testing/tarballs.ts';
 import { archiveLines } from '../../shared/archive/archive.ts';
 import { importOf } from '../../shared/archive/testing/exports.ts';

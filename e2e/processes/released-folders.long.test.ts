@@ -8,13 +8,7 @@ import { openInviteStore } from '../../main/peer/keys/invite-store.ts';
 import { createRelayPool } from '../../main/peer/mailbox/nostr/pool.ts';
 import { finalTexts, pendingTexts, quit } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { atStoredPorts } from '../../main/peer/network/testing/stored-ports.ts';
-import {
-  copyOfFolder,
-  SILENT,
-  startPeer,
-  until,
-  valueOf,
-} from '../../main/peer/replica-host/testing/peers.ts';
+import { copyOfFolder, SILENT, startPeer, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { startTestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { unpacked } from '../../main/platform/testing/tarballs.ts';
 import { webSockets } from '../../main/platform/websocket.ts';

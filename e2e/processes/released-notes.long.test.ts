@@ -1,11 +1,6 @@
 /** A released app as the only carrier of a sealed note. */
 import { expect, test } from 'vitest';
-import {
-  startPeer,
-  startVoter,
-  until,
-  valueOf,
-} from '../../main/peer/replica-host/testing/peers.ts';
+import { startPeer, startVoter, until, valueOf } from '../../main/peer/testing/peers.ts';
 import { group } from './fixtures/released.ts';
 import { released } from './releases.ts';
 

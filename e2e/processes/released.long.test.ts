@@ -6,12 +6,7 @@ import { expect, test } from 'vitest';
 import { sendPhoto } from '../../main/peer/mailbox/scenarios/testing/photos.ts';
 import { World } from '../../main/peer/mailbox/scenarios/testing/world.ts';
 import { openPeer, type Peer } from '../../main/peer/assembly/peer.ts';
-import {
-  finalAt,
-  linkOf,
-  until,
-  temporaryFolder,
-} from '../../main/peer/replica-host/testing/peers.ts';
+import { finalAt, linkOf, until, temporaryFolder } from '../../main/peer/testing/peers.ts';
 import { createLogger } from '../../main/platform/logger.ts';
 import { OWN_FEATURES } from '../../shared/features.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';

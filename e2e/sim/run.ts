@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { isTrustedToRefuse } from '../../main/peer/replica-host/runtime/refusal-handler.ts';
+import { isTrustedToRefuse } from '../../main/peer/services/refusal-handler.ts';
 import { foundGroup } from '../../shared/protocol/membership/membership.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
 import type { TraceEvent } from '../../shared/trace/events.ts';

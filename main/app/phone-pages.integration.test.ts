@@ -5,7 +5,7 @@ import type { PeerStatus } from '../../shared/model.ts';
 import { err, ok } from '../../shared/result.ts';
 import { DamageReports } from '../groups/settings/damage-reports.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
-import { SILENT, temporaryFolder } from '../peer/replica-host/testing/peers.ts';
+import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
 import { PhonePages } from './phone-pages.ts';
 
 const BROWSER = { learner: true, departed: false, removed: false };

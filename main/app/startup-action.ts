@@ -14,8 +14,8 @@ import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowSession } from '../groups/window/window-session.ts';
 import { accountName } from '../platform/account-name.ts';
-import { joinRouteOf } from '../groups/opening/join-route.ts';
-import type { Prefill } from '../groups/opening/onboarding-defaults.ts';
+import { joinRouteOf } from '../groups/attempt/join-route.ts';
+import type { Prefill } from '../groups/attempt/onboarding-defaults.ts';
 
 /** Form values from the command line. */
 export function prefillFrom(line: AppCommandLine): Prefill {

@@ -17,11 +17,11 @@ import {
 } from './files/attachment-requests.ts';
 import { saveFile, writeTo } from './files/save-dialog.ts';
 import { createDraftFiles } from '../groups/drafts/draft-files.ts';
-import { groupTitleOf } from '../groups/session/group-card.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { WindowSession } from '../groups/window/window-session.ts';
 import type { PhonePages } from './phone-pages.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
+import { groupTitleOf } from '../groups/group-title.ts';
 
 export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly windowSession: Pick<WindowSession, 'startScreen'>;

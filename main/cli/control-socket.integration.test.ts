@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
-import { joiningStatus } from '../peer/replica-host/runtime/status.ts';
+import { joiningStatus } from '../peer/idle-status.ts';
 import { runStatusCommand } from './commands/status-and-invite.ts';
 import { serveControlSocket } from '../platform/control-socket.ts';
 

@@ -10,8 +10,8 @@ import { PICTURE_BYTES_MAX } from '../../shared/group-info/limits.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts';
 import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';
-import type { MessageContext } from '../peer/replica-host/commands/message-commands.ts';
-import { badCommand } from '../peer/replica-host/commands/command-errors.ts';
+import type { MessageContext } from '../peer/commands/message-commands.ts';
+import { badCommand } from '../peer/command-errors.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { quarantine } from '../platform/fs/quarantine.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { deserialize } from 'node:v8';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../shared/assert.ts';
-import { GroupState } from '../peer/replica-host/membership/group-state.ts';
+import { GroupState } from '../peer/group/group-state.ts';
 import {
   finalAt,
   joinPeer,
@@ -12,7 +12,7 @@ import {
   startPeer,
   temporaryFolder,
   valueOf,
-} from '../peer/replica-host/testing/peers.ts';
+} from '../peer/testing/peers.ts';
 import { exportAs } from './commands/export.ts';
 import { serveControlSocket } from '../platform/control-socket.ts';
 import { logBatchOf, pendingIn } from './log-batch.ts';

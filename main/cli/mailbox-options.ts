@@ -2,7 +2,7 @@
 import { lazy } from '../../shared/lazy.ts';
 import type { Logger } from '../util/logger.ts';
 import type { Relays } from '../peer/network/nostr-relays.ts';
-import type { MailboxOptions } from '../peer/replica-host/peer-options.ts';
+import type { MailboxOptions } from '../peer/peer-options.ts';
 
 /**
  * The URLs in `allowed` are exempt from the SSRF guard. The relay code is imported lazily, so that a peer without a mailbox starts

@@ -8,7 +8,7 @@ import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseAddress } from '../util/addresses.ts';
 import { parseServerUrls, SERVER_OPTIONS, type ServerOption } from './server-urls.ts';
-import { nameError } from '../peer/replica-host/peer-options.ts';
+import { nameError } from '../peer/peer-options.ts';
 import { type PagesOption, parsePages } from './pages.ts';
 import { userFolder } from '../platform/fs/user-folder.ts';
 import { isLogLevel, LOG_LEVELS, type LogLevel } from '../platform/logger.ts';

@@ -7,13 +7,14 @@ import type { MessageId, PeerError, Seq } from '../../shared/model.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { Logger } from '../util/logger.ts';
-import { forkDecisionOf, type ForkRequest } from '../peer/replica-host/membership/fork.ts';
+import { forkDecisionOf } from '../peer/data-folder/fork.ts';
 import { type StopMode, openPeer, type Peer, type PeerOptions } from '../peer/assembly/peer.ts';
 import { adjustHeapForDownload } from './heap-limits.ts';
 import type { LineInput } from './input.ts';
 import type { CommandLine } from './options.ts';
 import type { BufferedStdout } from './output.ts';
 import type { HeadlessInterface } from './user-interface.ts';
+import type { ForkRequest } from '../peer/peer-options.ts';
 
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
 const OWN_FINAL_MS = 10_000;

@@ -6,8 +6,8 @@ import type { PeerError } from '../../shared/model.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { ReportedTraceEvent } from '../../shared/trace/events.ts';
-import type { ForkRequest } from '../peer/replica-host/membership/fork.ts';
 import type { StopMode, Peer } from '../peer/assembly/peer.ts';
+import type { ForkRequest } from '../peer/peer-options.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
 export type ShownEvent = Exclude<PeerEvent, { kind: 'closed' | 'file-holders' | 'final' }>;

@@ -3,13 +3,12 @@ import { assertNever } from '../../shared/assert.ts';
 import type { InfoChange } from '../../shared/group-info/records.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { HASH_BYTES } from '../../shared/protocol/wire/entry-codec.ts';
+import { HASH_BYTES, votersIn } from '../../shared/protocol/wire/entry-codec.ts';
 import type { Attachment } from '../../shared/record/attachment.ts';
 import type { List } from '../../shared/record/list.ts';
 import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/payload.ts';
 import { textIn } from '../../shared/record/record.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
-import { votersIn } from '../peer/replica-host/runtime/status.ts';
 import { safeJson } from './json-writer.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });

@@ -26,10 +26,10 @@ import { hexOf } from '../util/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
 import { forkPointsOf, type GroupIdentity, isChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
-import { votersIn } from '../peer/replica-host/runtime/status.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { type ExportSource, readExportEntries, withPending } from '../peer/view/export-source.ts';
 import { ViewDatabase } from '../peer/view/view-database.ts';
+import { votersIn } from '../../shared/protocol/wire/entry-codec.ts';
 
 /** The log of a group. */
 export interface ExportableLog {

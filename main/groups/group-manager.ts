@@ -11,9 +11,9 @@ import type { StopMode } from '../peer/assembly/peer.ts';
 import { withTimeout } from '../util/with-timeout.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
-import { joinRouteOf } from './opening/join-route.ts';
-import { type OpenParams, reopenParams, resumeJoinParams } from './opening/opening.ts';
-import { compareInList } from './overview/overview-state.ts';
+import { joinRouteOf } from './attempt/join-route.ts';
+import { type OpenParams, reopenParams, resumeJoinParams } from './attempt/open-params.ts';
+import { compareInList } from './session/overview-state.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 import { type UnreplicatedCounts, unreplicatedMessagesOf } from './session/unreplicated.ts';
 

@@ -1,6 +1,6 @@
 /** What an app remembers of who has the user's messages. */
 import { expect, test } from 'vitest';
-import { until } from '../peer/replica-host/testing/peers.ts';
+import { until } from '../peer/testing/peers.ts';
 import { TestApp } from './devices/testing/apps.ts';
 import { meet } from './direct/testing/chats.ts';
 

@@ -1,7 +1,7 @@
 /** What an app learns by mail about when a member was last seen. */
 import { expect, onTestFinished, test } from 'vitest';
 import { startTestRelay } from '../platform/test-relay/test-relay.ts';
-import { SILENT, until, valueOf } from '../peer/replica-host/testing/peers.ts';
+import { SILENT, until, valueOf } from '../peer/testing/peers.ts';
 import { TestApp } from './devices/testing/apps.ts';
 import { meet, peerIn } from './direct/testing/chats.ts';
 import { RelayProvider } from './mailbox/relay-provider.ts';

@@ -16,7 +16,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../peer/replica-host/testing/peers.ts';
+} from '../peer/testing/peers.ts';
 import { openSettingsStore } from './settings/settings-store.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
 

@@ -3,7 +3,7 @@ import type { LookupAddress } from 'node:dns';
 import { lookup } from 'node:dns/promises';
 import { isIP, type LookupFunction, setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 import type { WebSocket } from 'ws';
-import { isPublicIpAddress } from '../link-preview/ssrf-guard.ts';
+import { isPublicIpAddress } from './ssrf-guard.ts';
 import type {
   WebSocketClient,
   WebSocketEnd,

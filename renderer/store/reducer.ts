@@ -27,7 +27,7 @@ import {
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
-import { personKeyOf } from '../../shared/persons.ts';
+import { ownMemberOf, personKeyOf } from '../../shared/persons.ts';
 import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
@@ -486,7 +486,7 @@ function isHistory(
   { isDetached, sentAt }: PendingMessageRow,
 ): boolean {
   if (!attention.firstVisit) return false;
-  const self = status?.members.find(({ key }) => key === status.key);
+  const self = ownMemberOf(status);
   // Pending messages follow a final admission in the log. Detached ones have no position.
   if (self?.admitted !== undefined && isDetached !== true) return false;
   return sentAt < (self?.admittedAt ?? attention.leftAt ?? Infinity);

@@ -14,7 +14,14 @@ import {
   type Seq,
 } from '../../shared/model.ts';
 import { defaultNameOf, hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
-import { devicesOf, memberWithId, personOf, personsOf, personKeyOf } from '../../shared/persons.ts';
+import {
+  devicesOf,
+  memberWithId,
+  ownMemberOf,
+  personKeyOf,
+  personOf,
+  personsOf,
+} from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
@@ -189,7 +196,7 @@ export function isAdmin(status: PeerStatus | null): boolean {
 
 /** The admin who removed the user from the group; null if the user was not removed. */
 export function removerIn(status: PeerStatus | null): string | null {
-  const self = status?.members.find(({ key }) => key === status.key);
+  const self = ownMemberOf(status);
   return self?.removed === true ? authorName(status, self.removedBy ?? '') : null;
 }
 

@@ -112,7 +112,7 @@ const orThrow = <Answer>(why: string): Answer => {
 };
 /* oxlint-enable typescript/no-unnecessary-type-parameters */
 
-/** Handled by main/groups/session/reachability.ts. */
+/** Handled by main/groups/opening/reachability.ts. */
 export const REACHABILITY_REQUESTS = {
   /** Sets whether invites must work beyond the local network, and reopens the group if its network settings don't allow that. */
   setInviteReach: inGroup({ reach: inviteReach }, formOutcome<null>),
@@ -163,7 +163,7 @@ export const READ_STATE_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** Pinning, archiving and bookmarks; handled by main/groups/overview/overview-state.ts. */
+/** Pinning, archiving and bookmarks; handled by main/groups/session/overview-state.ts. */
 export const OVERVIEW_STATE_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
@@ -269,7 +269,7 @@ export const MAILBOX_REQUESTS = {
   probeRelays: inGroup({}, orNone<RelayProbe>),
 };
 
-/** Message commands in an open group; handled by main/peer/replica-host/commands/message-commands.ts. */
+/** Message commands in an open group; handled by main/peer/commands/message-commands.ts. */
 export const MESSAGE_REQUESTS = {
   /** Forwards a text from another group. Names in it do not become mentions. */
   forwardText: inGroup({ text }, outcome<MessageId>),
@@ -296,7 +296,7 @@ export const MESSAGE_REQUESTS = {
   hideMessage: inGroup({ message, isHidden: v.boolean() }, outcome<MessageId>),
 };
 
-/** List commands in an open group; handled by main/peer/replica-host/commands/list-commands.ts. */
+/** List commands in an open group; handled by main/peer/commands/list-commands.ts. */
 export const LIST_REQUESTS = {
   /** Selects or deselects an option for the user. */
   pick: inGroup({ message, option, isOn: v.boolean() }, outcome<MessageId>),
@@ -306,7 +306,7 @@ export const LIST_REQUESTS = {
   closeList: inGroup({ message }, outcome<MessageId>),
 };
 
-/** Topic commands in an open group; handled by main/peer/replica-host/commands/topic-commands.ts. */
+/** Topic commands in an open group; handled by main/peer/commands/topic-commands.ts. */
 export const TOPIC_REQUESTS = {
   /** Returns the topic with this name, creating it if necessary. */
   openTopic: inGroup({ name: line }, outcome<TopicId>),
@@ -335,7 +335,7 @@ export const GROUP_INFO_REQUESTS = {
   restrictInfo: inGroup({ isOn: v.boolean() }, outcome<MessageId>),
 };
 
-/** Membership commands in an open group; handled by main/peer/replica-host/commands/membership-commands.ts. */
+/** Membership commands in an open group; handled by main/peer/commands/membership-commands.ts. */
 export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its creator or an admin only. */
   revokeInvite: inGroup({ invite: key }, outcome<MessageId>),

@@ -1,7 +1,7 @@
 /**
  * Simulates two decisions that the real node makes outside the core, from one process's view of the group: whether to
  * follow an announced fork, and how long a peer without an admission in the log may stay connected. It mirrors
- * main/peer/replica-host/membership/member-describer.ts and main/peer/replica-host/membership/admission-control.ts.
+ * main/peer/group/member-describer.ts and main/peer/admission/admission-control.ts.
  */
 import { type ForkOffer, reactionToFork } from '../fork-policy.ts';
 import type { ReplicaStatus } from '../model.ts';

@@ -5,7 +5,7 @@
 import { readCommandLine } from '../../../main/app/command-line.ts';
 import { type CommandLine, parseCommandLine } from '../../../main/cli/options.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
-import { checkOptions } from '../../../main/peer/replica-host/peer-options.ts';
+import { checkOptions } from '../../../main/peer/peer-options.ts';
 import { PEER_ID_MAX } from '../../../shared/model.ts';
 import { linkWords, validLinks } from './invites.ts';
 import {

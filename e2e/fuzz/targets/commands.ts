@@ -7,7 +7,7 @@ import { LineSplitter } from '../../../main/platform/line-splitter.ts';
 import { JsonInterface } from '../../../main/cli/json/json-interface.ts';
 import { BufferedStdout } from '../../../main/cli/output.ts';
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
-import { joiningStatus } from '../../../main/peer/replica-host/runtime/status.ts';
+import { joiningStatus } from '../../../main/peer/idle-status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { ok } from '../../../shared/result.ts';

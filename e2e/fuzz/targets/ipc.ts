@@ -22,8 +22,8 @@ import {
   NOT_DIRECT,
   UNUSED_MAILBOX,
 } from '../../../main/groups/testing/fake-peer.ts';
-import { checkOptions } from '../../../main/peer/replica-host/peer-options.ts';
-import { joiningStatus } from '../../../main/peer/replica-host/runtime/status.ts';
+import { checkOptions } from '../../../main/peer/peer-options.ts';
+import { joiningStatus } from '../../../main/peer/idle-status.ts';
 import { createLogger } from '../../../main/platform/logger.ts';
 import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import {

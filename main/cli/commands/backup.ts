@@ -17,7 +17,7 @@ import {
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { parseCommandLine } from '../options.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
-import { describeStale } from '../../peer/assembly/stale-folder.ts';
+import { describeStale } from '../../peer/data-folder/stale-folder.ts';
 import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';

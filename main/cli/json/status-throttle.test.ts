@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { joiningStatus } from '../../peer/replica-host/runtime/status.ts';
+import { joiningStatus } from '../../peer/idle-status.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
 

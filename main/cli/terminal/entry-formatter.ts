@@ -11,10 +11,10 @@ import {
 import { needsAdmin } from '../../../shared/record/record.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { votersIn } from '../../peer/replica-host/runtime/status.ts';
 import { describeInfoRecord } from './group-info.ts';
 import type { TerminalNames } from './member-names.ts';
 import { printable } from './status-lines.ts';
+import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 
 /** Size of the cache of sequence numbers. */
 const NUMBERS_KEPT = 10_000;

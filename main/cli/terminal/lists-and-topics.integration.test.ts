@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { openPeer, type Peer } from '../../peer/assembly/peer.ts';
-import { temporaryFolder } from '../../peer/replica-host/testing/peers.ts';
+import { temporaryFolder } from '../../peer/testing/peers.ts';
 import { openLocalStore } from '../../peer/storage/testing/local-store.ts';
 import { TerminalInterface } from './terminal-interface.ts';
 

@@ -3,9 +3,9 @@ import type { PersonKey, SendOutcome, TopicView } from '../../../shared/model.ts
 import { type List, type ListStyle, type NewOption, PRESETS } from '../../../shared/record/list.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
 import { resultLines } from '../../../shared/view/row-text.ts';
-import { NO_LIST } from '../../peer/replica-host/commands/list-commands.ts';
-import { badCommand } from '../../peer/replica-host/commands/command-errors.ts';
-import { NO_TOPIC, type TopicRef } from '../../peer/replica-host/commands/topic-commands.ts';
+import { NO_LIST } from '../../peer/commands/list-commands.ts';
+import { badCommand } from '../../peer/command-errors.ts';
+import { NO_TOPIC, type TopicRef } from '../../peer/commands/topic-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { type Lines, parseTarget, report, usageError } from './command.ts';
 import { printable } from './status-lines.ts';

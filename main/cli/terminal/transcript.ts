@@ -5,7 +5,7 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { LIST } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
-import type { ListResult } from '../../peer/replica-host/commands/list-commands.ts';
+import type { ListResult } from '../../peer/commands/list-commands.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { EntryFormatter } from './entry-formatter.ts';
 import type { TerminalListsAndTopics } from './lists-and-topics.ts';

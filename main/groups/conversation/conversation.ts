@@ -28,8 +28,8 @@ import {
   IncomingMessages,
   type IncomingMessagesDeps,
   type MessageSummary,
-} from '../reading/incoming-messages.ts';
-import { UnreadTracker, type UnreadTrackerDeps } from '../reading/unread-tracker.ts';
+} from './incoming-messages.ts';
+import { UnreadTracker, type UnreadTrackerDeps } from './unread-tracker.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const CACHED_ROWS_MAX = 200;

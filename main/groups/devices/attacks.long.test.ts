@@ -2,7 +2,7 @@
 import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import { startPeer, until, valueOf } from '../../peer/replica-host/testing/peers.ts';
+import { startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import type { DirectNote } from '../direct/direct-note.ts';
 import { proveInvitation } from '../direct/invitation-proof.ts';
 import { invitersAt, meet, peerIn, writeTo } from '../direct/testing/chats.ts';

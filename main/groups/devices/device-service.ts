@@ -6,7 +6,7 @@ import type { PeerError } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { ALL_INTERFACES } from '../opening/onboarding-defaults.ts';
+import { ALL_INTERFACES } from '../attempt/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
 import { addOffersAllowingReuse } from './offered-groups.ts';
 import { listDevices } from './device-list.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
-import { linkOf, startPeer, until, valueOf } from '../../peer/replica-host/testing/peers.ts';
+import { linkOf, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import { DEVICES_FILE, PAIRING_REF } from './device-host-deps.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 

@@ -2,8 +2,8 @@
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
-import { joinRouteOf, storedRouteOf } from '../opening/join-route.ts';
-import { joinParams } from '../opening/opening.ts';
+import { joinRouteOf, storedRouteOf } from '../attempt/join-route.ts';
+import { joinParams } from '../attempt/open-params.ts';
 import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';

@@ -8,7 +8,7 @@ import type { PeerEvent } from '../../peer/peer-event.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { InviteStore } from '../../peer/keys/invite-store.ts';
-import { FOUNDER_ID, randomJoinerId } from '../../peer/replica-host/membership/ids.ts';
+import { FOUNDER_ID, randomJoinerId } from '../../peer/data-folder/ids.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';

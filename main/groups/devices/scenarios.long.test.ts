@@ -18,7 +18,7 @@ import {
   startPeer,
   until,
   valueOf,
-} from '../../peer/replica-host/testing/peers.ts';
+} from '../../peer/testing/peers.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 

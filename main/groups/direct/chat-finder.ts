@@ -7,7 +7,7 @@ import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { joinRouteOf } from '../opening/join-route.ts';
+import { joinRouteOf } from '../attempt/join-route.ts';
 import {
   allOpenSnapshots,
   rankedForDelivery,

@@ -6,7 +6,7 @@ import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
-import { SILENT, until, valueOf } from '../../peer/replica-host/testing/peers.ts';
+import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
 import { RelayProvider } from '../mailbox/relay-provider.ts';
 import { writeNote } from '../user/note-bus.ts';

@@ -3,7 +3,7 @@ import { must } from '../../../shared/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
-import { SILENT, until, valueOf } from '../../peer/replica-host/testing/peers.ts';
+import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { subscriptionAt } from '../../peer/push/testing/phones.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { RelayProvider } from '../mailbox/relay-provider.ts';

@@ -3,16 +3,16 @@
  * join request into greetings, and sends these itself.
  */
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
-import type { EarlyMessageStore } from '../../peer/replica-host/commands/greetings.ts';
-import type { SessionContext } from '../session/session-context.ts';
+import type { SessionContext } from '../session-context.ts';
+import type { EarlyMessageStore } from '../../peer/peer-options.ts';
 
 export class EarlyMessages implements EarlyMessageStore {
-  readonly #session: SessionContext;
+  readonly #context: SessionContext;
   #key: string;
 
-  constructor(session: SessionContext) {
-    this.#key = session.ref;
-    this.#session = session;
+  constructor(context: SessionContext) {
+    this.#key = context.ref;
+    this.#context = context;
   }
 
   /** While joining, the key is the group id, so that the texts survive a retry with another invite. */
@@ -21,17 +21,17 @@ export class EarlyMessages implements EarlyMessageStore {
   }
 
   read(): readonly EarlyMessage[] {
-    return this.#session.store.early(this.#key);
+    return this.#context.store.early(this.#key);
   }
 
   write(messages: readonly EarlyMessage[]): void {
-    this.#session.store.saveEarly(this.#key, messages);
-    this.#session.onCardChanged();
+    this.#context.store.saveEarly(this.#key, messages);
+    this.#context.onCardChanged();
   }
 
   add(text: string): void {
     this.write([...this.read(), { kind: 'queued', text }]);
-    const { peerHandle, phase } = this.#session;
+    const { peerHandle, phase } = this.#context;
     // A joining peer repeats its join request with the new text.
     if (phase.kind !== 'open') peerHandle?.latestInstance.mailbox.postGreetings();
   }

@@ -1,13 +1,7 @@
 /** An invite admits by mail for three days after its end, so it must stay revocable for that long. */
 import { expect, test } from 'vitest';
 import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
-import {
-  finalAt,
-  joinPeer,
-  startPeer,
-  until,
-  valueOf,
-} from '../../peer/replica-host/testing/peers.ts';
+import { finalAt, joinPeer, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import { GroupInvites } from '../open-group/group-invites.ts';
 
 test('the app lists an invite during its grace, without a link to share', () => {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { ok } from '../../../shared/result.ts';
-import { SILENT } from '../../peer/replica-host/testing/peers.ts';
+import { SILENT } from '../../peer/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { fakeSession } from '../testing/fake-session.ts';
 import { MailboxSetup } from './mailbox-setup.ts';

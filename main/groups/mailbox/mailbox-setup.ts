@@ -9,11 +9,11 @@ import { ok, type Result } from '../../../shared/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
-import { ownMemberOf } from '../session/group-card.ts';
 import { localised, notReady } from '../error-text.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelayProvider } from './relay-provider.ts';
-import type { SessionContext } from '../session/session-context.ts';
+import type { SessionContext } from '../session-context.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
 
 type Context = Pick<SessionContext, 'onCardChanged' | 'peerHandle' | 'settings' | 'updateSettings'>;
 
@@ -27,13 +27,13 @@ export interface MailboxSetupDeps {
 }
 
 export class MailboxSetup {
-  readonly #session: Context;
+  readonly #context: Context;
   readonly #deps: MailboxSetupDeps;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
   #search: Promise<readonly string[]> | null = null;
 
-  constructor(session: Context, deps: MailboxSetupDeps) {
-    this.#session = session;
+  constructor(context: Context, deps: MailboxSetupDeps) {
+    this.#context = context;
     this.#deps = deps;
   }
 
@@ -91,25 +91,25 @@ export class MailboxSetup {
   }
 
   dismissMailboxOffer(): null {
-    this.#session.updateSettings({ isMailboxDecided: true });
-    this.#session.onCardChanged();
+    this.#context.updateSettings({ isMailboxDecided: true });
+    this.#context.onCardChanged();
     return null;
   }
 
   async probeRelays(): Promise<readonly RelayProbe[]> {
-    return (await (await this.#session.peerHandle?.whenRunning())?.mailbox.probe()) ?? [];
+    return (await (await this.#context.peerHandle?.whenRunning())?.mailbox.probe()) ?? [];
   }
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
   async flush(): Promise<void> {
-    await this.#session.peerHandle?.latestInstance.mailbox.flush();
+    await this.#context.peerHandle?.latestInstance.mailbox.flush();
   }
 
   /** Call with each status of the open group. */
   onStatus(status: PeerStatus): void {
     if (status.mailbox === undefined) return;
     // Records the decision, so that the app does not suggest switching the mailbox on after an admin has switched it off.
-    this.#session.updateSettings({ isMailboxDecided: true });
+    this.#context.updateSettings({ isMailboxDecided: true });
     if (status.mailbox.state === 'on' && mayChooseRelays(status))
       void this.#replaceFailing(chosenRelaysOf(status));
   }
@@ -130,9 +130,9 @@ export class MailboxSetup {
     );
     if (suspects.length === 0 || isOffline) return;
     const now = wallNow();
-    const checkedAt = this.#session.settings?.relaysCheckedAt ?? 0;
+    const checkedAt = this.#context.settings?.relaysCheckedAt ?? 0;
     if (Math.abs(now - checkedAt) < REPLACEMENT_INTERVAL_MS) return;
-    this.#session.updateSettings({ relaysCheckedAt: now });
+    this.#context.updateSettings({ relaysCheckedAt: now });
 
     const probes = await Promise.all(suspects.map(({ url }) => provider.probe(url)));
     const failing = probes
@@ -142,7 +142,7 @@ export class MailboxSetup {
     const before = relays.map(({ url }) => url);
     const fresh = (await provider.findWorking(before)).slice(0, failing.length);
     // An admin may have made another choice meanwhile, or switched the mailbox off.
-    const current = chosenRelaysOf(this.#session.peerHandle?.status()).map(({ url }) => url);
+    const current = chosenRelaysOf(this.#context.peerHandle?.status()).map(({ url }) => url);
     if (fresh.length === 0 || current.join() !== before.join()) return;
     const dropped = failing.slice(0, fresh.length);
     const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
@@ -151,7 +151,7 @@ export class MailboxSetup {
   }
 
   get #status(): PeerStatus['mailbox'] {
-    return this.#session.peerHandle?.status().mailbox;
+    return this.#context.peerHandle?.status().mailbox;
   }
 
   get #usesFileServers(): boolean {
@@ -161,7 +161,7 @@ export class MailboxSetup {
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
   #providerForAdmin(): Result<RelayProvider, PeerError> {
     const { provider } = this.#deps;
-    const status = this.#session.peerHandle?.status();
+    const status = this.#context.peerHandle?.status();
     if (status === undefined) return notReady(t.errors.notOpen);
     if (!mayChooseRelays(status)) return notReady(t.mailbox.onlyAdmins([]));
     if (provider === null) return notReady(t.mailbox.unavailable);
@@ -187,7 +187,7 @@ export class MailboxSetup {
   async #run(
     command: (peer: Peer) => Promise<Result<unknown, PeerError>>,
   ): Promise<Result<null, PeerError>> {
-    const peer = await this.#session.peerHandle?.whenRunning();
+    const peer = await this.#context.peerHandle?.whenRunning();
     if (peer === undefined) return notReady(t.errors.notOpen);
     const answer = await command(peer);
     return answer.ok ? ok(null) : localised<null>(answer);

@@ -4,7 +4,7 @@ import type { RelayProbe } from '../../../shared/mailbox/status.ts';
 import type { Logger } from '../../util/logger.ts';
 import { chooseWorkingRelays } from '../../peer/mailbox/choose-relays.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
-import type { FileServerOptions, MailboxOptions } from '../../peer/replica-host/peer-options.ts';
+import type { FileServerOptions, MailboxOptions } from '../../peer/peer-options.ts';
 
 const FILE_SERVERS_KEPT = 3;
 

@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import { type FatalCode, type PeerError, requiresRejoin } from '../../../shared/model.ts';
+import {
+  endsGroup,
+  type FatalCode,
+  type PeerError,
+  requiresRejoin,
+} from '../../../shared/model.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
-import { nameError } from '../../peer/replica-host/peer-options.ts';
+import { nameError } from '../../peer/peer-options.ts';
 import { rejectionText } from '../error-text.ts';
-import { endsGroup, type FormContext, formErrorFor } from './form-errors.ts';
+import { type FormContext, formErrorFor } from './form-errors.ts';
 
 const ada = { id: 5, name: 'Ada', host: '10.9.9.9', port: 6001 };
 const bySeed: FormContext = { byInvite: false, withCode: false, known: false };

@@ -4,7 +4,7 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, FormField, PeerProfile } from '../../../shared/ipc/contract.ts';
-import type { FatalCode, PeerError, WarningCode } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import { fatalErrorText, reasonText, versionErrorText } from '../error-text.ts';
 
 /** The form input that the error text depends on. */
@@ -19,21 +19,6 @@ export interface FormContext {
 
 /** The values that an error may name. */
 type Where = Pick<PeerProfile, 'id' | 'host' | 'port'>;
-
-/** Failures that no field can fix: they come from the data, the disk or another process. */
-const endings: ReadonlySet<FatalCode | WarningCode> = new Set([
-  'DATA_IN_USE',
-  'ID_IN_USE',
-  'ID_MISMATCH',
-  'CORRUPT',
-  'DISK',
-  'INCOMPLETE',
-]);
-
-/** Whether this startup failure ends the group locally instead of returning to the form. */
-export function endsGroup(error: PeerError): boolean {
-  return endings.has(error.code);
-}
 
 /** The error at its field. `freePort` is offered when the chosen port is taken. */
 export function formErrorFor(

@@ -9,22 +9,27 @@ import type { PeerError, PeerId, PeerStatus, PersonKey, Seq } from '../../../sha
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { err, ok, type Result } from '../../../shared/result.ts';
 import type { Logger } from '../../util/logger.ts';
-import { forkDecisionOf, type ForkRequest } from '../../peer/replica-host/membership/fork.ts';
-import type { SessionHooks } from '../../peer/replica-host/peer-options.ts';
-import { randomJoinerId } from '../../peer/replica-host/membership/ids.ts';
+import { forkDecisionOf } from '../../peer/data-folder/fork.ts';
+import type { ForkRequest, SessionHooks } from '../../peer/peer-options.ts';
+import { randomJoinerId } from '../../peer/data-folder/ids.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
 import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { removeFolder } from '../group-folders.ts';
-import { type OpenParams, prefillOf, type ReopenOverrides, reopenParams } from './opening.ts';
+import {
+  type OpenParams,
+  prefillOf,
+  type ReopenOverrides,
+  reopenParams,
+} from '../attempt/open-params.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import { warningText } from '../error-text.ts';
-import { OpeningAttempt, type PeerReadyEvent } from './attempt.ts';
+import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
-import { joinRouteOf, peerOptionsOf } from './join-route.ts';
-import type { Prefill } from './onboarding-defaults.ts';
-import type { WritableSession } from '../session/session-context.ts';
+import { joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
+import type { Prefill } from '../attempt/onboarding-defaults.ts';
+import type { WritableContext } from '../session-context.ts';
 
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
@@ -66,7 +71,7 @@ const DATA_IS_GONE: PeerError = {
 };
 
 export class GroupOpener {
-  readonly #session: WritableSession;
+  readonly #context: WritableContext;
   readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;
   /** Identifies a fork that other members have made and this peer may follow. */
@@ -75,8 +80,8 @@ export class GroupOpener {
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
 
-  constructor(session: WritableSession, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
-    this.#session = session;
+  constructor(context: WritableContext, deps: GroupOpenerDeps, listener: GroupOpenerListener) {
+    this.#context = context;
     this.#deps = deps;
     this.#listener = listener;
   }
@@ -88,23 +93,23 @@ export class GroupOpener {
 
   /** No attempt has been made yet. */
   get isIdle(): boolean {
-    return this.#session.attempt === null && this.#session.phase.kind === 'opening';
+    return this.#context.attempt === null && this.#context.phase.kind === 'opening';
   }
 
   /** The current attempt's form values, to prefill the form again. */
   get prefill(): Prefill | null {
-    return this.#session.attempt === null ? null : prefillOf(this.#session.attempt.params);
+    return this.#context.attempt === null ? null : prefillOf(this.#context.attempt.params);
   }
 
   /** Resolves when the peer has started, or with the reason why it could not. Further progress shows in the phase. */
   open(params: OpenParams): Promise<Result<null, FormError>> {
     const attempt = new OpeningAttempt(params);
-    this.#session.attempt = attempt;
+    this.#context.attempt = attempt;
     this.#failure = null;
     const invitedTo = params.route.kind === 'invite' ? params.route.groupId : null;
-    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#session.ref);
+    this.#deps.earlyMessages.storeUnder(invitedTo ?? this.#context.ref);
     // A group stays on screen while it is reopened.
-    if (this.#session.phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
+    if (this.#context.phase.kind !== 'open') this.#setPhase({ kind: 'opening' });
     const started = this.#start(attempt);
     attempt.started = started;
     return started;
@@ -120,17 +125,17 @@ export class GroupOpener {
   /** Opens a stored group, after stopping its peer if that runs. */
   async reopen(overrides: ReopenOverrides = {}): Promise<Result<null, FormError>> {
     await this.stopPeer();
-    const stored = this.#session.settings;
+    const stored = this.#context.settings;
     if (stored === null) return err({ field: null, code: 'NOT_READY', message: t.errors.notOpen });
     // Another caller has reopened it meanwhile.
-    if (this.#session.attempt !== null) return ok(null);
+    if (this.#context.attempt !== null) return ok(null);
     return this.open(reopenParams(stored, overrides));
   }
 
   /** Ends the current attempt. Also waits for the peers of earlier ones that are still closing. */
   async stopPeer(mode?: StopMode): Promise<void> {
-    const { attempt } = this.#session;
-    this.#session.attempt = null;
+    const { attempt } = this.#context;
+    this.#context.attempt = null;
     await this.#trackShutdown(this.#stop(attempt, mode));
   }
 
@@ -143,7 +148,7 @@ export class GroupOpener {
 
   /** False once the attempt was cancelled, replaced or ended. */
   #isCurrent(attempt: OpeningAttempt): boolean {
-    return attempt === this.#session.attempt;
+    return attempt === this.#context.attempt;
   }
 
   #trackShutdown(work: Promise<void>): Promise<unknown> {
@@ -154,7 +159,7 @@ export class GroupOpener {
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, route } = attempt.params;
     const { earlyMessages, logger, openPeerHandle, sessionHooks } = this.#deps;
-    const { ref, store } = this.#session;
+    const { ref, store } = this.#context;
     const data = store.folderOf(ref);
     const opened = await openPeerHandle(
       {
@@ -189,8 +194,8 @@ export class GroupOpener {
 
   /** The welcome mail (the reply to a join request) is encrypted for the keys in the data folder, so the folder must survive a quit. */
   #awaitsWelcome(): boolean {
-    const joins = this.#session.store.joins();
-    return joins.some((join) => join.ref === this.#session.ref && joinRouteOf(join).link?.relays);
+    const joins = this.#context.store.joins();
+    return joins.some((join) => join.ref === this.#context.ref && joinRouteOf(join).link?.relays);
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
@@ -219,14 +224,14 @@ export class GroupOpener {
   }
 
   #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
-    const isWaiting = stage.kind === 'joining' && this.#session.phase.kind === 'joining';
+    const isWaiting = stage.kind === 'joining' && this.#context.phase.kind === 'joining';
     if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
   }
 
   #onClosed(attempt: OpeningAttempt): void {
     if (!attempt.knowsGroup || attempt.fatalError !== null) return;
     void attempt.openGroup?.conversation.close();
-    this.#session.attempt = null;
+    this.#context.attempt = null;
     this.#setPhase({ kind: 'ended', error: null });
   }
 
@@ -238,23 +243,23 @@ export class GroupOpener {
   }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
     this.#offeredFork = roots;
     if (followsAutomatically) void this.fork('follow');
-    else if (this.#session.phase.kind === 'open')
-      this.#setPhase({ ...this.#session.phase, forkedBy: by });
+    else if (this.#context.phase.kind === 'open')
+      this.#setPhase({ ...this.#context.phase, forkedBy: by });
   }
 
   #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
-    const isOpen = this.#session.phase.kind === 'open';
+    const isOpen = this.#context.phase.kind === 'open';
     // The invite dialog shows this where it matters, and users who are offline know it anyway.
     if (isOpen && error.code === 'BLOCKED') return;
     // A member has closed their app. The member list already shows who is offline.
     if (isOpen && error.code === 'UNREACHABLE') return;
     // Clock skew that is found while joining still matters once the group is open.
     if (isOpen || error.code === 'CLOCK')
-      this.#session.emit({
+      this.#context.emit({
         kind: 'error-reported',
         payload: { ...error, message: warningText(error) },
       });
-    if (!isOpen && joinProgress.applyWarning(error) && this.#session.phase.kind === 'joining')
+    if (!isOpen && joinProgress.applyWarning(error) && this.#context.phase.kind === 'joining')
       this.#setPhase(joinProgress.phase);
   }
 
@@ -289,17 +294,17 @@ export class GroupOpener {
   /** Ends an attempt after a fatal error. A group that is not stored yet is discarded, and only its error is kept. */
   async #fail(attempt: OpeningAttempt, error: PeerError): Promise<Result<null, FormError>> {
     const isCurrent = this.#isCurrent(attempt);
-    const isStored = this.#session.settings !== null;
+    const isStored = this.#context.settings !== null;
     if (isCurrent) {
       this.#deps.logger.error('group-ended', { code: error.code, message: error.message });
-      this.#session.attempt = null;
+      this.#context.attempt = null;
       if (isStored) this.#setPhase({ kind: 'ended', error });
     }
     await this.#trackShutdown(this.#discard(attempt));
     const failure = await openFailureOf(attempt.params, error, isStored);
     if (isCurrent && !isStored) {
       // No phase event: the window returns to the form, and never shows this group as ended.
-      this.#session.phase = { kind: 'ended', error };
+      this.#context.phase = { kind: 'ended', error };
       this.#failure = failure;
       this.#deps.onOpenFailed();
     }
@@ -314,14 +319,14 @@ export class GroupOpener {
     await peer.latestInstance.greetings.whenStored();
     if (hasEnded()) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
-    const stored = this.#session.settings;
+    const stored = this.#context.settings;
     if (stored !== null && stored.group !== ready.group) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.fatalError = DATA_IS_GONE;
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
-    const self = (this.#session.selfPerson = ready.person ?? ready.key);
+    const self = (this.#context.selfPerson = ready.person ?? ready.key);
     const openGroup = this.#deps.createOpenGroup(peer, { origin: ready.group, self }, (error) =>
       this.#onFatal(attempt, error),
     );
@@ -333,12 +338,12 @@ export class GroupOpener {
   }
 
   #show(params: OpenParams, peer: PeerHandle, ready: PeerReadyEvent): void {
-    const { phase, settings } = this.#session;
+    const { phase, settings } = this.#context;
     const hasWaited =
       settings === null && phase.kind === 'joining' && params.route.kind !== 'device';
     const { group, id, key, port } = ready;
     const status = peer.status();
-    const self = rememberGroup(this.#session, params, ready, status);
+    const self = rememberGroup(this.#context, params, ready, status);
     this.#deps.logger.info('group-open', { group, id, port });
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     this.#setPhase({
@@ -352,16 +357,16 @@ export class GroupOpener {
   }
 
   #setPhase(phase: GroupPhase): void {
-    this.#session.phase = phase;
-    this.#session.emit({ kind: 'phase-changed', payload: phase });
-    this.#session.onCardChanged();
+    this.#context.phase = phase;
+    this.#context.emit({ kind: 'phase-changed', payload: phase });
+    this.#context.onCardChanged();
   }
 
   /** Closes the peer at once, and deletes its folder unless the group is stored or `keepsFolder`. */
   async #discard(attempt: OpeningAttempt, keepsFolder = false): Promise<void> {
-    const { ref, store } = this.#session;
+    const { ref, store } = this.#context;
     await attempt.close();
-    if (this.#session.settings === null && !keepsFolder)
+    if (this.#context.settings === null && !keepsFolder)
       await removeFolder(store.folderOf(ref), this.#deps.logger);
   }
 }

@@ -2,10 +2,10 @@
 import type { PeerProfile } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
-import { ownMemberOf } from '../session/group-card.ts';
-import type { SessionContext } from '../session/session-context.ts';
-import type { PeerReadyEvent } from './attempt.ts';
-import type { OpenParams } from './opening.ts';
+import type { SessionContext } from '../session-context.ts';
+import type { PeerReadyEvent } from '../attempt/attempt.ts';
+import type { OpenParams } from '../attempt/open-params.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
 
 /** Returns the profile with which the peer runs. */
 export function rememberGroup(

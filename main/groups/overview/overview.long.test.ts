@@ -15,7 +15,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../../peer/replica-host/testing/peers.ts';
+} from '../../peer/testing/peers.ts';
 import type { NotifiableMessage } from '../notifier.ts';
 import { openSettingsStore } from '../settings/settings-store.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';

@@ -3,16 +3,15 @@
  * keeps one stable handle, so the window does not change, and calls wait for the resume. Invariants: every send gets an
  * answer, and a data folder is never opened while it is still in use.
  */
-import type { PeerError, PeerId, PeerStatus } from '../../../shared/model.ts';
+import { endsGroup, type PeerError, type PeerId, type PeerStatus } from '../../../shared/model.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { StopMode, Peer } from '../../peer/assembly/peer.ts';
-import type { PeerTraceListener } from '../../peer/replica-host/runtime/tracer.ts';
-import { disconnectedStatus } from '../../peer/replica-host/runtime/status.ts';
+import type { PeerTraceListener } from '../../peer/runtime/tracer.ts';
+import { disconnectedStatus } from '../../peer/idle-status.ts';
 import { sleep } from '../../util/clock.ts';
-import { endsGroup } from '../opening/form-errors.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 
 /** Delay between attempts to reopen a peer. */

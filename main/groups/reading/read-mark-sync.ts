@@ -15,7 +15,7 @@ import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { ReadMarks } from './read-state.ts';
-import type { SessionContext } from '../session/session-context.ts';
+import type { SessionContext } from '../session-context.ts';
 
 type Context = Pick<SessionContext, 'lastStatus' | 'peerHandle' | 'settings'>;
 
@@ -30,7 +30,7 @@ export interface ReadMarkSyncDeps {
 }
 
 export class ReadMarkSync {
-  readonly #session: Context;
+  readonly #context: Context;
   readonly #deps: ReadMarkSyncDeps;
   /** The user's other connected devices, each with the last read position exchanged with it. */
   #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq }>();
@@ -38,8 +38,8 @@ export class ReadMarkSync {
   #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
 
-  constructor(session: Context, deps: ReadMarkSyncDeps) {
-    this.#session = session;
+  constructor(context: Context, deps: ReadMarkSyncDeps) {
+    this.#context = context;
     this.#deps = deps;
   }
 
@@ -92,7 +92,7 @@ export class ReadMarkSync {
    */
   #devicesImplyingRead(): ReadonlySet<PeerKey> {
     // Entries can become final before the first status event.
-    const status = this.#session.lastStatus ?? this.#session.peerHandle?.status();
+    const status = this.#context.lastStatus ?? this.#context.peerHandle?.status();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
     const devices = devicesOf(personKeyOf(status), status.members);
     const own = devices.filter(isCurrentMember);
@@ -101,7 +101,7 @@ export class ReadMarkSync {
 
   /** Whether the user has written this pending text on another device. */
   isSentElsewhere({ author, device = author, payload }: PendingMessage): boolean {
-    const status = this.#session.lastStatus;
+    const status = this.#context.lastStatus;
     const isOwn = status !== null && author === personKeyOf(status);
     return (
       isOwn &&
@@ -135,11 +135,11 @@ export class ReadMarkSync {
 
   #send(): void {
     if (this.#connected.size === 0) return;
-    const seq = this.#session.settings?.readTo ?? 0;
+    const seq = this.#context.settings?.readTo ?? 0;
     for (const device of this.#connected.values()) {
       if (device.knows >= seq) continue;
       device.knows = seq;
-      this.#session.peerHandle?.sendEphemeral(readReceiptOf(seq), device.id);
+      this.#context.peerHandle?.sendEphemeral(readReceiptOf(seq), device.id);
     }
   }
 }

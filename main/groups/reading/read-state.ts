@@ -7,7 +7,7 @@ import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.t
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SentElsewhere } from '../../peer/view/view-messages.ts';
-import type { SessionContext } from '../session/session-context.ts';
+import type { SessionContext } from '../session-context.ts';
 
 /** How far the user has read: in the group, in each topic, and in each author's pending messages. */
 export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
@@ -25,18 +25,18 @@ function highest<Mark extends Seq | MessageId>(
 }
 
 export class ReadState {
-  readonly #session: SessionContext;
+  readonly #context: SessionContext;
   readonly #onRead: () => void;
 
   /** `onRead` is called when the user has read the group up to some position. */
-  constructor(session: SessionContext, onRead: () => void) {
-    this.#session = session;
+  constructor(context: SessionContext, onRead: () => void) {
+    this.#context = context;
     this.#onRead = onRead;
   }
 
   /** While the group is being reopened, the sequence numbers on screen may belong to other messages by now. */
   get #isRendererStale(): boolean {
-    const { attempt } = this.#session;
+    const { attempt } = this.#context;
     return attempt !== null && attempt.stage.kind !== 'shown';
   }
 
@@ -46,19 +46,19 @@ export class ReadState {
       void this.#markReadIn(topic, seq);
       return null;
     }
-    this.#session.conversation?.unread.markRead(seq);
-    const readTo = Math.max(seq, this.#session.settings?.readTo ?? 0);
+    this.#context.conversation?.unread.markRead(seq);
+    const readTo = Math.max(seq, this.#context.settings?.readTo ?? 0);
     const newest = new Map<PersonKey, MessageId>();
-    for (const { author, id } of this.#session.conversation?.pending ?? []) newest.set(author, id);
-    const known = this.#session.settings?.readPending;
+    for (const { author, id } of this.#context.conversation?.pending ?? []) newest.set(author, id);
+    const known = this.#context.settings?.readPending;
     const readPending = newest.size === 0 ? undefined : Object.fromEntries(newest);
-    this.#session.updateSettings({ readTo, ...((readPending ?? known) && { readPending }) });
+    this.#context.updateSettings({ readTo, ...((readPending ?? known) && { readPending }) });
     this.#onRead();
     return null;
   }
 
   async markPartlyRead({ pending, seq }: GroupArgs<'markPartlyRead'>): Promise<number | null> {
-    const conversation = this.#session.conversation;
+    const conversation = this.#context.conversation;
     if (conversation === null || this.#isRendererStale) return null;
     const end = conversation.pending.findIndex(({ id }) => id === pending) + 1;
     const read = conversation.pending.slice(0, end).map(({ author, id }) => [author, id] as const);
@@ -70,7 +70,7 @@ export class ReadState {
 
   /** Merges read marks, such as those of another device; the higher mark wins. False if nothing has changed. */
   raise(marks: ReadMarks): boolean {
-    const stored = this.#session.settings;
+    const stored = this.#context.settings;
     if (stored === null) return false;
     const known = {
       readTo: stored.readTo ?? 0,
@@ -83,8 +83,8 @@ export class ReadState {
       readPending: highest(known.readPending, marks.readPending),
     };
     if (isDeepEqual(known, raised)) return false;
-    this.#session.updateSettings(raised);
-    this.#session.conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
+    this.#context.updateSettings(raised);
+    this.#context.conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
     return true;
   }
 
@@ -93,42 +93,42 @@ export class ReadState {
    * offline, and only it knows which messages it has shown.
    */
   trackSentElsewhere({ sentAt, seq }: SentElsewhere): void {
-    this.#session.updateSettings({ lastSentElsewhere: { sentAt, seq } });
+    this.#context.updateSettings({ lastSentElsewhere: { sentAt, seq } });
   }
 
   /** Reading the last unread topic marks the whole group as read. */
   async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
-    const conversation = this.#session.conversation;
+    const conversation = this.#context.conversation;
     if (conversation === null) return;
-    this.#session.updateSettings({ readIn: { ...this.#session.settings?.readIn, [topic]: seq } });
+    this.#context.updateSettings({ readIn: { ...this.#context.settings?.readIn, [topic]: seq } });
     conversation.unread.markReadIn(topic);
     await conversation.unread.recount();
     const isAllRead =
       conversation.unread.total.count + Object.keys(conversation.unread.byTopic).length === 0;
-    if (isAllRead && conversation === this.#session.conversation) this.markRead({ seq });
+    if (isAllRead && conversation === this.#context.conversation) this.markRead({ seq });
   }
 
   async showTopic({ topic }: GroupArgs<'showTopic'>): Promise<null> {
-    this.#session.updateSettings({ topic: topic ?? undefined });
-    await this.#session.conversation?.show(topic);
+    this.#context.updateSettings({ topic: topic ?? undefined });
+    await this.#context.conversation?.show(topic);
     return null;
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
-    this.#session.store.muteTopic(this.#session.ref, topic, isMuted);
-    await this.#session.conversation?.unread.recount();
+    this.#context.store.muteTopic(this.#context.ref, topic, isMuted);
+    await this.#context.conversation?.unread.recount();
     return null;
   }
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read position may lie beyond it. */
   rewindTo(after: Seq): void {
-    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#session.settings ?? {};
+    const { lastSentElsewhere, readIn = {}, readTo = null } = this.#context.settings ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
       this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
-    if (readTo !== null && readTo > after) this.#session.updateSettings({ readTo: after });
+    if (readTo !== null && readTo > after) this.#context.updateSettings({ readTo: after });
     const kept = Object.entries(readIn).map(
       ([topic, seq]) => [topic, Math.min(seq, after)] as const,
     );
-    if (kept.length > 0) this.#session.updateSettings({ readIn: Object.fromEntries(kept) });
+    if (kept.length > 0) this.#context.updateSettings({ readIn: Object.fromEntries(kept) });
   }
 }

@@ -2,10 +2,10 @@
 import type { PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Notifier } from '../notifier.ts';
-import type { PresenceTracker } from '../session/presence.ts';
+import type { PresenceTracker } from '../presence/presence.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
 import { ReadState } from './read-state.ts';
-import type { SessionContext } from '../session/session-context.ts';
+import type { SessionContext } from '../session-context.ts';
 
 export interface ReadTrackerDeps {
   readonly notifier: Pick<Notifier, 'onRead'>;
@@ -15,27 +15,27 @@ export interface ReadTrackerDeps {
 export class ReadTracker {
   readonly state: ReadState;
   readonly sync: ReadMarkSync;
-  readonly #session: SessionContext;
+  readonly #context: SessionContext;
 
-  constructor(session: SessionContext, { notifier, presence }: ReadTrackerDeps) {
-    this.#session = session;
-    this.state = new ReadState(session, () => {
+  constructor(context: SessionContext, { notifier, presence }: ReadTrackerDeps) {
+    this.#context = context;
+    this.state = new ReadState(context, () => {
       presence.onRead();
       this.sync.onReadHere();
-      notifier.onRead(session.ref);
-      session.onCardChanged();
+      notifier.onRead(context.ref);
+      context.onCardChanged();
     });
-    this.sync = new ReadMarkSync(session, {
+    this.sync = new ReadMarkSync(context, {
       raise: (marks) => this.state.raise(marks),
       onReadElsewhere: (unread) => {
-        if (unread === 0) notifier.onRead(session.ref, 'elsewhere');
-        session.emit({ kind: 'read-elsewhere', payload: unread });
+        if (unread === 0) notifier.onRead(context.ref, 'elsewhere');
+        context.emit({ kind: 'read-elsewhere', payload: unread });
       },
     });
   }
 
   markAllRead(): void {
-    const seq = this.#session.conversation?.allTopics.seq;
+    const seq = this.#context.conversation?.allTopics.seq;
     if (seq !== undefined) this.state.markRead({ seq });
   }
 
@@ -53,7 +53,7 @@ export class ReadTracker {
 
   /** The conversation has counted its unread messages. */
   onCounted(): void {
-    this.sync.onCounted(() => this.#session.conversation?.unread.total.count ?? 0);
-    this.#session.onCardChanged();
+    this.sync.onCounted(() => this.#context.conversation?.unread.total.count ?? 0);
+    this.#context.onCardChanged();
   }
 }

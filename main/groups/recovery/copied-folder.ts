@@ -4,7 +4,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { ok, type Result } from '../../../shared/result.ts';
-import { rekeyFolder } from '../../peer/replica-host/membership/rekey.ts';
+import { rekeyFolder } from '../../peer/data-folder/rekey.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { rejectionText, notReady } from '../error-text.ts';

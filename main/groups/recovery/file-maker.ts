@@ -9,13 +9,14 @@ import { wallNow } from '../../util/clock.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import { groupTitleOf, ownMemberOf } from '../session/group-card.ts';
 import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
 import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
+import { groupTitleOf } from '../group-title.ts';
 
 /** How many other groups carry the note about a newer group. */
 const CARRIERS = 3;

@@ -5,14 +5,13 @@
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { isCurrentMember, isLive, type MemberDevice } from '../../../shared/model.ts';
-import { devicesOf, personOf, personKeyOf } from '../../../shared/persons.ts';
+import { devicesOf, ownMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
 import { withProvenance } from '../devices/device-note.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import { ownMemberOf } from '../session/group-card.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';

@@ -5,10 +5,10 @@ import { wallNow } from '../../util/clock.ts';
 import type { ConversationListener } from '../conversation/conversation.ts';
 import { newestMessageOf } from './group-card.ts';
 import type { NotifiableMessage, Notifier } from '../notifier.ts';
-import type { OverviewState } from '../overview/overview-state.ts';
+import type { OverviewState } from './overview-state.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
-import type { SessionContext } from './session-context.ts';
+import type { SessionContext } from '../session-context.ts';
 
 export interface ConversationListenerDeps {
   readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
@@ -18,20 +18,20 @@ export interface ConversationListenerDeps {
 
 /** The listener for the session's current attempt. */
 export function createConversationListener(
-  session: SessionContext,
+  context: SessionContext,
   { notifier, overview, readTracker }: ConversationListenerDeps,
 ): ConversationListener {
-  const { attempt, emit, ref } = session;
+  const { attempt, emit, ref } = context;
   return {
     onRowsChanged: (change) => {
       // The windows may show the conversation of an earlier or later attempt.
-      if (attempt !== session.attempt || attempt?.stage.kind !== 'shown') return;
+      if (attempt !== context.attempt || attempt?.stage.kind !== 'shown') return;
       emit({ kind: 'rows-changed', payload: change });
-      overview.onActivity(session.conversation?.newest ?? null);
+      overview.onActivity(context.conversation?.newest ?? null);
     },
     onCounted: () => readTracker.onCounted(),
     onUnread: ({ isInOtherTopic, isMention, isMissed, message, ...unread }) => {
-      const [summary, settings] = [newestMessageOf(unread, session.lastStatus), session.settings];
+      const [summary, settings] = [newestMessageOf(unread, context.lastStatus), context.settings];
       if (summary === null || settings === null) return;
       overview.onReceived({ isMention });
       notifier.onMessage({
@@ -47,7 +47,7 @@ export function createConversationListener(
       });
     },
     onListNotice: (notice) => {
-      const settings = session.settings;
+      const settings = context.settings;
       if (settings !== null) notifier.onListNotice(notificationFieldsOf(settings), notice);
       emit({ kind: 'list-notice', payload: notice });
     },

@@ -1,30 +1,30 @@
 /** The two colours of a direct chat. This device stores them outside the log, so that they are known before the chat opens. */
 import type { ChatColours } from '../../../shared/ipc/contract.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import type { SessionContext } from './session-context.ts';
+import type { SessionContext } from '../session-context.ts';
 
 export class DirectChatColours {
-  readonly #session: SessionContext;
+  readonly #context: SessionContext;
   /** Cached because the stored join that holds the colours may be removed first. */
   #colours: ChatColours | undefined;
 
-  constructor(session: SessionContext) {
-    this.#session = session;
+  constructor(context: SessionContext) {
+    this.#context = context;
   }
 
   /** Undefined unless the group is a direct chat. */
   get colours(): ChatColours | undefined {
-    const { ref, settings, store } = this.#session;
+    const { ref, settings, store } = this.#context;
     this.#colours ??= (settings ?? store.joins().find((join) => join.ref === ref))?.colours;
     return this.#colours;
   }
 
   setColours(colours: ChatColours): void {
-    const { onCardChanged, store } = this.#session;
+    const { onCardChanged, store } = this.#context;
     const isNew = !isDeepEqual(colours, this.colours);
-    const join = store.joins().find(({ ref }) => ref === this.#session.ref);
+    const join = store.joins().find(({ ref }) => ref === this.#context.ref);
     this.#colours = colours;
-    this.#session.updateSettings({ colours });
+    this.#context.updateSettings({ colours });
     if (isNew && join !== undefined) store.rememberJoin({ ...join, colours });
     if (isNew) onCardChanged();
   }

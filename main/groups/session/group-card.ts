@@ -1,5 +1,4 @@
 /** Builds a group's card, its entry in the group list: title, problem, last message and unread counts. Pure. */
-import { partnerOf } from '../../../shared/direct.ts';
 import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
@@ -12,16 +11,14 @@ import {
   needsInvitation,
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
-import { isActiveMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
-import { personsOf, personKeyOf } from '../../../shared/persons.ts';
-import type { MessageSummary } from '../reading/incoming-messages.ts';
+import { ownMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
+import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import type { Conversation } from '../conversation/conversation.ts';
-import type { JoinRoute } from '../opening/join-route.ts';
+import type { JoinRoute } from '../attempt/join-route.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
-
-/** Most names in a title; further members are only counted. */
-const NAMED_MAX = 3;
+import { groupTitleOf } from '../group-title.ts';
 
 export interface CardSource {
   readonly ref: GroupRef;
@@ -99,39 +96,13 @@ function pictureOf(status: PeerStatus): Pick<GroupCard, 'picture'> {
   return picture?.isHere === true ? { picture: picture.message } : {};
 }
 
-/** The user's own member entry; null before admission. */
-export function ownMemberOf({ key, members }: PeerStatus): MemberDevice | null {
-  return members.find((member) => member.key === key) ?? null;
-}
-
-/**
- * The title of a group. An unnamed group is titled with the other members' names; null while no other
- * member is known. `equalNames` says whether members of the same name are named `once` (windows) or `each` (files, stored data).
- */
-export function groupTitleOf(
-  status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
-  equalNames: 'each' | 'once' = 'each',
-): string | null {
-  const { direct, groupName, members } = status;
-  if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
-  if (groupName !== '') return groupName;
-  const others = personsOf(members).filter(
-    (member) => member.key !== personKeyOf(status) && isActiveMember(member),
-  );
-  if (others.length === 0) return null;
-  const all = others.map(({ name }) => name);
-  const names = equalNames === 'once' ? [...new Set(all)] : all;
-  const named = names.slice(0, all.length <= NAMED_MAX ? NAMED_MAX : NAMED_MAX - 1);
-  return t.groups.ofPeople(named, all.length - named.length);
-}
-
 /** A short description of the group's problem; null if it has none. */
 export function groupProblemOf(
   phase: GroupPhase,
   status: Pick<PeerStatus, 'key' | 'members'> | null,
   diverged: boolean,
 ): string | null {
-  const self = status?.members.find(({ key }) => key === status.key);
+  const self = ownMemberOf(status);
   if (self?.retired === true) return t.situation.retired.label;
   if (self?.removed === true) return t.situation.removed.label;
   if (diverged) return t.situation.diverged.label;

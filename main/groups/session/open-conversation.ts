@@ -1,15 +1,14 @@
 /** Opens a session's `Conversation` on its peer's log, with the read state from the group's settings. */
 import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
-import { personOf } from '../../../shared/persons.ts';
+import { ownMemberOf, personOf } from '../../../shared/persons.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { ClockOffsets } from './clock-offsets.ts';
+import type { ClockOffsets } from '../presence/clock-offsets.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
-import { ownMemberOf } from './group-card.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
-import type { SessionContext } from './session-context.ts';
+import type { SessionContext } from '../session-context.ts';
 
 export interface OpenConversationDeps extends Pick<
   ConversationDeps,
@@ -23,7 +22,7 @@ export interface OpenConversationDeps extends Pick<
 }
 
 export function openConversation(
-  session: SessionContext,
+  context: SessionContext,
   {
     clockOffsets,
     listener,
@@ -35,16 +34,16 @@ export function openConversation(
     views,
   }: OpenConversationDeps,
 ): Conversation {
-  const status = (): PeerStatus => session.lastStatus ?? peer.status();
-  const { activeAt, readPending, readTo = null } = session.settings ?? {};
+  const status = (): PeerStatus => context.lastStatus ?? peer.status();
+  const { activeAt, readPending, readTo = null } = context.settings ?? {};
   return new Conversation({
     listener,
     onFailed,
     self,
     views,
-    folder: session.store.folderOf(session.ref),
+    folder: context.store.folderOf(context.ref),
     origin: bytesOfHex(origin),
-    wasTruncated: session.attempt?.params.fork !== undefined,
+    wasTruncated: context.attempt?.params.fork !== undefined,
 
     // The log
     commit: peer.status().commit,
@@ -55,7 +54,7 @@ export function openConversation(
       const { members } = peer.status();
       return members.some(({ admin, key }) => admin === true && personOf(key, members) === who);
     },
-    isBehind: () => session.isBehind,
+    isBehind: () => context.isBehind,
     clocks: () => clockOffsets.update(peer.latestInstance.clocks),
     read: async (from) => {
       const instance = await peer.whenRunning();
@@ -70,12 +69,12 @@ export function openConversation(
     activeAt,
     readPending,
     readTo,
-    joinedAt: () => session.settings?.joinedAt ?? wallNow(),
-    sentElsewhere: () => session.settings?.lastSentElsewhere,
+    joinedAt: () => context.settings?.joinedAt ?? wallNow(),
+    sentElsewhere: () => context.settings?.lastSentElsewhere,
     isSentElsewhere: (message) => readTracker.sync.isSentElsewhere(message),
     topicReadState: () => {
-      const { muted = [], readIn = {} } = session.settings ?? {};
-      return { topics: session.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
+      const { muted = [], readIn = {} } = context.settings ?? {};
+      return { topics: context.lastStatus?.topics?.map(({ id }) => id) ?? [], readIn, muted };
     },
   });
 }

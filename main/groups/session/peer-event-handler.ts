@@ -2,21 +2,22 @@
 import type { PeerKey, PeerStatus, Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
-import type { SessionHooks } from '../../peer/replica-host/peer-options.ts';
-import type { ClockOffsets } from './clock-offsets.ts';
+import type { SessionHooks } from '../../peer/peer-options.ts';
+import type { ClockOffsets } from '../presence/clock-offsets.ts';
 import type { DirectChatColours } from './direct-chat-colours.ts';
-import { groupTitleOf, ownMemberOf } from './group-card.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opening/group-opener.ts';
-import type { OverviewState } from '../overview/overview-state.ts';
+import type { OverviewState } from './overview-state.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
-import type { PresenceTracker } from './presence.ts';
+import type { PresenceTracker } from '../presence/presence.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
-import type { TraceSharing } from './trace-sharing.ts';
+import type { TraceSharing } from '../presence/trace-sharing.ts';
 import type { TurnedAwayList } from './turned-away.ts';
-import type { SessionContext } from './session-context.ts';
+import type { SessionContext } from '../session-context.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
+import { groupTitleOf } from '../group-title.ts';
 
 /** The session's parts that handle its peer's events. */
 export interface SessionParts {
@@ -31,17 +32,17 @@ export interface SessionParts {
 }
 
 export class PeerEventHandler implements GroupOpenerListener {
-  readonly #session: SessionContext;
+  readonly #context: SessionContext;
   readonly #parts: SessionParts;
   readonly #notifier: Pick<Notifier, 'onAdmitted'>;
   readonly #pollThrottle = new StatusPollThrottle();
 
   constructor(
-    session: SessionContext,
+    context: SessionContext,
     parts: SessionParts,
     notifier: Pick<Notifier, 'onAdmitted'>,
   ) {
-    this.#session = session;
+    this.#context = context;
     this.#parts = parts;
     this.#notifier = notifier;
   }
@@ -51,7 +52,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     return {
       readTo: () => presence.readTo,
       pendingReads: () => presence.pendingReads,
-      localReadMark: () => this.#session.settings?.readTo ?? 0,
+      localReadMark: () => this.#context.settings?.readTo ?? 0,
       onEphemeral: (who, frame) => {
         if (frame.kind === 'has-read') readTracker.sync.onReadReceipt(who, frame.seq);
         if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
@@ -76,7 +77,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.onStatus(peer.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
     if (hasWaited && directChat.colours === undefined)
-      this.#notifier.onAdmitted(this.#session.ref, this.#session.settings?.title ?? '');
+      this.#notifier.onAdmitted(this.#context.ref, this.#context.settings?.title ?? '');
   }
 
   onStopping(peer: PeerHandle): void {
@@ -84,31 +85,31 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   onPolledStatus(polled: PeerStatus): void {
-    const session = this.#session;
-    if (this.#pollThrottle.shouldSend(session.completeStatus(polled), session.lastStatus))
+    const context = this.#context;
+    if (this.#pollThrottle.shouldSend(context.completeStatus(polled), context.lastStatus))
       this.onStatus(polled);
   }
 
   onStatus(reported: PeerStatus): void {
-    const session = this.#session;
+    const context = this.#context;
     const { mailbox, presence, readTracker, turnedAway } = this.#parts;
-    const status = session.completeStatus(reported);
+    const status = context.completeStatus(reported);
     turnedAway.onStatus(status);
-    const hasTopicCountChanged = status.topics?.length !== session.lastStatus?.topics?.length;
-    session.setStatus(status);
-    if (hasTopicCountChanged) void session.conversation?.unread.recount();
+    const hasTopicCountChanged = status.topics?.length !== context.lastStatus?.topics?.length;
+    context.setStatus(status);
+    if (hasTopicCountChanged) void context.conversation?.unread.recount();
     presence.updateOnline(status.peers, heardByOthers(status));
-    if (status.diverged) session.store.updateGroupNow(session.ref, { diverged: true });
+    if (status.diverged) context.store.updateGroupNow(context.ref, { diverged: true });
     const title = groupTitleOf(status);
     const name = ownMemberOf(status)?.name ?? null;
-    if (title !== null) session.updateSettings({ title });
-    if (name !== null) session.updateSettings({ name });
-    if (session.phase.kind === 'open') {
+    if (title !== null) context.updateSettings({ title });
+    if (name !== null) context.updateSettings({ name });
+    if (context.phase.kind === 'open') {
       mailbox.onStatus(status);
       readTracker.sync.onStatus(status);
-      session.emit({ kind: 'status-changed', payload: status });
+      context.emit({ kind: 'status-changed', payload: status });
     }
-    session.onCardChanged();
+    context.onCardChanged();
   }
 
   onEvent(event: ContentEvent): void {
@@ -121,11 +122,11 @@ export class PeerEventHandler implements GroupOpenerListener {
       case 'pending':
         return this.#onPending(event);
       case 'mail-deliveries':
-        return this.#session.emit({ kind: 'deliveries-changed', payload: event.deliveries });
+        return this.#context.emit({ kind: 'deliveries-changed', payload: event.deliveries });
       case 'file':
       case 'file-holders': {
         const { kind: _, ...state } = event;
-        return this.#session.emit({ kind: 'file-changed', payload: state });
+        return this.#context.emit({ kind: 'file-changed', payload: state });
       }
       case 'progress':
         // Progress reaches the renderer through the polled status.
@@ -136,13 +137,13 @@ export class PeerEventHandler implements GroupOpenerListener {
   #onFinal(entries: readonly Entry[]): void {
     const { presence, readTracker } = this.#parts;
     readTracker.trackFinal(entries);
-    this.#session.conversation?.addFinal(entries);
+    this.#context.conversation?.addFinal(entries);
     presence.trackFinal(entries);
-    this.#session.trackCatchUp();
+    this.#context.trackCatchUp();
   }
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
-    const { conversation, emit, phase } = this.#session;
+    const { conversation, emit, phase } = this.#context;
     const { overview, presence, readTracker } = this.#parts;
     presence.trackPending(event.message);
     const message = conversation?.addPending(event.message) ?? null;
@@ -153,7 +154,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     const isText = message.payload.kind === 'text';
     if (event.kind === 'accepted' && isText) overview.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
-    const isNewest = isText && message.sentAt > (this.#session.settings?.activeAt ?? 0);
+    const isNewest = isText && message.sentAt > (this.#context.settings?.activeAt ?? 0);
     overview.onActivity(isNewest ? message : null);
   }
 }

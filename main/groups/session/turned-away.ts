@@ -2,15 +2,15 @@
 import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
-import type { SessionContext } from './session-context.ts';
+import type { SessionContext } from '../session-context.ts';
 
 type Context = Pick<SessionContext, 'onCardChanged' | 'ref' | 'settings' | 'store'>;
 
 export class TurnedAwayList {
-  readonly #session: Context;
+  readonly #context: Context;
 
-  constructor(session: Context) {
-    this.#session = session;
+  constructor(context: Context) {
+    this.#context = context;
   }
 
   onStatus({ turnedAway = [] }: PeerStatus): void {
@@ -24,10 +24,10 @@ export class TurnedAwayList {
 
   /** Writes synchronously, because the mailbox never re-reads a join request that it has refused. */
   #update(change: (stored: readonly StoredTurnedAway[]) => readonly StoredTurnedAway[]): void {
-    const stored = this.#session.settings?.turnedAway ?? [];
+    const stored = this.#context.settings?.turnedAway ?? [];
     const turnedAway = change(stored);
     if (turnedAway === stored) return;
-    this.#session.store.updateGroupNow(this.#session.ref, { turnedAway });
-    this.#session.onCardChanged();
+    this.#context.store.updateGroupNow(this.#context.ref, { turnedAway });
+    this.#context.onCardChanged();
   }
 }

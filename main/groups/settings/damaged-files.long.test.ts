@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import { until, valueOf } from '../../peer/replica-host/testing/peers.ts';
+import { until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { answer, invitersAt, meet, writeTo } from '../direct/testing/chats.ts';
 

@@ -11,7 +11,7 @@ import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import { Alarm } from '../../util/clock.ts';
 import { DamageReports } from './damage-reports.ts';
-import { draftKey, movedToShownTopics, topicsWithEntry } from '../drafts/draft-keys.ts';
+import { draftKey, movedToShownTopics, topicsWithEntry } from './draft-keys.ts';
 import { readSettings, writeSettings, writeSettingsBackup } from './settings-file.ts';
 import type {
   Bookmark,

@@ -1,6 +1,6 @@
 /** A session context for tests of one part. Its settings live in memory, and it has no peer unless the test sets an attempt. */
 import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts';
-import { SessionContext } from '../session/session-context.ts';
+import { SessionContext } from '../session-context.ts';
 
 /** `stored` is the group's settings, changed in place. With `peer`, the group is open. */
 export function fakeSession({

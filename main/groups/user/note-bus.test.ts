@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { SILENT } from '../../peer/replica-host/testing/peers.ts';
+import { SILENT } from '../../peer/testing/peers.ts';
 import { NoteBus } from './note-bus.ts';
 import { encodeNote } from './note-format.ts';
 

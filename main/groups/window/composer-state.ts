@@ -12,9 +12,9 @@ import {
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
-import { draftKey } from '../drafts/draft-keys.ts';
+import { draftKey } from '../settings/draft-keys.ts';
 import { ComposerDraft } from '../drafts/composer-draft.ts';
-import { dropDeletedEdits } from '../drafts/edit-drafts.ts';
+import { dropDeletedEdits } from './edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';

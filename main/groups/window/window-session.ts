@@ -22,7 +22,7 @@ import type {
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
 import type { AppDiscovery } from '../discovery.ts';
-import { dropDeletedEdits, mayIncludeDeletion } from '../drafts/edit-drafts.ts';
+import { dropDeletedEdits, mayIncludeDeletion } from './edit-drafts.ts';
 import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';

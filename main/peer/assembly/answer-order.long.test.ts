@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../../../shared/assert.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Peer } from './peer.ts';
-import { finalAt, joinPeer, startPeer, until, valueOf } from '../replica-host/testing/peers.ts';
+import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 
 const HOUR = 3_600_000;
 

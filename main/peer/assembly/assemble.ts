@@ -13,50 +13,50 @@ import { openInviteStore } from '../keys/invite-store.ts';
 import { Mailbox } from '../mailbox/mailbox.ts';
 import { Notes } from '../notes/notes.ts';
 import { Push } from '../push/push.ts';
-import type { BaseParts } from '../replica-host/base-parts.ts';
-import type { GroupParts } from '../replica-host/group-parts.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import type { GroupParts } from '../group/parts.ts';
+import type { ServiceParts } from '../services/parts.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
-import { DeviceCommands } from '../replica-host/commands/device-commands.ts';
-import { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
-import { DirectCommands } from '../replica-host/commands/direct-commands.ts';
-import { Greetings } from '../replica-host/commands/greetings.ts';
-import { ListCommands } from '../replica-host/commands/list-commands.ts';
-import { ListIndex } from '../replica-host/list-index.ts';
-import { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
-import { MessageCommands } from '../replica-host/commands/message-commands.ts';
-import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
-import { Outbox } from '../replica-host/commands/outbox.ts';
-import { OwnAdditions } from '../replica-host/commands/own-additions.ts';
-import { ReducedPictures } from '../replica-host/commands/reduced-pictures.ts';
-import { TopicCommands } from '../replica-host/commands/topic-commands.ts';
-import { Directories } from '../replica-host/directories.ts';
-import { MetadataStore } from '../replica-host/folder-metadata.ts';
-import { History } from '../replica-host/history.ts';
-import { AccessEnforcer } from '../replica-host/membership/access-enforcer.ts';
-import { ConnectionAuthoriser } from '../replica-host/membership/connection-authoriser.ts';
-import { ForkOffers } from '../replica-host/membership/fork-offers.ts';
-import { GroupState } from '../replica-host/membership/group-state.ts';
-import { InviteCredentials } from '../replica-host/membership/invite-credentials.ts';
-import { LearnerEnforcer } from '../replica-host/membership/learner-enforcer.ts';
-import { MemberDescriber } from '../replica-host/membership/member-describer.ts';
-import type { CheckedOptions, PeerOptions } from '../replica-host/peer-options.ts';
-import { DetachedMessages } from '../replica-host/recent/detached-messages.ts';
-import { RecentExchange } from '../replica-host/recent/recent-exchange.ts';
-import { RecentSource } from '../replica-host/recent/recent-source.ts';
-import { ClockMonitor } from '../replica-host/runtime/clock-monitor.ts';
+import { DeviceCommands } from '../commands/device-commands.ts';
+import { DeviceDeletions } from '../commands/device-deletions.ts';
+import { DirectCommands } from '../commands/direct-commands.ts';
+import { Greetings } from '../commands/greetings.ts';
+import { ListCommands } from '../commands/list-commands.ts';
+import { ListIndex } from '../commands/list-index.ts';
+import { MembershipCommands } from '../commands/membership-commands.ts';
+import { MessageCommands } from '../commands/message-commands.ts';
+import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
+import { Outbox } from '../runtime/outbox.ts';
+import { OwnAdditions } from '../commands/own-additions.ts';
+import { ReducedPictures } from '../commands/reduced-pictures.ts';
+import { TopicCommands } from '../commands/topic-commands.ts';
+import { Directories } from '../group/directories.ts';
+import { MetadataStore } from '../data-folder/folder-metadata.ts';
+import { History } from '../group/history.ts';
+import { AccessEnforcer } from '../services/access-enforcer.ts';
+import { ConnectionAuthoriser } from '../group/connection-authoriser.ts';
+import { ForkOffers } from '../services/fork-offers.ts';
+import { GroupState } from '../group/group-state.ts';
+import { InviteCredentials } from '../admission/invite-credentials.ts';
+import { LearnerEnforcer } from '../services/learner-enforcer.ts';
+import { MemberDescriber } from '../group/member-describer.ts';
+import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
+import { DetachedMessages } from '../group/detached-messages.ts';
+import { RecentExchange } from '../services/recent-exchange.ts';
+import { RecentSource } from '../services/recent-source.ts';
+import { ClockMonitor } from '../services/clock-monitor.ts';
 import type { FeatureParts } from './parts.ts';
 import { ReadyDispatcher } from './ready-dispatcher.ts';
-import { CoreRunner } from '../replica-host/runtime/core-runner.ts';
-import { Diagnostics } from '../replica-host/runtime/diagnostics.ts';
+import { CoreRunner } from '../runtime/core-runner.ts';
+import { Diagnostics } from '../services/diagnostics.ts';
 import { routeIncoming } from './incoming.ts';
-import { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
-import { PeerNetwork } from '../replica-host/runtime/network.ts';
-import { OnlinePeers } from '../replica-host/runtime/online-peers.ts';
-import { ReadReceipts } from '../replica-host/runtime/read-receipts.ts';
-import { RefusalHandler } from '../replica-host/runtime/refusal-handler.ts';
+import { Lifecycle } from '../runtime/lifecycle.ts';
+import { PeerNetwork } from '../group/network.ts';
+import { OnlinePeers } from '../group/online-peers.ts';
+import { ReadReceipts } from '../services/read-receipts.ts';
+import { RefusalHandler } from '../services/refusal-handler.ts';
 import { Shutdown } from './shutdown.ts';
-import { StatusReporter } from '../replica-host/runtime/status-reporter.ts';
+import { StatusReporter } from '../group/status-reporter.ts';
 import { Startup } from './startup.ts';
 
 export interface PeerInputs {
@@ -84,7 +84,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const inviteStore = options.inviteStore ?? openInviteStore();
   const invite = new InviteCredentials(identity, checkedOptions, inviteStore);
 
-  // The replica's driver
+  // runtime/
   const lifecycle: Lifecycle = new Lifecycle(logger, {
     onEvent,
     close: () => void shutdown.close(),
@@ -107,7 +107,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     },
     onAccepted: (message) => lifecycle.emit({ kind: 'accepted', message }),
   });
-  const base: BaseParts = {
+  const runtimeParts: RuntimeParts = {
     checkedOptions,
     runner,
     identity,
@@ -120,9 +120,9 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     store,
   };
 
-  // The group
+  // group/
   const group: GroupState = new GroupState({
-    ...base,
+    ...runtimeParts,
     invite,
     inviteStore,
     onTurnedAway: () => status.invalidate(),
@@ -130,14 +130,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const authoriser: ConnectionAuthoriser = new ConnectionAuthoriser({ runner, group, invite });
   const detached: DetachedMessages = new DetachedMessages({
-    ...base,
+    ...runtimeParts,
     folder,
     group,
     onAdded: (message) => dispatcher.applyDetached(message),
   });
-  const history = new History({ ...base, detached, group });
+  const history = new History({ ...runtimeParts, detached, group });
   const network: PeerNetwork = new PeerNetwork({
-    ...base,
+    ...runtimeParts,
     authoriser,
     group,
     holdCatchUp: holdCatchUp && ((progress) => holdCatchUp(progress) ?? recent.headStart()),
@@ -148,17 +148,15 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const directories = new Directories(group);
   const online = new OnlinePeers(network);
   const memberDescriber = new MemberDescriber({ directories, features, group, online, outbox });
-  const status: StatusReporter = new StatusReporter({
-    ...base,
+  const status = new StatusReporter({
+    ...runtimeParts,
     directories,
     group,
     memberDescriber,
     network,
-    mailbox: () => mailbox.status,
-    withInfo: (plain) => infoIndex.extend(plain),
   });
   const groupParts: GroupParts = {
-    ...base,
+    ...runtimeParts,
     authoriser,
     detached,
     directories,
@@ -170,7 +168,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     status,
   };
 
-  // What reacts to the log and the connections
+  // services/
   const learnerEnforcer = new LearnerEnforcer({
     ...groupParts,
     isLearner: options.learner === true,
@@ -203,7 +201,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     refusalHandler: new RefusalHandler({ ...groupParts, invite }),
   };
 
-  // The user's commands and the features
+  // commands/ and the features
   const infoIndex = new InfoIndex(services);
   const listIndex = new ListIndex(services);
   const additions = new OwnAdditions(services);
@@ -224,6 +222,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     join: (learned) => startup.joinByMail(learned),
     openRinging: (ringingHost) => push.openRinging(ringingHost),
   });
+  status.register(infoIndex);
+  status.register(mailbox);
   const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
   const push: Push = new Push({ ...services, mailbox, transport });
   const parts: FeatureParts = {
@@ -245,7 +245,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     notes: new Notes(services),
   };
 
-  // Coordinators
+  // assembly/
   const shutdown = new Shutdown(parts);
   const dispatcher = new ReadyDispatcher({ ...parts, shutdown });
   const startup = new Startup({ ...parts, dispatcher });

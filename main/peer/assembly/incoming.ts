@@ -9,16 +9,13 @@ import type { ConnectionRefused, FeatureFrameHandler } from '../network/connecti
 import { decodeCompactEntries } from '../network/compact-entries.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Startup } from './startup.ts';
-import type { NetworkEvents, PeerNetwork } from '../replica-host/runtime/network.ts';
-import { isEmptyReceipt } from '../replica-host/runtime/read-receipts.ts';
+import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
+import { isEmptyReceipt } from '../services/read-receipts.ts';
 
 /** Backpressure: while more than this is queued for a peer, its FETCH and WANT requests are dropped. It retries them. */
 const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
 
-// prettier-ignore
-export interface IncomingDeps extends Pick<FeatureParts,
-  | 'access' | 'clockMonitor' | 'diagnostics' | 'files' | 'forkOffers' | 'group' | 'network'
-  | 'online' | 'options' | 'readReceipts' | 'recent' | 'refusalHandler' | 'runner' | 'status'> {
+export interface IncomingDeps extends FeatureParts {
   readonly startup: Pick<Startup, 'join'>;
 }
 

@@ -1,20 +1,20 @@
-/** The top layer of a peer's components; replica-host/service-parts.ts has the one below. */
+/** The top layer of a peer, above services/. */
 import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { InfoIndex } from '../group-info/info-index.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Notes } from '../notes/notes.ts';
 import type { Push } from '../push/push.ts';
-import type { DeviceCommands } from '../replica-host/commands/device-commands.ts';
-import type { DeviceDeletions } from '../replica-host/commands/device-deletions.ts';
-import type { DirectCommands } from '../replica-host/commands/direct-commands.ts';
-import type { Greetings } from '../replica-host/commands/greetings.ts';
-import type { ListCommands } from '../replica-host/commands/list-commands.ts';
-import type { ListIndex } from '../replica-host/list-index.ts';
-import type { MembershipCommands } from '../replica-host/commands/membership-commands.ts';
-import type { MessageCommands } from '../replica-host/commands/message-commands.ts';
-import type { OwnAdditions } from '../replica-host/commands/own-additions.ts';
-import type { TopicCommands } from '../replica-host/commands/topic-commands.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
+import type { DeviceCommands } from '../commands/device-commands.ts';
+import type { DeviceDeletions } from '../commands/device-deletions.ts';
+import type { DirectCommands } from '../commands/direct-commands.ts';
+import type { Greetings } from '../commands/greetings.ts';
+import type { ListCommands } from '../commands/list-commands.ts';
+import type { ListIndex } from '../commands/list-index.ts';
+import type { MembershipCommands } from '../commands/membership-commands.ts';
+import type { MessageCommands } from '../commands/message-commands.ts';
+import type { OwnAdditions } from '../commands/own-additions.ts';
+import type { TopicCommands } from '../commands/topic-commands.ts';
+import type { ServiceParts } from '../services/parts.ts';
 
 /** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
 export interface FeatureParts extends ServiceParts {

@@ -15,8 +15,8 @@ import { ok } from '../../../shared/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
-import type { PeerOptions } from '../replica-host/peer-options.ts';
-import { temporaryFolder, valueOf } from '../replica-host/testing/peers.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import { temporaryFolder, valueOf } from '../testing/peers.ts';
 import { openLocalStore } from '../storage/testing/local-store.ts';
 import { openPeer, type Peer } from './peer.ts';
 

@@ -12,15 +12,15 @@ import type { Clocks } from '../../../shared/view/written-at.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
-import { effectiveId, metadataFor } from '../replica-host/folder-metadata.ts';
-import { forkGroup } from '../replica-host/membership/fork.ts';
-import { checkOptions, type PeerOptions } from '../replica-host/peer-options.ts';
+import { effectiveId, metadataFor } from '../data-folder/folder-metadata.ts';
+import { forkGroup } from '../data-folder/fork.ts';
+import { checkOptions, type PeerOptions } from '../peer-options.ts';
 import type { StopMode } from './shutdown.ts';
-import { type PeerTraceListener, Tracer } from '../replica-host/runtime/tracer.ts';
-import { staleWarning } from './stale-folder.ts';
+import { type PeerTraceListener, Tracer } from '../runtime/tracer.ts';
+import { staleWarning } from '../data-folder/stale-folder.ts';
 
 export type { StopMode } from './shutdown.ts';
-export type { PeerOptions } from '../replica-host/peer-options.ts';
+export type { PeerOptions } from '../peer-options.ts';
 
 /**
  * Opens a data folder and starts its peer. A fresh folder founds a group, or joins one if seeds or an invite are given;

@@ -5,18 +5,13 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { TEXT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { SignedSubmission } from '../record/record-writer.ts';
-import { uncommittedOnDisk } from '../replica-host/history.ts';
-import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
-import { fatalError } from '../replica-host/runtime/refusal-handler.ts';
+import { uncommittedOnDisk } from '../group/history.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import { fatalError } from '../services/refusal-handler.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
 
-// prettier-ignore
-export interface ReadyDispatcherDeps extends Pick<FeatureParts,
-  | 'access' | 'additions' | 'clockMonitor' | 'detached' | 'deviceDeletions' | 'directories'
-  | 'files' | 'forkOffers' | 'group' | 'history' | 'infoIndex' | 'lifecycle' | 'listIndex'
-  | 'mailbox' | 'memberDescriber' | 'notes' | 'online' | 'outbox' | 'push' | 'recentSource'
-  | 'status'> {
+export interface ReadyDispatcherDeps extends FeatureParts {
   readonly shutdown: Pick<Shutdown, 'onLeft'>;
 }
 

@@ -3,8 +3,8 @@ import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import { err, type Result } from '../../../shared/result.ts';
-import { CLOSED_BEFORE_STORED } from '../replica-host/commands/command-errors.ts';
-import { rejoinWithNewId } from '../replica-host/membership/rejoin.ts';
+import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
+import { rejoinWithNewId } from '../data-folder/rejoin.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { FeatureParts } from './parts.ts';
 
@@ -20,19 +20,14 @@ const OUTCOME_UNKNOWN: PeerError = {
 /** Whether the peer will come back. */
 export type StopMode = 'graceful' | 'depart';
 
-// prettier-ignore
-type ShutdownDeps = Pick<FeatureParts,
-  | 'detached' | 'files' | 'group' | 'lifecycle' | 'mailbox' | 'metadata' | 'network' | 'options'
-  | 'outbox' | 'runner' | 'status' | 'store'>;
-
 export class Shutdown {
-  readonly #deps: ShutdownDeps;
+  readonly #deps: FeatureParts;
   #hasStarted = false;
   #onLeft: (() => void) | null = null;
   #stopping: Promise<void> | null = null;
   #closing: Promise<void> | null = null;
 
-  constructor(deps: ShutdownDeps) {
+  constructor(deps: FeatureParts) {
     this.#deps = deps;
   }
 

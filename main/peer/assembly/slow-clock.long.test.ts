@@ -11,7 +11,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../replica-host/testing/peers.ts';
+} from '../testing/peers.ts';
 
 const DAY = 86_400_000;
 

@@ -19,9 +19,9 @@ import { createNonce, secureRandomBytes, sha256 } from '../keys/identity.ts';
 import { isLoopbackHost, isOwnAddress, parseAddress } from '../../util/addresses.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
-import { NO_PORT } from '../replica-host/folder-metadata.ts';
-import { uncommittedOnDisk } from '../replica-host/history.ts';
-import { DEFAULT_HOST } from '../replica-host/peer-options.ts';
+import { NO_PORT } from '../data-folder/folder-metadata.ts';
+import { uncommittedOnDisk } from '../group/history.ts';
+import { DEFAULT_HOST } from '../peer-options.ts';
 import type { FeatureParts } from './parts.ts';
 import type { ReadyDispatcher } from './ready-dispatcher.ts';
 
@@ -33,11 +33,7 @@ const LEFT_PERMANENTLY: PeerError = {
   fatal: true,
 };
 
-// prettier-ignore
-export interface StartupDeps extends Pick<FeatureParts,
-  | 'access' | 'authoriser' | 'checkedOptions' | 'detached' | 'directories' | 'files' | 'greetings'
-  | 'group' | 'history' | 'identity' | 'info' | 'lifecycle' | 'mailbox' | 'metadata' | 'network'
-  | 'nonce' | 'options' | 'outbox' | 'runner' | 'status' | 'store'> {
+export interface StartupDeps extends FeatureParts {
   readonly dispatcher: Pick<ReadyDispatcher, 'replay'>;
 }
 

@@ -9,14 +9,7 @@ import {
   PINS_MAX,
 } from '../../../shared/group-info/limits.ts';
 import { viewableFile } from '../files/viewable-file.ts';
-import {
-  type TestPeer,
-  finalAt,
-  joinPeer,
-  startPeer,
-  until,
-  valueOf,
-} from '../replica-host/testing/peers.ts';
+import { type TestPeer, finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 
 const blobsOf = ({ data }: TestPeer): string[] => {
   const folder = join(data, 'files.noindex');

@@ -32,13 +32,9 @@ import {
   MEMBER_PICTURE,
 } from '../../../shared/record/record-types.ts';
 import { type Result, err, ok } from '../../../shared/result.ts';
-import {
-  CLOSED_BEFORE_STORED,
-  badCommand,
-  onlyAdminsCan,
-} from '../replica-host/commands/command-errors.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
-import { nameError } from '../replica-host/peer-options.ts';
+import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import { nameError } from '../peer-options.ts';
 
 export interface InfoCommandsDeps extends Pick<
   ServiceParts,

@@ -4,12 +4,13 @@ import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
 import type { PictureView } from '../../../shared/group-info/views.ts';
 import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
-import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { StatusExtension } from '../group/status-reporter.ts';
 
 export type InfoIndexDeps = Pick<ServiceParts, 'directories' | 'files' | 'group' | 'status'>;
 
-export class InfoIndex implements MessageListener {
+export class InfoIndex implements MessageListener, StatusExtension {
   readonly wantsTexts = false;
   readonly info: GroupInfo;
   readonly #deps: InfoIndexDeps;

@@ -11,7 +11,7 @@ import { ADMISSION, DELETION, GROUP_NAME, TEXT } from '../../../shared/record/re
 import { encodeDeletion } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromTicket, readInvite } from '../keys/invite.ts';
-import { finalAt, linkOf, startPeer, until, valueOf } from '../replica-host/testing/peers.ts';
+import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';

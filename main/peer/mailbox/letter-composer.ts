@@ -22,15 +22,15 @@ import { deletedIdIn } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
-import { uncommittedInReplica } from '../replica-host/history.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
+import { uncommittedInReplica } from '../group/history.ts';
+import type { GroupState } from '../group/group-state.ts';
+import type { ServiceParts } from '../services/parts.ts';
 import { envelopeCapacity } from './envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
 import { now } from './now.ts';
-import type { ReadReceipts } from '../replica-host/runtime/read-receipts.ts';
+import type { ReadReceipts } from '../services/read-receipts.ts';
 
 /** Repeats of unacknowledged records fill an envelope up to this size. */
 const FILLED_ENVELOPE_BYTES = 8 * 1024;

@@ -2,7 +2,7 @@
 import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
+import type { ServiceParts } from '../services/parts.ts';
 import type { Sealer } from './envelope.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
 import { welcomeTagOf } from './joining/join-request.ts';

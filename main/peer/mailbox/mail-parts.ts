@@ -3,8 +3,8 @@ import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Relays } from '../network/nostr-relays.ts';
-import type { Greetings } from '../replica-host/commands/greetings.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
+import type { Greetings } from '../commands/greetings.ts';
+import type { ServiceParts } from '../services/parts.ts';
 import { BanNotices } from './ban-notice.ts';
 import { Sealer } from './envelope.ts';
 import { BlobService, type BlobServiceDeps } from './file-servers/blob-service.ts';
@@ -27,11 +27,8 @@ import { directoryOf } from './signalling/signalling-directory.ts';
 import { SubscriptionStore } from './subscription-store.ts';
 import { composeWelcome } from './joining/welcome.ts';
 
-// prettier-ignore
-export interface MailServiceDeps extends Pick<ServiceParts,
-  | 'access' | 'detached' | 'directories' | 'files' | 'forkOffers' | 'group' | 'history' | 'identity'
-  | 'lifecycle' | 'logger' | 'memberDescriber' | 'network' | 'online' | 'outbox' | 'readReceipts'
-  | 'runner' | 'status' | 'store'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
+export interface MailServiceDeps
+  extends Omit<ServiceParts, 'options'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
@@ -211,7 +208,7 @@ export function joinerOf(
 }
 
 function joinStageOf({ group, invite }: MailServiceDeps): JoinStage | null {
-  const { admission, known } = group;
+  const { known, ownAdmission: admission } = group;
   if (known === null) return invite && { kind: 'invited', invite };
   return admission && { kind: 'admitted', admission, group: known };
 }

@@ -8,7 +8,7 @@ import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { recordId } from '../../../shared/record/record.ts';
 import { createGroup } from '../keys/group-id.ts';
 import { createIdentity, type Identity, sha256 } from '../keys/identity.ts';
-import { SILENT, temporaryFolder } from '../replica-host/testing/peers.ts';
+import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import { chainHash } from '../record/verification.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import { MailReader, type MailReaderDeps } from './mail-reader.ts';

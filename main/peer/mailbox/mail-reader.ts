@@ -23,7 +23,7 @@ import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
+import type { ServiceParts } from '../services/parts.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { files } from '#platform/files';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { SILENT, temporaryFolder } from '../replica-host/testing/peers.ts';
+import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import { MailStore } from './mail-store.ts';
 
 const GROUP = new Uint8Array(16);

@@ -24,12 +24,12 @@ interface MailSwitchOwner extends Omit<MailServiceOwner, 'mailStore' | 'relays' 
 }
 
 export class MailSwitch {
-  mailStore: MailStore | null = null;
-  service: MailService | null = null;
-  isSwitching = false;
-  isClosed = false;
   readonly #deps: MailboxDeps;
   readonly #owner: MailSwitchOwner;
+  #mailStore: MailStore | null = null;
+  #service: MailService | null = null;
+  #isSwitching = false;
+  #isClosed = false;
   #switching: Promise<void> = Promise.resolve();
   #hasWithdrawn = false;
 
@@ -38,35 +38,55 @@ export class MailSwitch {
     this.#owner = owner;
   }
 
+  /** Null until it is first needed. */
+  get mailStore(): MailStore | null {
+    return this.#mailStore;
+  }
+
+  /** Null while the mailbox does not run. */
+  get service(): MailService | null {
+    return this.#service;
+  }
+
+  get isSwitching(): boolean {
+    return this.#isSwitching;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Whether the group has relays and mail keys. */
   get isOn(): boolean {
     return !this.#deps.directories.mail.isEmpty && this.#owner.topology.relays.length > 0;
   }
 
+  /** False if this app uses no mailbox, the user has opted out, or the peer can't write. */
   get takesPart(): boolean {
     return (
       this.#deps.options !== null &&
-      this.mailStore?.data.isOut !== true &&
+      this.#mailStore?.data.isOut !== true &&
       !this.#deps.lifecycle.isReadOnly
     );
   }
 
   get shouldRun(): boolean {
     const isJoining =
-      (this.mailStore?.data.joining ?? null) !== null && this.#deps.runner.commitIndex === 0;
+      (this.#mailStore?.data.joining ?? null) !== null && this.#deps.runner.commitIndex === 0;
     return this.takesPart && (this.isOn || isJoining);
   }
 
   async loadMailStore(): Promise<MailStore | null> {
     const { folder, group, logger } = this.#deps;
     const { id } = group;
-    if (this.mailStore !== null || id === null) return this.mailStore;
+    if (this.#mailStore !== null || id === null) return this.#mailStore;
     const { MailStore } = await import('./mail-store.ts');
     const mailStore = await MailStore.load(folder, id, logger);
     this.#owner.checkpoints.trackStoredVoters();
-    if (this.mailStore === null && mailStore.damage !== null)
+    if (this.#mailStore === null && mailStore.damage !== null)
       this.#recover(mailStore, mailStore.damage);
-    this.mailStore ??= mailStore;
-    return this.mailStore;
+    this.#mailStore ??= mailStore;
+    return this.#mailStore;
   }
 
   /**
@@ -85,30 +105,30 @@ export class MailSwitch {
 
   /** Starts or stops the service. Calls are serialised. */
   startOrStop(): Promise<void> {
-    this.isSwitching = true;
+    this.#isSwitching = true;
     const switching = this.#switching
       .then(() => this.#switchNow())
       .finally(() => {
-        if (this.#switching === switching) this.isSwitching = false;
+        if (this.#switching === switching) this.#isSwitching = false;
       });
     return (this.#switching = switching);
   }
 
   async #switchNow(): Promise<void> {
-    const mailStore = this.isOn ? await this.loadMailStore() : this.mailStore;
-    if (mailStore === null || this.isClosed) return;
+    const mailStore = this.isOn ? await this.loadMailStore() : this.#mailStore;
+    if (mailStore === null || this.#isClosed) return;
     this.#owner.servers.applyOptions(mailStore);
     if (!this.takesPart) await this.#withdrawKeys();
     // The group may switch again while the service starts or stops.
-    while (!this.isClosed && (this.service !== null) !== this.shouldRun)
-      await (this.service === null ? this.#start(mailStore) : this.#stop(this.service));
+    while (!this.#isClosed && (this.#service !== null) !== this.shouldRun)
+      await (this.#service === null ? this.#start(mailStore) : this.#stop(this.#service));
     this.#owner.onChange();
   }
 
   async #stop(service: MailService): Promise<void> {
     await service.close();
     await service.blobs.clearSpools();
-    this.service = null;
+    this.#service = null;
   }
 
   async #start(mailStore: MailStore): Promise<void> {
@@ -116,11 +136,11 @@ export class MailSwitch {
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
-      this.#deps.openRinging({ topology, mailStore, wake: () => this.service?.wake() }),
+      this.#deps.openRinging({ topology, mailStore, wake: () => this.#service?.wake() }),
     ]);
-    if (this.isClosed) return;
+    if (this.#isClosed) return;
     const owner = { onBacklogApplied, onChange, subscription, topology };
-    this.service = new MailService(this.#deps, { ...owner, mailStore, relays, ringing });
+    this.#service = new MailService(this.#deps, { ...owner, mailStore, relays, ringing });
     this.#hasWithdrawn = false;
   }
 
@@ -136,18 +156,18 @@ export class MailSwitch {
       return;
     this.#hasWithdrawn = true;
     if (!(await outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(null)))) return;
-    if (this.service !== null) await withTimeout(this.service.flush(), FLUSH_MS);
+    if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_MS);
   }
 
   /** Flushes the service, after any start or stop that is under way. */
   async flush(): Promise<void> {
-    const flushed = this.#switching.then(() => this.service?.flush());
+    const flushed = this.#switching.then(() => this.#service?.flush());
     await withTimeout(flushed, FLUSH_MS);
   }
 
   async close(): Promise<void> {
-    this.isClosed = true;
-    await this.service?.close();
-    await this.mailStore?.save();
+    this.#isClosed = true;
+    await this.#service?.close();
+    await this.#mailStore?.save();
   }
 }

@@ -6,8 +6,8 @@ import type { MailGroup } from '../../../shared/mailbox/state.ts';
 import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { GroupParts } from '../replica-host/group-parts.ts';
-import { uncommittedInReplica } from '../replica-host/history.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { uncommittedInReplica } from '../group/history.ts';
 import { addressOf } from './nostr/address.ts';
 
 export type MailTopologyDeps = Pick<

@@ -3,7 +3,7 @@ import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import type { MailboxStatus, RelayStatus } from '../../../shared/mailbox/status.ts';
 import { isCurrentMember } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { GroupParts } from '../replica-host/group-parts.ts';
+import type { GroupParts } from '../group/parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';

@@ -1,6 +1,6 @@
 /** The mailbox between real peers in this process that are never online together, over two test relays. */
 import { expect, test } from 'vitest';
-import { until, valueOf } from '../replica-host/testing/peers.ts';
+import { until, valueOf } from '../testing/peers.ts';
 import { numberedTexts, pendingTexts, quit, World } from './scenarios/testing/world.ts';
 
 test('a pair that never meets joins, talks, and sees the same final numbers', async () => {

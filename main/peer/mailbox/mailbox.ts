@@ -11,30 +11,32 @@ import {
   type MailDelivery,
   type RelayProbe,
 } from '../../../shared/mailbox/status.ts';
-import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, PeerStatus } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { uncommittedInReplica } from '../replica-host/history.ts';
+import { uncommittedInReplica } from '../group/history.ts';
 import { MailTopology } from './mail-topology.ts';
 import { type MailboxDeps, MailSwitch } from './mail-switch.ts';
 import { mailboxStatusOf } from './mailbox-status.ts';
 import { ServerCommands } from './server-commands.ts';
 import { VoterCheckpoints } from './voter-checkpoints.ts';
+import type { StatusExtension } from '../group/status-reporter.ts';
 
-export class Mailbox {
+export class Mailbox implements StatusExtension {
   readonly servers: ServerCommands;
   readonly #deps: MailboxDeps;
   readonly #topology: MailTopology;
   readonly #checkpoints: VoterCheckpoints;
-  readonly #switch: Readonly<MailSwitch>;
+  readonly #switch: MailSwitch;
   #backlogTimer: Timer | null = null;
   #pushSubscription: Subscription | null | undefined;
   /** See `MailboxStatus.isFetching`. */
   #isFetching = false;
   #hasAskedForRefill = false;
+  /** Null while the group does not use the mailbox. */
   #status: MailboxStatus | null = null;
   #reported = { status: 'null', deliveries: '[]' };
 
@@ -53,9 +55,8 @@ export class Mailbox {
     });
   }
 
-  /** Null while the group does not use the mailbox. */
-  get status(): MailboxStatus | null {
-    return this.#status;
+  extend(status: PeerStatus): PeerStatus {
+    return this.#status === null ? status : { ...status, mailbox: this.#status };
   }
 
   /** Whether the group uses the mailbox, whether or not this peer takes part. */

@@ -13,7 +13,7 @@ import {
   RELAYS_MAX,
 } from '../../../shared/record/mailbox.ts';
 import { FILE_SERVERS, MAILBOX } from '../../../shared/record/record-types.ts';
-import { badCommand, onlyAdminsCan } from '../replica-host/commands/command-errors.ts';
+import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { MailTopology } from './mail-topology.ts';
 import type { MailServiceDeps } from './mail-parts.ts';
 import type { MailStore } from './mail-store.ts';

@@ -6,8 +6,8 @@ import { encodeSubscription, type Subscription } from '../../../shared/push/subs
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type Identity, verifySignature } from '../keys/identity.ts';
-import type { GroupState } from '../replica-host/membership/group-state.ts';
-import type { Directories } from '../replica-host/directories.ts';
+import type { GroupState } from '../group/group-state.ts';
+import type { Directories } from '../group/directories.ts';
 import type { MailStore } from './mail-store.ts';
 
 export interface SubscriptionStoreDeps {

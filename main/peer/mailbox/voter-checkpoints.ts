@@ -3,8 +3,8 @@ import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { encodeCheckpointRecord } from '../../../shared/record/mailbox.ts';
 import { CHECKPOINT } from '../../../shared/record/record-types.ts';
-import type { GroupParts } from '../replica-host/group-parts.ts';
-import { votersIn } from '../replica-host/runtime/status.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 
 export class VoterCheckpoints {
   readonly #deps: Pick<GroupParts, 'group' | 'outbox' | 'runner'>;

@@ -7,11 +7,11 @@ import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model
 import type { Message } from '../../../shared/protocol/types.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
-import { badCommand } from '../replica-host/commands/command-errors.ts';
-import { uncommittedInReplica } from '../replica-host/history.ts';
-import type { ServiceParts } from '../replica-host/service-parts.ts';
+import { badCommand } from '../command-errors.ts';
+import { uncommittedInReplica } from '../group/history.ts';
+import type { ServiceParts } from '../services/parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
-import type { Arrival, MessageListener } from '../replica-host/message-listener.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;
 export const NOTE_RECIPIENTS_MAX = 64;

@@ -22,7 +22,7 @@ import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
 import type { JoinPushes, PendingClaim, Ringing, RingingOwner } from '../mailbox/ringing.ts';
-import type { Lifecycle } from '../replica-host/runtime/lifecycle.ts';
+import type { Lifecycle } from '../runtime/lifecycle.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';

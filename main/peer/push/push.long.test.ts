@@ -6,8 +6,8 @@ import { MockPushService } from '../../platform/web-push/testing/mock-push-servi
 import { letPass, Person, quit } from '../mailbox/scenarios/testing/world.ts';
 import { createRelayPool } from '../mailbox/nostr/pool.ts';
 import type { Peer } from '../assembly/peer.ts';
-import type { PeerOptions } from '../replica-host/peer-options.ts';
-import { finalAt, SILENT, startPeer, until, valueOf } from '../replica-host/testing/peers.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import { finalAt, SILENT, startPeer, until, valueOf } from '../testing/peers.ts';
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 
 async function startGroup(sessionHooks?: PeerOptions['sessionHooks']) {

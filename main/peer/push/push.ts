@@ -45,7 +45,7 @@ export class Push {
    * It is kept while the invite is open, unless that has no expiry.
    */
   isJoinSubscriptionDue(): boolean {
-    const { admission, roster } = this.#deps.group;
+    const { ownAdmission: admission, roster } = this.#deps.group;
     if (admission === null) return false;
     // Until the log has the invite, only its terms are known.
     const { invite } = admission;

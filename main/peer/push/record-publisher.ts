@@ -15,7 +15,7 @@ import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import { MailTopology, type MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
-import type { Outbox } from '../replica-host/commands/outbox.ts';
+import type { Outbox } from '../runtime/outbox.ts';
 
 /** The subscription is sealed for this many computers at most, the oldest members first. */
 const RECIPIENTS_MAX = 32;

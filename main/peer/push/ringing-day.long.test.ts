@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../../shared/random.ts';
 import { letPass, quit } from '../mailbox/scenarios/testing/world.ts';
-import { until, valueOf } from '../replica-host/testing/peers.ts';
+import { until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { ringsAt } from './testing/phones.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseInvite } from '../keys/invite.ts';
 import { DAY_MS, letPass, quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
 import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts';
-import { linkOf, until, valueOf } from '../replica-host/testing/peers.ts';
+import { linkOf, until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { subscriptionAt } from './testing/phones.ts';
 

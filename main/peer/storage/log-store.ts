@@ -109,7 +109,7 @@ export interface LogStore {
   /** Stores the group and, if this peer founds it, its first entry; resolves when durable. */
   readonly saveGroup: (group: StoredGroup, first: Entry | null) => Promise<void>;
   /**
-   * Switches the folder to a fork of its group (`membership/fork.ts`): resets the commit index to `keep`, then applies
+   * Switches the folder to a fork of its group (`data-folder/fork.ts`): resets the commit index to `keep`, then applies
    * `ops`. Atomic.
    */
   readonly saveFork: (group: StoredGroup, keep: Seq, ops: readonly WriteOp[]) => Promise<void>;

@@ -7,7 +7,7 @@ import { EDIT, TEXT } from '../../../shared/record/record-types.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createIdentity } from '../keys/identity.ts';
-import { temporaryFolder } from '../replica-host/testing/peers.ts';
+import { temporaryFolder } from '../testing/peers.ts';
 import { Author, logOf } from '../storage/testing/conversation.ts';
 import { packEntries } from '../storage/write-codec.ts';
 import { Projector } from './projector.ts';

@@ -12,7 +12,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../../peer/replica-host/testing/peers.ts';
+} from '../../peer/testing/peers.ts';
 import { PageHost } from './page-host.ts';
 import { startBrowserPeer } from './testing/browser-peers.ts';
 

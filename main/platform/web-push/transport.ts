@@ -9,7 +9,7 @@ import {
   type PushStatus,
   type SealedPush,
 } from '../../../shared/push/transport.ts';
-import { isPublicIpAddress } from '../../link-preview/ssrf-guard.ts';
+import { isPublicIpAddress } from '../ssrf-guard.ts';
 import { pinnedLookup } from '../websocket.ts';
 
 const TIMEOUT_MS = 15_000;

@@ -7,7 +7,7 @@ import { must } from '../../../shared/assert.ts';
 import type { Channel, Transport } from '../../peer/network/transport.ts';
 import type { Answerer, Signalling } from '../../peer/network/webrtc/signalling.ts';
 import { WebRtcTransport } from '../../peer/network/webrtc/webrtc-transport.ts';
-import { SILENT } from '../../peer/replica-host/testing/peers.ts';
+import { SILENT } from '../../peer/testing/peers.ts';
 import { describeTransportContract } from '../../peer/platform/network.acceptance.ts';
 import { preferAnswering } from './stun-choice.ts';
 import { stunResponseTo } from './testing/stun-response.ts';

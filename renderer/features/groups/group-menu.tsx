@@ -30,6 +30,7 @@ import { NameDialog } from '../people/name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { MarkItems, MuteMenu } from './mark-items.tsx';
 import '../../ui/menu.css';
+import { ownMemberOf } from '../../../shared/persons.ts';
 
 /** Group actions that open a dialog first. */
 type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>['kind'], 'export'>;
@@ -178,9 +179,7 @@ export function GroupDialog(props: {
 }) {
   const { group, onClose, question } = props;
   const { renameGroup, renameSelf } = useActions();
-  const ownName = useChat(
-    ({ status }) => status?.members.find(({ key }) => key === status.key)?.name ?? '',
-  );
+  const ownName = useChat(({ status }) => ownMemberOf(status)?.name ?? '');
   switch (question) {
     case 'name-group':
       return (

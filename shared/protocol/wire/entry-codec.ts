@@ -279,6 +279,12 @@ export function decodeVoters(body: Uint8Array): Result<Member[], string> {
   return reader.error === null ? ok(members) : err(reader.error);
 }
 
+/** The voters that a `voters` entry of the log lists. */
+export function votersIn({ body }: Entry): Member[] {
+  const decoded = decodeVoters(body);
+  return decoded.ok ? decoded.value : [];
+}
+
 /** Fails unless the ids form a valid voter set. */
 export function checkVoterSet(
   reader: ByteReader,

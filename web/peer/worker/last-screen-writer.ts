@@ -5,7 +5,7 @@
  */
 import { Alarm } from '../../../main/util/clock.ts';
 import { FIRST_ROW_GENERATION } from '../../../main/groups/conversation/conversation.ts';
-import { disconnectedStatus } from '../../../main/peer/replica-host/runtime/status.ts';
+import { disconnectedStatus } from '../../../main/peer/idle-status.ts';
 import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hexOf } from '../../../main/util/bytes.ts';
 import { stored, testGroup } from '../../../main/peer/keys/testing/groups.ts';
-import { temporaryFolder } from '../../../main/peer/replica-host/testing/peers.ts';
+import { temporaryFolder } from '../../../main/peer/testing/peers.ts';
 import { openLocalStore } from '../../../main/peer/storage/testing/local-store.ts';
 import { idOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';

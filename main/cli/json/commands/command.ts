@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
-import { badCommand } from '../../../peer/replica-host/commands/command-errors.ts';
+import { badCommand } from '../../../peer/command-errors.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { SessionActions } from '../../user-interface.ts';
 import type { CommandOutcome, JsonEventWriter } from '../event-writer.ts';

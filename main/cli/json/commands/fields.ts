@@ -1,7 +1,7 @@
 /** Schemas and checks for fields that several commands share. */
 import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
-import type { TopicRef } from '../../../peer/replica-host/commands/topic-commands.ts';
+import type { TopicRef } from '../../../peer/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 
 /** UTF-8 cannot encode an unpaired surrogate. */

@@ -1,7 +1,7 @@
 /** JSON commands that fork the group, query the peer, or end the session. */
 import * as v from 'valibot';
-import type { ForkRequest } from '../../../peer/replica-host/membership/fork.ts';
 import { fieldlessCommand, jsonCommand, type JsonCommand } from './command.ts';
+import type { ForkRequest } from '../../../peer/peer-options.ts';
 
 /** Default number of entries in a `history` event. */
 const HISTORY_LIMIT = 500;

@@ -16,7 +16,7 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../../../peer/replica-host/testing/peers.ts';
+} from '../../../peer/testing/peers.ts';
 import { openLocalStore } from '../../../peer/storage/testing/local-store.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';

@@ -4,7 +4,7 @@ import { must } from '../../../../shared/assert.ts';
 import type { Answer, Args } from '../../../../shared/ipc/requests.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
-import { until, valueOf } from '../../../peer/replica-host/testing/peers.ts';
+import { until, valueOf } from '../../../peer/testing/peers.ts';
 import type { TestApp } from '../../devices/testing/apps.ts';
 
 export function peerIn(app: TestApp, group: string): Peer {

@@ -14,9 +14,9 @@ import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
-import type { MailboxOptions } from '../../replica-host/peer-options.ts';
+import type { MailboxOptions } from '../../peer-options.ts';
 import { deviceStateIn } from '../blob-state.ts';
-import type { ServiceParts } from '../../replica-host/service-parts.ts';
+import type { ServiceParts } from '../../services/parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { BlobUploader } from './blob-uploader.ts';
 import { BlossomClient } from './blossom-client.ts';

@@ -1,13 +1,12 @@
 /** A client for Blossom servers (BUD-01 and BUD-02). It trusts only bytes with the right hash, and bounds each request's time and size. */
 import { crypto } from '#platform/crypto';
-import { httpRequest } from '#platform/http';
+import { httpRequest, type HttpOutcome, type HttpRequest } from '#platform/http';
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
 import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
-import type { HttpOutcome, HttpRequest } from '../../platform/http.ts';
 import { secondsOf, signEvent } from '../nostr/event.ts';
 import { BLOB_KEY_BYTES, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
 import { withTimeout } from '../../../util/with-timeout.ts';

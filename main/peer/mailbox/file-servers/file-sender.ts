@@ -17,7 +17,7 @@ import { concatBytes } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
-import type { ServiceParts } from '../../replica-host/service-parts.ts';
+import type { ServiceParts } from '../../services/parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';

@@ -17,16 +17,16 @@ import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protoc
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
-import { votersIn } from '../../replica-host/runtime/status.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
 import type { MailReader } from '../mail-reader.ts';
-import type { ServiceParts } from '../../replica-host/service-parts.ts';
+import type { ServiceParts } from '../../services/parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
 import type { PartSpool } from './part-spool.ts';
 import { openPart } from './sealed-blob.ts';
+import { votersIn } from '../../../../shared/protocol/wire/entry-codec.ts';
 
 const JOB = 'history';
 

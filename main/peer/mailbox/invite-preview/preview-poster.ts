@@ -12,12 +12,12 @@ import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { hmac } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
-import { uncommittedInReplica } from '../../replica-host/history.ts';
+import { uncommittedInReplica } from '../../group/history.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { JoinPushes } from '../ringing.ts';
 import { type HighlightDeps, pinnedMessages } from '../joining/welcome-highlights.ts';
-import type { ServiceParts } from '../../replica-host/service-parts.ts';
+import type { ServiceParts } from '../../services/parts.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
 /** The newest invites get a preview. Each costs a token of the relays' rate limit for every change. */

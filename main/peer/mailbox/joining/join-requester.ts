@@ -7,8 +7,8 @@ import { decodeSubscription, type Subscription } from '../../../../shared/push/s
 import type { Admission } from '../../../../shared/record/membership.ts';
 import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { OutgoingEvent, Relays } from '../../network/nostr-relays.ts';
-import type { Greetings } from '../../replica-host/commands/greetings.ts';
-import type { PeerNetwork } from '../../replica-host/runtime/network.ts';
+import type { Greetings } from '../../commands/greetings.ts';
+import type { PeerNetwork } from '../../group/network.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { type MailIdentity, signedMailKeys } from '../mail-identity.ts';
 import type { MailStore } from '../mail-store.ts';

@@ -27,7 +27,8 @@ test('the last of 25 devices waits for its turn, except with a request that it f
   const admitter = new MailAdmitter({
     runner: { commitIndex: 1, isCaughtUp: true },
     group: {
-      known: { id, admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) } },
+      known: { id },
+      admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) },
       roster: {
         admittedDevices: new Map(),
         invites: new Map([[invite.key, invite]]),

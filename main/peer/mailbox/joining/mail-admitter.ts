@@ -9,7 +9,7 @@ import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
-import type { GroupParts } from '../../replica-host/group-parts.ts';
+import type { GroupParts } from '../../group/parts.ts';
 import {
   isAuthenticRequest,
   type JoinRequest,
@@ -151,7 +151,7 @@ export class MailAdmitter {
         continue;
       }
       const verdict = this.#open.has(admission.invite.key)
-        ? (group.known?.admissionControl.authoriseByMail(admission) ?? 'later')
+        ? (group.admissionControl?.authoriseByMail(admission) ?? 'later')
         : 'refused';
       if (verdict === 'later') break;
       this.#requests.delete(admission.who);

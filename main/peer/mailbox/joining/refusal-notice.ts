@@ -8,7 +8,7 @@ import { TokenBucket } from '../../../../shared/token-bucket.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
-import type { GroupState } from '../../replica-host/membership/group-state.ts';
+import type { GroupState } from '../../group/group-state.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { NoticePoster } from '../notice-poster.ts';

@@ -25,7 +25,7 @@ import {
 import { foldEntries, viewAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
 import { listAfter, type MemberGoneStep } from '../../../../shared/view/seats.ts';
-import type { GroupParts } from '../../replica-host/group-parts.ts';
+import type { GroupParts } from '../../group/parts.ts';
 
 /** Only this many of the newest open lists are considered; the UI shows no more than that either. */
 const LISTS_MAX = 100;

@@ -4,7 +4,7 @@
  */
 import { recipientOf } from '../../../../shared/mailbox/letter.ts';
 import type { MailMachine } from '../../../../shared/mailbox/machine.ts';
-import type { GroupState } from '../../replica-host/membership/group-state.ts';
+import type { GroupState } from '../../group/group-state.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import type { ReceivedLetter } from '../fragments.ts';
 import { welcomeTagOf } from './join-request.ts';

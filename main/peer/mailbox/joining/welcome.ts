@@ -9,9 +9,9 @@ import { payloadOf } from '../../../../shared/record/payload.ts';
 import { MAILBOX, REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
-import type { GroupParts } from '../../replica-host/group-parts.ts';
-import type { History } from '../../replica-host/history.ts';
-import type { GroupState } from '../../replica-host/membership/group-state.ts';
+import type { GroupParts } from '../../group/parts.ts';
+import type { History } from '../../group/history.ts';
+import type { GroupState } from '../../group/group-state.ts';
 import type { LetterComposer, ReplicaSnapshot } from '../letter-composer.ts';
 import { byLogOrder, bytesOf, highlightRecords } from './welcome-highlights.ts';
 
@@ -42,7 +42,7 @@ export async function composeWelcome(
   const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
   const uncommitted = [...detached.all(), ...attached];
-  const credentials = group.known?.admissionControl.credentialsOf(group.self) ?? null;
+  const credentials = group.admissionControl?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
   const current = status.current().members.filter(isCurrentMember);
   const members = current

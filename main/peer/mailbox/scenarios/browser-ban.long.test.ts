@@ -1,6 +1,6 @@
 /** An admin's ban on browsers holds for mail as it does for connections. */
 import { expect, test } from 'vitest';
-import { finalAt, linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
+import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import {
   finalTexts,
   namesAt,

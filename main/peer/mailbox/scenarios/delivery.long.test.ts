@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import type { Peer } from '../../assembly/peer.ts';
-import { PresenceTracker } from '../../../groups/session/presence.ts';
+import { PresenceTracker } from '../../../groups/presence/presence.ts';
 import { fakeSession } from '../../../groups/testing/fake-session.ts';
-import { until, valueOf } from '../../replica-host/testing/peers.ts';
+import { until, valueOf } from '../../testing/peers.ts';
 import {
   DAY_MS,
   finalTexts,

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { finalAt, linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
+import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import { DAY_MS, letPass, type Person, quit, requestToJoin, World } from './testing/world.ts';
 import {
   admit,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import { TestApp } from '../../../groups/devices/testing/apps.ts';
 import { RelayProvider } from '../../../groups/mailbox/relay-provider.ts';
-import { finalAt, linkOf, SILENT, until, valueOf } from '../../replica-host/testing/peers.ts';
+import { finalAt, linkOf, SILENT, until, valueOf } from '../../testing/peers.ts';
 import {
   finalTexts,
   namesAt,

@@ -1,7 +1,7 @@
 /** Histories that are too long for letters. */
 import { expect, test } from 'vitest';
 import type { Peer } from '../../assembly/peer.ts';
-import { linkOf, until } from '../../replica-host/testing/peers.ts';
+import { linkOf, until } from '../../testing/peers.ts';
 import { DAY_MS, letPass, namesAt, quit, World } from './testing/world.ts';
 import { admit, oldGroup, PHONE, writeMuch } from './testing/blobs.ts';
 

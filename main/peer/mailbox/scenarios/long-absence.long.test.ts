@@ -1,6 +1,6 @@
 /** A member who returns after the relays have dropped their mail. */
 import { expect, test } from 'vitest';
-import { finalAt, linkOf, until } from '../../replica-host/testing/peers.ts';
+import { finalAt, linkOf, until } from '../../testing/peers.ts';
 import { openLocalStore } from '../../storage/testing/local-store.ts';
 import {
   DAY_MS,

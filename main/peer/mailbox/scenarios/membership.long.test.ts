@@ -2,8 +2,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
-import { Outbox } from '../../replica-host/commands/outbox.ts';
-import { linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
+import { Outbox } from '../../runtime/outbox.ts';
+import { linkOf, until, valueOf } from '../../testing/peers.ts';
 import { signedMailKeys } from '../mail-identity.ts';
 import {
   DAY_MS,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Note } from '../../notes/notes.ts';
-import { until, valueOf } from '../../replica-host/testing/peers.ts';
+import { until, valueOf } from '../../testing/peers.ts';
 import { quit, World } from './testing/world.ts';
 
 test('a note arrives by mail, without a quorum', async () => {

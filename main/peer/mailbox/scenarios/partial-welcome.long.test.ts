@@ -6,7 +6,7 @@ import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { foldPending } from '../../../../shared/view/changes.ts';
 import { orderPending, pendingOrderOf } from '../../../../shared/view/pending-order.ts';
 import type { Peer } from '../../assembly/peer.ts';
-import { finalAt, linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
+import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import {
   finalTexts,
   namesAt,

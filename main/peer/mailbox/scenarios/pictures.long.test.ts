@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { webpOfSize } from '../../../../shared/files/testing/samples.ts';
-import { linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
+import { linkOf, until, valueOf } from '../../testing/peers.ts';
 import { sendPhoto } from './testing/photos.ts';
 import {
   finalTexts,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { until, valueOf } from '../../replica-host/testing/peers.ts';
+import { until, valueOf } from '../../testing/peers.ts';
 import { openedWith, pendingTexts, quit, World } from './testing/world.ts';
 
 test('a removed member opens nothing that was posted after its sender knew of the removal', async () => {

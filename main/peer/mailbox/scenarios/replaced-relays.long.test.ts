@@ -1,7 +1,7 @@
 /** An admin replaces all relays while others are away. */
 import { expect, test } from 'vitest';
 import type { Peer } from '../../assembly/peer.ts';
-import { linkOf, until, valueOf } from '../../replica-host/testing/peers.ts';
+import { linkOf, until, valueOf } from '../../testing/peers.ts';
 import {
   DAY_MS,
   finalTexts,

@@ -6,7 +6,7 @@ import { forwardingTransport } from '../../../../web/peer/worker/forwarding-tran
 import { MockPushService } from '../../../platform/web-push/testing/mock-push-service.ts';
 import type { PeerOptions } from '../../assembly/peer.ts';
 import { namesAt, quit, World } from '../../mailbox/scenarios/testing/world.ts';
-import { until, valueOf } from '../../replica-host/testing/peers.ts';
+import { until, valueOf } from '../../testing/peers.ts';
 import { ringsAt, subscriptionOf } from './phones.ts';
 
 export async function startClub() {

@@ -1,6 +1,6 @@
 /** Browser members without a browser, for tests with many of them. */
 import type { Address } from '../../../util/addresses.ts';
-import { startPeer, type TestPeer } from '../../../peer/replica-host/testing/peers.ts';
+import { startPeer, type TestPeer } from '../../../peer/testing/peers.ts';
 import { pageTransport } from './page-transport.ts';
 
 /** A learner in the test's own process that connects as a browser does. */

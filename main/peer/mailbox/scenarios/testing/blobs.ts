@@ -4,7 +4,7 @@ import { must } from '../../../../../shared/assert.ts';
 import { FILE_CHUNK_BYTES } from '../../../../../shared/files/chunks.ts';
 import type { Entry } from '../../../../../shared/protocol/types.ts';
 import type { Peer, PeerOptions } from '../../../assembly/peer.ts';
-import { finalAt, until, valueOf } from '../../../replica-host/testing/peers.ts';
+import { finalAt, until, valueOf } from '../../../testing/peers.ts';
 import { namesAt, type Person, quit, requestToJoin, World } from './world.ts';
 
 export const PHONE = { learner: true };

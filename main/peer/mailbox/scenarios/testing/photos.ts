@@ -4,7 +4,7 @@ import { webpOfSize } from '../../../../../shared/files/testing/samples.ts';
 import type { MessageId } from '../../../../../shared/model.ts';
 import { REDUCED_BYTES_MAX, THUMBNAIL_BYTES_MAX } from '../../../../../shared/record/attachment.ts';
 import type { Peer } from '../../../assembly/peer.ts';
-import { valueOf } from '../../../replica-host/testing/peers.ts';
+import { valueOf } from '../../../testing/peers.ts';
 
 /** By default the reduced picture is as large as allowed, and its bytes repeat the caption. */
 export async function sendPhoto(

@@ -18,14 +18,14 @@ import {
   temporaryFolder,
   until,
   valueOf,
-} from '../../../replica-host/testing/peers.ts';
+} from '../../../testing/peers.ts';
 import { openLocalStore } from '../../../storage/testing/local-store.ts';
 import { Sealer } from '../../envelope.ts';
 import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
 import { createRelayPool } from '../../nostr/pool.ts';
 import type { RelayFilter, RelayListener } from '../../../network/nostr-relays.ts';
-import type { FileServerOptions } from '../../../replica-host/peer-options.ts';
+import type { FileServerOptions } from '../../../peer-options.ts';
 
 export const DAY_MS = 86_400_000;
 

@@ -1,0 +1,86 @@
+/** What the joining screen shows for one attempt: the state of the join request in the mailbox, or why joining fails. */
+import { type JoiningPhase, leadsToWrongHost } from '../../../shared/ipc/contract.ts';
+import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
+import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { hasDhtAddress } from '../../util/addresses.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
+import { mostPromisingOf, warningText } from '../error-text.ts';
+import { inviteSummary, type OpenParams } from './open-params.ts';
+
+/** Null if the join does not use the mailbox. */
+type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
+
+type Obstacle = Pick<JoiningPhase, 'notice' | 'joinFailure' | 'isLocalProblem' | 'isForbidden'>;
+
+export class JoinProgress {
+  readonly #params: OpenParams;
+  /** The last UNREACHABLE warning for each address. */
+  readonly #unreachable = new Map<string, PeerError>();
+  #obstacle: Obstacle = { notice: null };
+  /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
+  #ban: Obstacle | null = null;
+  /** Null unless the request goes by mail. Unreachable members are no obstacle then. */
+  #byMail: Pick<
+    JoiningPhase,
+    'mail' | 'notice' | 'notified' | 'otherGreetings' | 'preview'
+  > | null = null;
+
+  constructor(params: OpenParams) {
+    this.#params = params;
+  }
+
+  get phase(): JoiningPhase {
+    const { route, target } = this.#params;
+    const invited = route.kind !== 'address' && { invited: inviteSummary(route) };
+    return {
+      kind: 'joining',
+      target,
+      ...invited,
+      ...(this.#ban ?? this.#byMail ?? this.#obstacle),
+    };
+  }
+
+  /** Returns whether the phase has changed. */
+  applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
+    const [before, mail] = [this.#byMail, mailRequestStateOf(mailbox)];
+    const { notified, otherGreetings, teaser: preview } = mailbox ?? {};
+    this.#byMail = mail && {
+      notice: null,
+      mail,
+      ...(preview && { preview }),
+      ...(notified && { notified }),
+      ...(otherGreetings && mail === 'posted' && { otherGreetings }),
+    };
+    return !isDeepEqual(this.#byMail, before);
+  }
+
+  /** Returns whether the warning is about an obstacle to joining. */
+  applyWarning(error: PeerError): boolean {
+    if (error.code === 'UNREACHABLE') return this.#applyUnreachable(error);
+    if (!['BROWSERS_FORBIDDEN', 'BLOCKED', 'INCOMPLETE'].includes(error.code)) return false;
+    const obstacle: Obstacle = { notice: warningText(error), isLocalProblem: true };
+    if (error.code === 'BROWSERS_FORBIDDEN') this.#ban = { ...obstacle, isForbidden: true };
+    else this.#obstacle = obstacle;
+    return true;
+  }
+
+  #applyUnreachable(error: PeerError): boolean {
+    // Not reported if the invite also has a DHT address: a local address that leads to an unrelated host fails before the DHT answers.
+    const seeds = this.#params.route.link?.seeds ?? [];
+    if (leadsToWrongHost(error.joinFailure) && seeds.some(hasDhtAddress)) return false;
+    this.#unreachable.set(error.about ?? '', error);
+    const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;
+    const { joinFailure } = likeliest;
+    this.#obstacle = { notice: warningText(likeliest), ...(joinFailure && { joinFailure }) };
+    return true;
+  }
+}
+
+function mailRequestStateOf(mailbox: MailboxStatus | undefined): MailRequestState {
+  if (mailbox?.state !== 'joining') return null;
+  if (mailbox.isRequestRefused === true) return 'refused';
+  if (mailbox.isRequestPosted === true)
+    return mailbox.isUnanswered === true ? 'posted' : 'checking';
+  return hasUsableRelay(mailbox) ? 'posting' : null;
+}

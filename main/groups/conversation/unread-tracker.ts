@@ -1,0 +1,275 @@
+/** Tracks which messages of one conversation are unread, final and pending ones, and counts them. `ReadState` persists the marks. */
+import type { Unread } from '../../../shared/ipc/contract.ts';
+import type { MessageId, PendingMessage, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { PendingMessageRow } from '../../../shared/view/changes.ts';
+import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
+import { Alarm } from '../../util/clock.ts';
+import type { SentElsewhere } from '../../peer/view/view-messages.ts';
+import type { View } from '../../peer/view/views.ts';
+import type { PendingList } from './pending-list.ts';
+
+/** Delay before unread messages are recounted, so that a burst is counted once. */
+const COUNT_MS = 50;
+
+/** A group's topics, with the user's read state for them. */
+export interface TopicReadState {
+  readonly topics: readonly TopicId[];
+  /** The read position of each topic that was read on its own. */
+  readonly readIn: Readonly<Record<TopicId, Seq>>;
+  readonly muted: readonly TopicId[];
+}
+
+export interface UnreadTrackerDeps {
+  readonly self: PersonKey;
+  /** The commit index when the group was opened. */
+  readonly commit: Seq;
+  /** The user's read position; null if they have never viewed the group here. */
+  readonly readTo: Seq | null;
+  /** For each author, the newest message that the user has read while it was not final. */
+  readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
+  /** The newest final text that the user has written on another device. */
+  readonly sentElsewhere?: () => SentElsewhere | undefined;
+  /** Whether a pending message is a text that the user has written on another device. */
+  readonly isSentElsewhere?: (message: PendingMessage) => boolean;
+  /** The time of the newest message that this device has ever had, milliseconds since 1970. */
+  readonly activeAt?: number | undefined;
+  /** The sequence number of the user's admission; null until that is final. */
+  readonly joined: () => Seq | null;
+  /** When the user joined, milliseconds since 1970. */
+  readonly joinedAt: () => number;
+  readonly topicReadState: () => TopicReadState;
+  readonly listener: {
+    /** The newest text or the number of unread messages may have changed. */
+    readonly onCounted: () => void;
+  };
+}
+
+/** The conversation's messages. */
+interface MessageSource {
+  readonly pending: Pick<PendingList, 'folded' | 'has' | 'ids' | 'isFinal'>;
+  /** The selected topic; undefined in the all-topics view. */
+  readonly topic: () => TopicId | undefined;
+  readonly view: () => Pick<View, 'query'>;
+}
+
+export class UnreadTracker {
+  readonly #deps: UnreadTrackerDeps;
+  readonly #source: MessageSource;
+  /** The read position. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
+  #readTo: Seq;
+  /** Cached result of `options.joined`; null until it is known. */
+  #joined: Seq | null = null;
+  /** Messages that the user read while they were pending. They stay read when they become final. */
+  #readPending = new Set<MessageId>();
+  #hasViewed: boolean;
+  #unread: Unread = { count: 0, first: null, mentions: 0 };
+  /** The unread messages of the selected topic; null in the all-topics view. */
+  #unreadInTopic: Unread | null = null;
+  #unreadIn: Readonly<Record<TopicId, number>> = {};
+  /** Detached messages that predate the user's admission, or were shown in an earlier visit. They don't count as unread. */
+  readonly #alreadySeen = new Set<MessageId>();
+  /** Pending messages that mention or reply to the user. */
+  readonly #mentions = new Set<MessageId>();
+  readonly #recount = new Alarm(() => void this.recount());
+  /** How many updates with texts have arrived, and how many of them the counts include. */
+  readonly #updates = { arrived: 0, counted: 0 };
+  #isClosed = false;
+
+  constructor(deps: UnreadTrackerDeps, source: MessageSource) {
+    this.#deps = deps;
+    this.#source = source;
+    this.#readTo = deps.readTo ?? deps.commit;
+    this.#hasViewed = deps.readTo !== null;
+  }
+
+  /** Marks those of `pending` as read that `marks` cover; by default the marks that were stored when the group was opened. */
+  applyPendingMarks(pending: readonly PendingMessage[], marks = this.#deps.readPending): void {
+    for (const message of pending)
+      if (wasReadWhilePending(message, marks)) this.#readPending.add(message.id);
+  }
+
+  /** Call with each new message, after its time has been corrected for clock skew. */
+  trackArrived({ id, isDetached, sentAt }: PendingMessage): void {
+    if (isDetached === true && sentAt < this.#deps.joinedAt()) this.#alreadySeen.add(id);
+  }
+
+  /** Records that a pending message mentions or replies to the user. */
+  trackMention(id: MessageId): void {
+    this.#mentions.add(id);
+    this.#deps.listener.onCounted();
+  }
+
+  /** Call when a message has its final row, and is no longer pending. */
+  trackFinalized(id: MessageId): void {
+    this.#mentions.delete(id);
+    this.#alreadySeen.delete(id);
+  }
+
+  /** Call when final texts were added. The counts lack them until the next recount. */
+  trackNewTexts(): void {
+    this.#updates.arrived += 1;
+  }
+
+  /** Unlike a count of 0, this is false while new texts are not counted yet. */
+  get isAllRead(): boolean {
+    return this.#updates.counted === this.#updates.arrived && this.total.count === 0;
+  }
+
+  /** Marks a message as read. For a detached message, that lasts only until it is final. */
+  trackSeen({ id, isDetached }: PendingMessage): void {
+    (isDetached === true ? this.#alreadySeen : this.#readPending).add(id);
+  }
+
+  /**
+   * Whether the message was shown in an earlier session: a browser that keeps its log only in memory receives it again. A detached
+   * message has no seq, so its timestamp is compared instead.
+   */
+  wasShownEarlier(message: PendingMessage): boolean {
+    const { activeAt = 0, commit, readPending, readTo } = this.#deps;
+    if (commit > 0 || (readTo ?? 0) === 0) return false;
+    return message.isDetached === true
+      ? message.sentAt <= activeAt
+      : wasReadWhilePending(message, readPending);
+  }
+
+  /** Whether a detached message predates the user's admission, or was shown in an earlier visit. */
+  isAlreadySeen(id: MessageId): boolean {
+    return this.#alreadySeen.has(id);
+  }
+
+  /** Only entries after this seq can be unread. */
+  get unreadAfterSeq(): Seq {
+    return Math.max(this.#readTo, this.joined);
+  }
+
+  /** The sequence number of the user's admission. Earlier messages are history and never unread. */
+  get joined(): Seq {
+    this.#joined ??= this.#deps.joined();
+    return this.#joined ?? Number.MAX_SAFE_INTEGER;
+  }
+
+  /** The unread messages in the current view; null if there are none, and the user has never viewed the group here. */
+  get inView(): Unread | null {
+    const pending = this.#unreadPending.map(({ id }) => id);
+    const unread = {
+      ...(this.#unreadInTopic ?? this.#unread),
+      ...(pending.length > 0 && { pending }),
+    };
+    if (this.#hasViewed) return unread;
+    return unread.count + pending.length > 0 ? { ...unread, isFirstVisit: true } : null;
+  }
+
+  /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
+  get total(): Pick<Unread, 'count' | 'mentions'> {
+    const { muted } = this.#deps.topicReadState();
+    const pending = this.#unreadPending.filter(
+      ({ id, topic = '' }) => !muted.includes(topic) || this.#mentions.has(id),
+    );
+    const mentions = pending.filter(({ id }) => this.#mentions.has(id));
+    const { count, mentions: finalMentions } = this.#unread;
+    return { count: count + pending.length, mentions: finalMentions + mentions.length };
+  }
+
+  /** The number of unread messages, final or pending, in each topic that has any. */
+  get byTopic(): Readonly<Record<TopicId, number>> {
+    const counts = { ...this.#unreadIn };
+    for (const { topic } of this.#unreadPending)
+      if (topic !== undefined) counts[topic] = (counts[topic] ?? 0) + 1;
+    return counts;
+  }
+
+  get #unreadPending(): readonly PendingMessageRow[] {
+    const { self } = this.#deps;
+    const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
+    return this.#source.pending.folded.rows.filter(
+      (row) =>
+        row.sentAt > sentElsewhereAt &&
+        !isErasedOrHidden(row) &&
+        !this.#alreadySeen.has(row.id) &&
+        row.author !== self &&
+        !this.#readPending.has(row.id),
+    );
+  }
+
+  /** The user's newest pending message from another device. It is ordered after all final messages. */
+  get #pendingSentElsewhere(): SentElsewhere | undefined {
+    const { isSentElsewhere } = this.#deps;
+    const text = isSentElsewhere && this.#source.pending.folded.messages.findLast(isSentElsewhere);
+    return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.sentAt };
+  }
+
+  /** Marks everything up to `seq`, and all pending messages, as read. */
+  markRead(seq: Seq): void {
+    this.#hasViewed = true;
+    this.#readTo = Math.max(this.#readTo, seq);
+    this.#readPending = new Set(this.#source.pending.ids);
+    this.recountSoon();
+  }
+
+  /** Marks the messages up to these read marks as read. Pending messages that were read before stay read. */
+  raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
+    this.#hasViewed = true;
+    this.#readTo = Math.max(this.#readTo, seq);
+    this.applyPendingMarks(this.#source.pending.folded.messages, readPending);
+    this.recountSoon();
+  }
+
+  /** Marks a topic's pending messages as read. `ReadState` persists the read position for its final ones. */
+  markReadIn(topic: TopicId): void {
+    const read = this.#source.pending.folded.messages
+      .filter((message) => message.topic === topic)
+      .map(({ id }) => id);
+    // Earlier ids are kept: they may be final by now, in a topic that the user has not viewed since.
+    const earlier = [...this.#readPending];
+    const final = earlier.filter((id) => !this.#source.pending.has(id)).slice(-UNREAD_MAX);
+    this.#readPending = new Set([
+      ...final,
+      ...earlier.filter((id) => this.#source.pending.has(id)),
+      ...read,
+    ]);
+    this.recountSoon();
+  }
+
+  /** Recounts; resolves when the counts are up to date. */
+  async recount(): Promise<void> {
+    const { query } = this.#source.view();
+    const { topics, ...readState } = this.#deps.topicReadState();
+    const criteria = {
+      after: this.unreadAfterSeq,
+      sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.sentElsewhere?.(),
+      self: this.#deps.self,
+      // The view has no rows of the messages that are still pending.
+      except: [...this.#readPending].filter(
+        (id) => !this.#source.pending.has(id) || this.#source.pending.isFinal(id),
+      ),
+      ...readState,
+    };
+    const topic = this.#source.topic();
+    const { arrived } = this.#updates;
+    [this.#unread, this.#unreadInTopic, this.#unreadIn] = await Promise.all([
+      query({ kind: 'unread', ...criteria }),
+      topic === undefined ? null : query({ kind: 'unread', ...criteria, topic }),
+      topics.length === 0 ? {} : query({ kind: 'unread-in', ...criteria, topics }),
+    ]);
+    this.#updates.counted = arrived;
+    if (!this.#isClosed) this.#deps.listener.onCounted();
+  }
+
+  recountSoon(): void {
+    if (!this.#isClosed) this.#recount.within(COUNT_MS);
+  }
+
+  /** No callback is called afterwards. */
+  close(): void {
+    this.#recount.clear();
+    this.#isClosed = true;
+  }
+}
+
+/** `readPending` has each author's newest message that the user has read. Ids are ordered by their authors' times. */
+function wasReadWhilePending(
+  { author, id }: PendingMessage,
+  readPending: Readonly<Record<PersonKey, MessageId>> = {},
+): boolean {
+  return id <= (readPending[author] ?? '');
+}

@@ -1,0 +1,29 @@
+/** The title of a group, which may have no name. */
+import { partnerOf } from '../../shared/direct.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import { isActiveMember, type PeerStatus } from '../../shared/model.ts';
+import { personKeyOf, personsOf } from '../../shared/persons.ts';
+
+/** Most names in a title; further members are only counted. */
+const NAMED_MAX = 3;
+
+/**
+ * An unnamed group is titled with the other members' names; null while no other
+ * member is known. `equalNames` says whether members of the same name are named `once` (windows) or `each` (files, stored data).
+ */
+export function groupTitleOf(
+  status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,
+  equalNames: 'each' | 'once' = 'each',
+): string | null {
+  const { direct, groupName, members } = status;
+  if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
+  if (groupName !== '') return groupName;
+  const others = personsOf(members).filter(
+    (member) => member.key !== personKeyOf(status) && isActiveMember(member),
+  );
+  if (others.length === 0) return null;
+  const all = others.map(({ name }) => name);
+  const names = equalNames === 'once' ? [...new Set(all)] : all;
+  const named = names.slice(0, all.length <= NAMED_MAX ? NAMED_MAX : NAMED_MAX - 1);
+  return t.groups.ofPeople(named, all.length - named.length);
+}

@@ -1,0 +1,41 @@
+/** Handles the requests that set from where a group's peer can be reached: the local network or the internet. */
+import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
+import { ok } from '../../../shared/result.ts';
+import { isLoopbackHost } from '../../util/addresses.ts';
+import type { GroupOpener } from './group-opener.ts';
+import { ALL_INTERFACES } from '../attempt/onboarding-defaults.ts';
+import type { SessionContext } from '../session-context.ts';
+
+export class ReachabilityRequests {
+  readonly #context: SessionContext;
+  readonly #opener: GroupOpener;
+
+  constructor(context: SessionContext, opener: GroupOpener) {
+    this.#context = context;
+    this.#opener = opener;
+  }
+
+  /** Reopens the group only if invitees could not reach the peer. Never makes it less reachable. */
+  async setInviteReach({ reach }: GroupArgs<'setInviteReach'>): Promise<Answer<'setInviteReach'>> {
+    const { lastStatus, onCardChanged, phase, ref, store } = this.#context;
+    let opened: Answer<'setInviteReach'> = ok(null);
+    if (reach === 'elsewhere') {
+      if (lastStatus?.anywhere === 'off') opened = await this.setNatTraversal({ isOn: true });
+    } else if (phase.kind === 'open' && isLoopbackHost(phase.self)) {
+      opened = await this.listenOnAllInterfaces();
+    }
+    if (opened.ok) {
+      store.updateGroupNow(ref, { inviteReach: reach });
+      onCardChanged();
+    }
+    return opened;
+  }
+
+  listenOnAllInterfaces(): Promise<Answer<'listenOnAllInterfaces'>> {
+    return this.#opener.reopen({ host: ALL_INTERFACES });
+  }
+
+  setNatTraversal({ isOn }: GroupArgs<'setNatTraversal'>): Promise<Answer<'setNatTraversal'>> {
+    return this.#opener.reopen({ anywhere: isOn });
+  }
+}

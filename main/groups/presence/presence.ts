@@ -1,0 +1,299 @@
+/**
+ * Presence in one group: typing indicators, read receipts and last-seen times. Typing indicators and read receipts are
+ * reciprocal: a user who turns one off neither sends nor sees it. The last known state of offline members is persisted.
+ */
+import { runtime, type Timer } from '#platform/runtime';
+import type { PresenceView } from '../../../shared/ipc/contract.ts';
+import {
+  isLive,
+  type MessageId,
+  type PeerKey,
+  type PeerView,
+  type PendingMessage,
+  type Seq,
+} from '../../../shared/model.ts';
+import { memberWithId, personKeyOf } from '../../../shared/persons.ts';
+import {
+  lastReadOf,
+  type PendingReads,
+  pendingReadsOf,
+} from '../../../shared/protocol/pending-reads.ts';
+import {
+  readReceiptOf,
+  type EphemeralFrame,
+  type TraceFrame,
+} from '../../../shared/protocol/ephemeral.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { LastKnownMember } from '../settings/settings-schema.ts';
+import type { SessionContext } from '../session-context.ts';
+
+/** Interval at which the typing indicator is resent while the user types. */
+const TYPING_REFRESH_MS = 3_000;
+/** A typing indicator expires after this long without a refresh. */
+const TYPING_EXPIRY_MS = 6_000;
+/** Minimum interval between the user's read receipts. */
+const RECEIPT_INTERVAL_MS = 1_000;
+/** Granularity of last-seen times: a crash of this app loses at most this much. */
+const LAST_SEEN_STEP_MS = 10 * 60_000;
+
+/** Maximum number of pending message ids that are remembered as stored by one member. */
+const HOLDS_MAX = 200;
+
+/** trace-sharing.ts handles the frames about traces. */
+type PresenceFrame = Exclude<EphemeralFrame, TraceFrame>;
+
+type StoredMessages = Readonly<{ ids?: readonly MessageId[]; seq?: Seq }>;
+
+const NEVER_SEEN: LastKnownMember = { at: 0, storedTo: 0, readTo: 0 };
+
+export interface PresenceTrackerDeps {
+  readonly clockOffsetOf: (device: PeerKey) => number;
+  /** {@link PresenceTracker.view} has changed. */
+  readonly onViewChanged: () => void;
+}
+
+export class PresenceTracker {
+  readonly #context: SessionContext;
+  readonly #deps: PresenceTrackerDeps;
+  /** Members who are typing, each with its expiry timer. */
+  readonly #typing = new Map<PeerKey, Timer>();
+  readonly #people: Map<PeerKey, LastKnownMember>;
+  #connected: ReadonlySet<PeerKey> = new Set();
+  /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
+  #online: readonly PeerKey[] = [];
+  /** The last read receipt that was sent, as JSON. */
+  #sentReceipt = JSON.stringify(readReceiptOf(0));
+  #receiptSentAt = -Infinity;
+  #timer: Timer | null = null;
+  /** When the typing indicator was last sent; null while the user is not typing. */
+  #typingSentAt: number | null = null;
+
+  constructor(context: SessionContext, deps: PresenceTrackerDeps) {
+    this.#context = context;
+    this.#deps = deps;
+    this.#people = new Map(Object.entries(context.settings?.people ?? {}));
+    // Stored times may lie in the future if the clock was wrong.
+    const now = wallNow();
+    for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#people) {
+      this.#update(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
+      if (activeAt > now) this.#update(key, { activeAt: now });
+    }
+  }
+
+  /** The other members' presence, for the renderer. */
+  get view(): Omit<PresenceView, 'traceSubscribers'> {
+    const { showReading, showWriting } = this.#context.store.settings();
+    return {
+      typing: showWriting ? [...this.#typing.keys()] : [],
+      readTo: showReading ? this.#ofEach(({ readTo }) => readTo) : {},
+      readOwnTo: showReading ? this.#ofEach(({ readOwnTo = '' }) => readOwnTo) : {},
+      lastSeen: this.#ofEach(({ activeAt, aliveAt, at, holds, storedTo }) => ({
+        activeAt,
+        aliveAt,
+        at,
+        holds,
+        storedTo,
+      })),
+    };
+  }
+
+  #ofEach<Part>(part: (known: LastKnownMember) => Part): Readonly<Record<PeerKey, Part>> {
+    return Object.fromEntries([...this.#people].map(([key, known]) => [key, part(known)]));
+  }
+
+  /** The read position that may be shared; 0 if read receipts are off. */
+  get readTo(): Seq {
+    return this.#context.store.settings().showReading ? (this.#context.settings?.readTo ?? 0) : 0;
+  }
+
+  /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
+  get pendingReads(): PendingReads | undefined {
+    const { selfPerson, settings, store } = this.#context;
+    const others = Object.entries(settings?.readPending ?? {}).filter(
+      ([author]) => author !== selfPerson,
+    );
+    const isShared = store.settings().showReading && others.length > 0;
+    return isShared ? pendingReadsOf(Object.fromEntries(others)) : undefined;
+  }
+
+  /** Handles a member's presence frame. */
+  receive(who: PeerKey, frame: PresenceFrame): void {
+    if (frame.kind === 'has-read') {
+      this.#update(who, { readTo: frame.seq });
+      this.#trackPendingReads(who, frame.pending ?? []);
+      this.#persist();
+      this.#deps.onViewChanged();
+      return;
+    }
+    if (frame.kind !== 'typing') return;
+    const timer = this.#typing.get(who);
+    clearTimeout(timer);
+    if (frame.isTyping) {
+      const stop = (): void => this.receive(who, { kind: 'typing', isTyping: false });
+      this.#typing.set(who, runtime.unref(setTimeout(stop, TYPING_EXPIRY_MS)));
+    } else {
+      this.#typing.delete(who);
+    }
+    if ((timer === undefined) === frame.isTyping) this.#deps.onViewChanged();
+  }
+
+  /** Updates who is online. `others` are members that are connected only to other peers. */
+  updateOnline(peers: readonly PeerView[], others: readonly PeerKey[] = []): void {
+    const here = peers.filter(isLive);
+    const before = this.#connected;
+    this.#connected = new Set(here.map(({ key }) => key));
+    const heard = [...this.#connected, ...others];
+    const gone = this.#online.filter((key) =>
+      before.has(key) ? !this.#connected.has(key) : !heard.includes(key),
+    );
+    const now = wallNow();
+    for (const key of gone) this.#update(key, { at: now });
+    for (const { commit, key } of here) {
+      const { at, storedTo } = this.#people.get(key) ?? NEVER_SEEN;
+      const isDue = !before.has(key) || now - at > LAST_SEEN_STEP_MS;
+      this.#update(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
+    }
+    // No event says exactly when a member went offline, so the previous set counts as alive until now.
+    this.trackHeardNow([...this.#online, ...heard]);
+    this.#online = heard;
+    this.#persist();
+    if (gone.length > 0) this.#deps.onViewChanged();
+  }
+
+  /** Records the last-seen times of the connected peers when this peer stops. */
+  trackStopping(peers: readonly PeerView[]): void {
+    this.updateOnline(peers);
+    this.updateOnline([]);
+  }
+
+  trackFinal(entries: readonly Entry[]): void {
+    this.#trackAuthors(entries);
+    this.#trackLastSeen(entries.filter(({ kind }) => kind === 'message'));
+    const own = entries.findLast(({ author }) => author === this.#context.lastStatus?.key);
+    if (own !== undefined) this.#trackStoredByLeader({ seq: own.seq });
+  }
+
+  trackPending(message: PendingMessage): void {
+    const isOrdered = message.provisionalSeq !== null;
+    if (isOrdered) this.#trackAuthors([message]);
+    this.#trackLastSeen([message]);
+    const status = this.#context.lastStatus;
+    if (isOrdered && status !== null && message.author === personKeyOf(status))
+      this.#trackStoredByLeader({ ids: [message.id] });
+  }
+
+  /** The leader stores every message that it orders, so these still show as delivered after it goes offline. */
+  #trackStoredByLeader(messages: StoredMessages): void {
+    // The last reported status may still name the previous leader.
+    const status = this.#context.openGroup?.peer.status();
+    if (status === undefined || status.leader === null || status.leader === status.id) return;
+    // A provisional leader may lack final entries.
+    if (messages.seq !== undefined && !status.established) return;
+    const leader = memberWithId(status, status.leader);
+    if (leader) this.trackStoredBy(leader.key, messages);
+  }
+
+  /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
+  #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
+    const authors = new Set(messages.map(({ author, device }) => device ?? author));
+    const status = this.#context.lastStatus;
+    const others = (status?.members ?? []).filter(({ key }) => key !== status?.key);
+    this.trackHeardNow(others.map(({ key }) => key).filter((key) => authors.has(key)));
+  }
+
+  /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
+  #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
+    const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
+    for (const [device, sentAt] of newest)
+      if (device !== this.#context.lastStatus?.key)
+        this.trackActivityAt(device, sentAt - this.#deps.clockOffsetOf(device));
+  }
+
+  /** Records that this peer has just heard from these members, directly or not, by this peer's clock. */
+  trackHeardNow(people: Iterable<PeerKey>): void {
+    const now = wallNow();
+    for (const who of new Set(people)) {
+      const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
+      if (now - aliveAt > LAST_SEEN_STEP_MS) this.#update(who, { aliveAt: now });
+    }
+  }
+
+  /** Records that a member did something at the time `at`, by that member's clock, which may be ahead. */
+  trackActivityAt(who: PeerKey, at: number): void {
+    const activeAt = Math.min(at, wallNow());
+    // A connected member's last-seen time is set when it disconnects.
+    if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
+    this.#update(who, { activeAt });
+    this.#persist();
+    this.#deps.onViewChanged();
+  }
+
+  /**
+   * Records activity from a member's mailbox letter. Its timestamp reveals when the sender was reading, so it is used only if both
+   * sides share read receipts.
+   */
+  trackLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
+    if (hasReadMark && this.#context.store.settings().showReading) this.trackActivityAt(who, at);
+  }
+
+  /** Records that a member has these pending messages of the user, or the log up to `seq`. */
+  trackStoredBy(who: PeerKey, { ids = [], seq = 0 }: StoredMessages): void {
+    const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
+    const fresh = ids.filter((id) => !holds.includes(id));
+    if (fresh.length === 0 && seq <= storedTo) return;
+    this.#update(who, {
+      storedTo: Math.max(storedTo, seq),
+      holds: [...holds, ...fresh].slice(-HOLDS_MAX),
+    });
+    this.#persist();
+    this.#deps.onViewChanged();
+  }
+
+  /** The read mark never decreases: a message that is final for its reader may still be pending here. */
+  #trackPendingReads(who: PeerKey, reads: PendingReads): void {
+    const last = lastReadOf(reads, this.#context.selfPerson ?? '') ?? '';
+    if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
+  }
+
+  #update(who: PeerKey, held: Partial<LastKnownMember>): void {
+    this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...held });
+  }
+
+  #persist(): void {
+    this.#context.updateSettings({ people: Object.fromEntries(this.#people) });
+  }
+
+  /** Call when the user types or empties the composer. */
+  setTyping(isTyping: boolean): void {
+    const now = performance.now();
+    const sentAt = this.#typingSentAt;
+    if (isTyping ? sentAt !== null && now - sentAt < TYPING_REFRESH_MS : sentAt === null) return;
+    this.#typingSentAt = isTyping ? now : null;
+    if (this.#context.store.settings().showWriting) {
+      this.#context.openGroup?.peer.sendEphemeral({ kind: 'typing', isTyping });
+    }
+  }
+
+  /** Schedules a read receipt. */
+  onRead(): void {
+    const wait = Math.max(0, this.#receiptSentAt + RECEIPT_INTERVAL_MS - performance.now());
+    this.#timer ??= runtime.unref(setTimeout(() => this.#sendReadReceipt(), wait));
+  }
+
+  /** Applies changed settings. */
+  applySettings(): void {
+    this.#sendReadReceipt();
+    this.#deps.onViewChanged();
+  }
+
+  #sendReadReceipt(): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
+    const receipt = readReceiptOf(this.readTo, this.pendingReads);
+    if (JSON.stringify(receipt) === this.#sentReceipt) return;
+    this.#sentReceipt = JSON.stringify(receipt);
+    this.#receiptSentAt = performance.now();
+    this.#context.openGroup?.peer.sendEphemeral(receipt);
+  }
+}

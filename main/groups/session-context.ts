@@ -1,0 +1,115 @@
+/** The state that all parts of one group's session share: its settings, its phase, its current peer, and its last status. */
+import type { GroupEvent, GroupPhase, GroupRef } from '../../shared/ipc/contract.ts';
+import { isLive, type PeerStatus, type PersonKey } from '../../shared/model.ts';
+import { devicesOf, personKeyOf } from '../../shared/persons.ts';
+import type { Conversation } from './conversation/conversation.ts';
+import type { OpenGroup } from './open-group/open-group.ts';
+import type { OpeningAttempt } from './attempt/attempt.ts';
+import type { PeerHandle } from './peer-handle/peer-handle.ts';
+import type { GroupSettings } from './settings/settings-schema.ts';
+import type { GroupChange, SettingsStore } from './settings/settings-store.ts';
+
+export interface SessionContextDeps {
+  readonly store: SettingsStore;
+  /** Emits an event to the windows. */
+  readonly emit: (event: GroupEvent) => void;
+  /** The group's entry in the group list may have changed. */
+  readonly onCardChanged: () => void;
+}
+
+export class SessionContext {
+  readonly ref: GroupRef;
+  readonly store: SettingsStore;
+  readonly emit: SessionContextDeps['emit'];
+  readonly onCardChanged: SessionContextDeps['onCardChanged'];
+  readonly phase: GroupPhase = { kind: 'opening' };
+  /** Null before the first attempt, and after the group was left or has ended. */
+  readonly attempt: OpeningAttempt | null = null;
+  /** The key that identifies the user across their devices; null until a peer has been ready. */
+  readonly selfPerson: PersonKey | null = null;
+  #lastStatus: PeerStatus | null = null;
+  #isBehind = true;
+
+  constructor(ref: GroupRef, { emit, onCardChanged, store }: SessionContextDeps) {
+    this.ref = ref;
+    this.store = store;
+    this.emit = emit;
+    this.onCardChanged = onCardChanged;
+  }
+
+  /** Null until the group has been open once. */
+  get settings(): GroupSettings | null {
+    return this.store.group(this.ref);
+  }
+
+  /** Changes the group's settings, and writes them soon. */
+  updateSettings(change: GroupChange): void {
+    this.store.updateGroupLater(this.ref, change);
+  }
+
+  /** The current peer, also while it is still joining. */
+  get peerHandle(): PeerHandle | null {
+    return this.attempt?.peer ?? null;
+  }
+
+  /** Null unless the group is open. */
+  get openGroup(): OpenGroup | null {
+    return this.phase.kind === 'open' ? (this.attempt?.openGroup ?? null) : null;
+  }
+
+  /** Null until the current peer knows its group. */
+  get conversation(): Conversation | null {
+    return this.attempt?.openGroup?.conversation ?? null;
+  }
+
+  /** The last status that a peer has reported. It outlives the peer, so an ended group still has its members and its name. */
+  get lastStatus(): PeerStatus | null {
+    return this.#lastStatus;
+  }
+
+  /** {@link lastStatus} while the group is open; otherwise null. */
+  get status(): PeerStatus | null {
+    return this.phase.kind === 'open' ? this.#lastStatus : null;
+  }
+
+  /** Others may have final messages that this peer lacks. */
+  get isBehind(): boolean {
+    return this.#isBehind;
+  }
+
+  setStatus(status: PeerStatus): void {
+    this.#lastStatus = status;
+    this.#isBehind = isBehind(status);
+  }
+
+  /** Call when entries have become final: the peer reports no status when it has caught up. */
+  trackCatchUp(): void {
+    if (this.peerHandle !== null) this.#isBehind &&= isBehind(this.peerHandle.status());
+  }
+
+  /**
+   * Adds to a peer's status what its log may lack: the group's name from the invite, until the log's first entries have arrived, and the
+   * departure of a direct chat's partner, which a note has reported.
+   */
+  completeStatus(status: PeerStatus): PeerStatus {
+    const groupName = status.groupName || (this.attempt?.params.route.link?.name ?? '');
+    if (this.settings?.hasPartnerLeft !== true) return { ...status, groupName };
+    const own = devicesOf(personKeyOf(status), status.members);
+    const members = status.members.map((member) =>
+      own.includes(member) ? member : { ...member, departed: true as const },
+    );
+    return { ...status, groupName, members };
+  }
+}
+
+/** The context as `GroupOpener` gets it: no other class may write these fields. */
+export interface WritableContext extends SessionContext {
+  phase: GroupPhase;
+  attempt: OpeningAttempt | null;
+  selfPerson: PersonKey | null;
+}
+
+function isBehind({ commit, peers, progress }: PeerStatus): boolean {
+  const others = peers.filter(isLive);
+  return progress !== null || others.length === 0 || others.some((peer) => peer.commit > commit);
+}

@@ -1,0 +1,112 @@
+/**
+ * Whether the user has pinned or archived one group or marked it as unread, and its bookmarks. These live in the settings
+ * store, and no other member learns of them.
+ */
+import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
+import type { GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
+import type { GroupChange } from '../settings/settings-store.ts';
+import type { SessionContext } from '../session-context.ts';
+
+export class OverviewState {
+  readonly #context: SessionContext;
+  readonly #markAllRead: () => void;
+
+  constructor(context: SessionContext, markAllRead: () => void) {
+    this.#context = context;
+    this.#markAllRead = markAllRead;
+  }
+
+  pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
+    const pinnedAt = this.#context.settings?.pinnedAt ?? wallNow();
+    this.#set(isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined });
+    return null;
+  }
+
+  archiveGroup({ isOn }: GroupArgs<'archiveGroup'>): null {
+    this.#set({ isArchived: isOn, ...(isOn && { pinnedAt: undefined }) });
+    return null;
+  }
+
+  markUnread({ isOn }: GroupArgs<'markUnread'>): null {
+    this.#set({ isMarkedUnread: isOn });
+    if (!isOn) this.#markAllRead();
+    return null;
+  }
+
+  /** The user has opened the group on purpose. */
+  onOpened(): void {
+    if (this.#context.settings?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
+  }
+
+  /** Moves the group up in the list to the time of its newest text, if there is a new one. */
+  onActivity(newest: { readonly sentAt: number } | null): void {
+    // If an author's clock is ahead, the group must not stay at the top of the list.
+    const activeAt = Math.min(newest?.sentAt ?? 0, wallNow());
+    if (newest !== null) this.#context.updateSettings({ activeAt });
+    this.#context.onCardChanged();
+  }
+
+  /** The user has written in the group. */
+  onSent(): void {
+    this.onOpened();
+    if (this.#context.settings?.isArchived === true) this.#set({ isArchived: false });
+  }
+
+  /** Another member's message takes the group out of the archive, unless the group is muted for it. */
+  onReceived({ isMention }: { readonly isMention: boolean }): void {
+    const stored = this.#context.settings;
+    if (stored?.isArchived !== true) return;
+    const level = notificationLevelAt(stored, wallNow()) ?? 'all';
+    if (notifies(level, isMention)) this.#set({ isArchived: false });
+  }
+
+  /** The group's saved messages. */
+  get saved(): readonly MessageId[] {
+    const own = this.#context.store.bookmarks().filter(({ group }) => group === this.#context.ref);
+    return own.map(({ message }) => message);
+  }
+
+  bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
+    const { store, emit } = this.#context;
+    if (!isOn) this.removeBookmarks([message]);
+    if (!isOn || this.#context.settings === null || this.saved.includes(message)) return true;
+    if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
+    store.saveBookmarks([...store.bookmarks(), { group: this.#context.ref, message }]);
+    emit({ kind: 'bookmarks-changed', payload: this.saved });
+    return true;
+  }
+
+  removeBookmarks(messages: readonly MessageId[]): void {
+    const { store, emit } = this.#context;
+    const removed = new Set(messages);
+    const all = store.bookmarks();
+    const kept = all.filter(
+      ({ group, message }) => group !== this.#context.ref || !removed.has(message),
+    );
+    if (kept.length === all.length) return;
+    store.saveBookmarks(kept);
+    emit({ kind: 'bookmarks-changed', payload: this.saved });
+  }
+
+  #set(marks: GroupChange): void {
+    this.#context.store.updateGroupNow(this.#context.ref, marks);
+    this.#context.onCardChanged();
+  }
+}
+
+/**
+ * The order of the group list: pinned groups in the order of pinning, then the most recently active first, and
+ * archived ones last. Null is a group that is being joined, and counts as the most recent.
+ */
+export function compareInList(a: GroupSettings | null, b: GroupSettings | null): number {
+  const last = Number.MAX_VALUE;
+  return (
+    Number(a?.isArchived === true) - Number(b?.isArchived === true) ||
+    (a?.pinnedAt ?? last) - (b?.pinnedAt ?? last) ||
+    (b?.activeAt ?? last) - (a?.activeAt ?? last)
+  );
+}

@@ -1,0 +1,191 @@
+import { expect, test } from 'vitest';
+import { messageOf } from '../../../shared/protocol/testing/entries.ts';
+import { EPOCH_ZERO, type Message } from '../../../shared/protocol/types.ts';
+import { type Admission, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
+import { ADMISSION, REVOCATION } from '../../../shared/record/record-types.ts';
+import { Roster } from '../../../shared/record/roster.ts';
+import { unsigned } from '../../../shared/record/testing/unsigned.ts';
+import { encodeRoots } from '../keys/group-id.ts';
+import { createIdentity, type Identity, verifySignature } from '../keys/identity.ts';
+import { createInvite, type Ticket, ticketOf, admissionFromTicket } from '../keys/invite.ts';
+import { founder, testGroup, ticketBy } from '../keys/testing/groups.ts';
+import { encodeCredentials } from '../network/connection/credentials.ts';
+import type { Refusal } from '../network/connections.ts';
+import { AdmissionControl } from './admission-control.ts';
+import { ForkEvidence } from './fork-evidence.ts';
+
+/** The owner's callbacks, which a test may override. */
+interface Situation {
+  hasQuorum: boolean;
+  isCatchingUp: boolean;
+}
+
+function admissionControlIn(now: Situation): AdmissionControl & { roster: Roster } {
+  const roster = new Roster(founder.publicKey, {
+    hasValidSignature: () => true,
+    verify: verifySignature,
+  });
+  const control = new AdmissionControl(testGroup, {
+    roster,
+    commitIndex: () => 1,
+    hasQuorum: () => now.hasQuorum,
+    isCatchingUp: () => now.isCatchingUp,
+    wouldBeRefused: () => false,
+    writeRecord: () => Promise.resolve(false),
+    onRefused: () => undefined,
+  });
+  return Object.assign(control, { roster });
+}
+
+/** Authorises a peer that claims to have been admitted with this invite. */
+async function authoriseNewPeer(
+  control: AdmissionControl,
+  { ticket, voucher, remoteGroupId = testGroup.id }: Claim,
+): Promise<{ readonly admission: Admission; readonly refusal: Refusal | null }> {
+  const key = createIdentity().publicKey;
+  const admission = admissionFromTicket(ticket, key);
+  const { id: group, roots } = testGroup;
+  const message = voucher?.(admission);
+  const credentials = {
+    ...({ kind: 'member', roots, seq: 0, inviteChain: [admission] } as const),
+    ...(message && { voucher: message }),
+  };
+  const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
+  const refusal = await control.authorise({
+    peer,
+    credentials,
+    knock: group,
+    groupId: group,
+    remoteGroupId,
+  });
+  return { admission, refusal };
+}
+
+interface Claim {
+  readonly ticket: Ticket;
+  /** The admission record by the admitting member. */
+  readonly voucher?: (admission: Admission) => Message;
+  readonly remoteGroupId?: Uint8Array;
+}
+
+/** The founder's admission record with this timestamp. */
+function admissionRecordOf(admission: Admission, sentAt: number): Message {
+  const body = unsigned(ADMISSION, encodeAdmission(admission));
+  return { ...messageOf(2, 1), author: founder.publicKey, sentAt, body };
+}
+
+const expiredTicket = ticketOf(founder, createInvite(founder, { until: 1_000, uses: 0 }));
+
+test('without a quorum an unconfirmed admission is judged by its invite, until the log could have confirmed it', async () => {
+  const now = { hasQuorum: false, isCatchingUp: false };
+  const control = admissionControlIn(now);
+  const [honest, late] = [
+    await authoriseNewPeer(control, { ticket: ticketBy(founder) }),
+    await authoriseNewPeer(control, { ticket: ticketBy(founder) }),
+  ];
+  expect([honest.refusal, late.refusal]).toEqual([null, null]);
+  expect(control.takeUnconfirmed(0)).toEqual([]);
+  now.hasQuorum = true;
+  now.isCatchingUp = true;
+  expect(control.takeUnconfirmed(60_000)).toEqual([]);
+  now.isCatchingUp = false;
+  expect(control.takeUnconfirmed(60_000)).toEqual([]);
+  // A member delivers the admission record.
+  control.roster.applyFinal({ ...admissionRecordOf(honest.admission, 1), seq: 2 });
+  expect(control.takeUnconfirmed(70_000)).toEqual([late.admission.who]);
+  expect(control.takeUnconfirmed(80_000)).toEqual([]);
+  // The attacker reconnects under a new key each time.
+  now.hasQuorum = false;
+  const crowd = await Promise.all(
+    Array.from({ length: 300 }, () => authoriseNewPeer(control, { ticket: ticketBy(founder) })),
+  );
+  expect(crowd.some(({ refusal }) => refusal?.code === 'WAIT')).toBe(true);
+});
+
+test('an expired invite admits only peers with a member’s admission record from before the expiry', async () => {
+  const control = admissionControlIn({ hasQuorum: false, isCatchingUp: false });
+  const codeOf = async (claim: Claim) =>
+    (await authoriseNewPeer(control, claim)).refusal?.code ?? null;
+  expect(await codeOf({ ticket: expiredTicket })).toBe('INVITE_EXPIRED');
+  expect(
+    await codeOf({ ticket: expiredTicket, voucher: (each) => admissionRecordOf(each, 999) }),
+  ).toBeNull();
+  expect(
+    await codeOf({ ticket: expiredTicket, voucher: (each) => admissionRecordOf(each, 1_001) }),
+  ).toBe('INVITE_EXPIRED');
+  const byNobody = (each: Admission): Message => {
+    return { ...admissionRecordOf(each, 999), author: createIdentity().publicKey };
+  };
+  expect(await codeOf({ ticket: expiredTicket, voucher: byNobody })).toBe('INVITE_EXPIRED');
+  const ofAnother = (): Message =>
+    admissionRecordOf(admissionFromTicket(expiredTicket, createIdentity().publicKey), 999);
+  expect(await codeOf({ ticket: expiredTicket, voucher: ofAnother })).toBe('INVITE_EXPIRED');
+});
+
+test('a peer from before a fork learns of the fork only if it was admitted', async () => {
+  const control = admissionControlIn({ hasQuorum: true, isCatchingUp: false });
+  const remoteGroupId = new Uint8Array(16).fill(3);
+  const inTime = await authoriseNewPeer(control, { ticket: ticketBy(founder), remoteGroupId });
+  expect(inTime.refusal).toBeNull();
+  // Its credentials do not lead into this group.
+  expect(control.roster.isMember(inTime.admission.who)).toBe(false);
+  const stranger = createIdentity();
+  const { refusal } = await authoriseNewPeer(control, {
+    ticket: ticketBy(stranger),
+    remoteGroupId,
+  });
+  expect(refusal?.code).toBe('NOT_INVITED');
+});
+
+test('a fork by an unknown peer is trusted only if its invite chain leads to a member', () => {
+  const control = admissionControlIn({ hasQuorum: false, isCatchingUp: false });
+  const forks = new ForkEvidence(testGroup, control);
+  const { roots } = testGroup;
+  const newcomer = createIdentity().publicKey;
+  const isBelieved = (ticket: Ticket): boolean => {
+    const inviteChain = [admissionFromTicket(ticket, newcomer)];
+    const shown = encodeCredentials({ kind: 'member', roots, seq: 2, inviteChain });
+    return forks.isByMember(newcomer, Buffer.concat([encodeRoots(roots), shown]));
+  };
+  const ticket = ticketBy(founder);
+  expect(isBelieved(ticket)).toBe(true);
+  expect(isBelieved(ticketBy(createIdentity()))).toBe(false);
+  expect(forks.isByMember(newcomer, encodeRoots(roots))).toBe(false);
+  // The invite was revoked after it had been used.
+  const other = createIdentity().publicKey;
+  control.roster.applyFinal({
+    ...admissionRecordOf(admissionFromTicket(ticket, other), 1),
+    seq: 2,
+  });
+  const body = unsigned(REVOCATION, encodeKey(ticket.invite.key));
+  control.roster.applyFinal({ ...messageOf(3, 1), author: founder.publicKey, body, seq: 3 });
+  expect(isBelieved(ticket)).toBe(false);
+});
+
+test('a long invite chain is not verified', async () => {
+  const control = admissionControlIn({ hasQuorum: false, isCatchingUp: false });
+  const members = [founder, ...Array.from({ length: 17 }, () => createIdentity())];
+  const way = members
+    .slice(1)
+    .map((who, i) => admissionFromTicket(ticketBy(members[i] as Identity), who.publicKey));
+  const outcomeOf = async (length: number) => {
+    const key = members[length]?.publicKey as string;
+    const peer = { id: 2, key, nonce: 1, name: '', address: '', promised: EPOCH_ZERO };
+    const { id: group, roots } = testGroup;
+    const credentials = {
+      kind: 'member',
+      roots,
+      seq: 0,
+      inviteChain: way.slice(0, length),
+    } as const;
+    return control.authorise({
+      peer,
+      credentials,
+      knock: group,
+      groupId: group,
+      remoteGroupId: group,
+    });
+  };
+  expect(await outcomeOf(16)).toBeNull();
+  expect((await outcomeOf(17))?.code).toBe('WAIT');
+});

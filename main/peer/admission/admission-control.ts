@@ -1,0 +1,364 @@
+/**
+ * Admission control: decides which authenticated peers may connect, and writes the admission records of joining peers. With a
+ * quorum a peer is accepted once its admission commits, so a single-use invite admits exactly one peer. Without a quorum it is
+ * accepted provisionally, and the admission is validated again when it commits.
+ */
+import { hasLearnerFlag } from '../../../shared/features.ts';
+import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
+import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
+import { encodeLearner } from '../../../shared/record/learner.ts';
+import {
+  type Admission,
+  admissionTypeOf,
+  encodeAdmission,
+} from '../../../shared/record/membership.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { LEARNER } from '../../../shared/record/record-types.ts';
+import { isAdmission } from '../../../shared/record/record.ts';
+import type { AdmissionProblem, Roster } from '../../../shared/record/roster.ts';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
+import { verifySignature } from '../keys/identity.ts';
+import { encodeInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
+import { type Credentials, verifyInviteChain } from '../network/connection/credentials.ts';
+import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
+import { withTimeout } from '../../util/with-timeout.ts';
+import { NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
+import { JoinCodeIssuer } from './join-code-issuer.ts';
+import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
+
+/**
+ * How long a joining peer waits for its admission to commit before it is told to retry, milliseconds. Shorter than the
+ * handshake timeout.
+ */
+const COMMIT_TIMEOUT_MS = 2_000;
+
+/**
+ * After this long with a quorum, milliseconds, all members have submitted their pending admissions. A connected peer that is
+ * still missing from the roster then was never admitted.
+ */
+const CONFIRMATION_MS = 5_000;
+
+/**
+ * Rate limit on admissions by one member; further peers are told to retry. Without it an unlimited invite could flood
+ * the log with names.
+ */
+const ADMISSION_LIMITS = { rate: 100 / 60, capacity: 100 };
+
+/**
+ * The longest chain of unknown admissions that is verified. Each costs two signature checks, 0.2 ms. A peer with a
+ * longer chain must wait for a member whose log has more of it.
+ */
+const UNKNOWN_CHAIN_MAX = 16;
+
+/** The largest evidence in a refusal, bytes: enough for 600 uses of an invite. */
+export const EVIDENCE_BYTES_MAX = 60 * 1024;
+
+export type ReadonlyRoster = Omit<Roster, `apply${string}`>;
+
+export interface AdmissionDeps {
+  readonly roster: ReadonlyRoster;
+  readonly commitIndex: () => Seq;
+  readonly hasQuorum: () => boolean;
+  readonly isCatchingUp: () => boolean;
+  /** Whether the peer would be refused anyway, for an id conflict or a rollback. */
+  readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
+  /** Writes a record; resolves once it is durable, with false if it was rejected. */
+  readonly writeRecord: (type: number, content: Uint8Array) => Promise<boolean>;
+  /** A joining peer was refused on its connection; `name` is from its HELLO. */
+  readonly onRefused: (admission: Admission, name: string) => void;
+}
+
+export class AdmissionControl {
+  readonly joinCodes = new JoinCodeIssuer();
+  readonly #deps: AdmissionDeps;
+  readonly #group: GroupIdentity;
+  readonly #roster: ReadonlyRoster;
+  readonly #rateLimit = new TokenBucket(ADMISSION_LIMITS, monotonicNow());
+  readonly #inProgress = new Map<PeerKey, Promise<Refusal | null>>();
+  /** Called when a peer's admission record is committed. */
+  readonly #commitWaiters = new Map<PeerKey, () => void>();
+  /** Peers accepted without a quorum on an admission that this peer has not seen. */
+  readonly #unconfirmed = new Set<PeerKey>();
+  /** Since when this peer has had a quorum and been caught up; otherwise null. */
+  #upToDateSince: number | null = null;
+
+  constructor(group: GroupIdentity, deps: AdmissionDeps) {
+    this.#group = group;
+    this.#deps = deps;
+    this.#roster = deps.roster;
+  }
+
+  /** Whether the group has a linked device or may get one, so that an app without that feature can't join. */
+  get requiresMultiDevice(): boolean {
+    if (this.#roster.hasLinkedDevices) return true;
+    const invites = [...this.#roster.invites.values()];
+    return invites.some((one) => one.device !== undefined && isInviteUsable(one, wallNow()));
+  }
+
+  /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
+  knockKeys(): readonly Uint8Array[] {
+    const former = this.#group.roots.fork?.former ?? [];
+    return [this.#group.id, ...this.joinCodes.knockKeys(), ...former.map(({ id }) => id)];
+  }
+
+  /** A member's proof of membership; null while its admission is unknown here. */
+  credentialsOf(who: PeerKey): Credentials | null {
+    const inviteChain = this.#roster.admissionChainOf(who);
+    if (inviteChain === null) return null;
+    const { seq = null, voucher = null } = this.#roster.admittedDevices.get(who) ?? {};
+    const finalSeq = this.#roster.isFinalMember(who) ? (seq ?? 0) : 0;
+    const { roots } = this.#group;
+    return { kind: 'member', roots, seq: finalSeq, inviteChain, ...(voucher && { voucher }) };
+  }
+
+  /** Call after the roster has applied a committed record. An admission ends its joining peer's wait. */
+  onFinal({ body }: Message): void {
+    const payload = isAdmission(body) ? payloadOf(body) : null;
+    if (payload?.kind === 'admission') this.#commitWaiters.get(payload.who)?.();
+  }
+
+  /** Authorises an authenticated peer; null accepts it. Checks that need no signature come first. */
+  async authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
+    const { credentials, peer, remoteGroupId } = remote;
+    const { key } = peer;
+    const removed = this.refusalIfRemoved(key);
+    if (removed !== null || this.#roster.isFinalMember(key)) return removed;
+    if (credentials.kind !== 'member') {
+      const admission = this.#admissionOf(remote);
+      // A peer that has to reconnect with another id must not use up its invite now.
+      const needsAnotherId = admission !== null && this.#deps.wouldBeRefused(peer);
+      if (needsAnotherId && this.#roster.problemWith(admission, wallNow()) === null) return null;
+      return this.#admitOnce(remote, admission);
+    }
+    if (this.#roster.isMember(key)) return null;
+    const isOtherFork = remoteGroupId !== null && !bytesEqual(remoteGroupId, this.#group.id);
+    // The roster has every admission up to the commit index, so such a claim is false.
+    const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
+    if (claimsCommittedSeq && !isOtherFork) return NOT_INVITED;
+    const inviteChain = this.#unknownSuffixOf(credentials.inviteChain);
+    const refusal = this.#refusalForChain(key, inviteChain, credentials.voucher);
+    // A peer from before a fork is only told of the fork, and gets no connection.
+    return refusal !== null || isOtherFork
+      ? refusal
+      : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
+  }
+
+  /** Whether `who` is a member, or has an invite chain from one whose terms admit it. */
+  wouldAdmit(who: PeerKey, credentials: Credentials | null): boolean {
+    if (this.#roster.removed.has(who)) return false;
+    if (this.#roster.isMember(who)) return true;
+    if (credentials?.kind !== 'member') return false;
+    const { voucher, inviteChain } = credentials;
+    return this.#refusalForChain(who, this.#unknownSuffixOf(inviteChain), voucher) === null;
+  }
+
+  /** Validates an invite chain that starts at a member. */
+  #refusalForChain(
+    who: PeerKey,
+    inviteChain: readonly Admission[],
+    voucher: Message | undefined,
+  ): Refusal | null {
+    const [first] = inviteChain;
+    if (first === undefined) return NOT_INVITED;
+    if (inviteChain.length > UNKNOWN_CHAIN_MAX) return WAIT;
+    const isVouchedFor = voucher !== undefined && this.#roster.isVoucherFor(who, voucher);
+    const at = isVouchedFor ? voucher.sentAt : wallNow();
+    const problem = this.#roster.termsProblemWith(first, at);
+    // The peer may have joined before the expiry; if so, its admission will commit soon.
+    if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
+    if (problem !== null) return this.#refusalWithoutEvidence(problem);
+    return this.#isValidChainTo(who, inviteChain) ? null : NOT_INVITED;
+  }
+
+  /** True for a member, and for a peer with an invite chain from one. Unlike {@link wouldAdmit}, it checks no invite's terms. */
+  isMemberBySignatures({ credentials, peer: { key } }: AuthenticatedPeer): boolean {
+    if (this.#roster.removed.has(key)) return false;
+    if (this.#roster.isMember(key)) return true;
+    if (credentials.kind !== 'member') return false;
+    const chain = this.#unknownSuffixOf(credentials.inviteChain);
+    return chain.length <= UNKNOWN_CHAIN_MAX && this.#isValidChainTo(key, chain);
+  }
+
+  /**
+   * The unverified end of an invite chain: it starts at the last invite whose maker may admit peers according to the roster.
+   * Empty if there is no such invite.
+   */
+  #unknownSuffixOf(inviteChain: readonly Admission[]): readonly Admission[] {
+    const from = inviteChain.findLastIndex(({ invite }) => this.#roster.isMakerEntitled(invite));
+    return from < 0 ? [] : inviteChain.slice(from);
+  }
+
+  /** Verifies that the chain ends at `who`. `inviteChain` is a result of {@link #unknownSuffixOf}. */
+  #isValidChainTo(who: PeerKey, inviteChain: readonly Admission[]): boolean {
+    const start = inviteChain[0]?.invite.maker;
+    return (
+      start !== undefined &&
+      verifyInviteChain((key) => key === start, inviteChain, who, verifySignature)
+    );
+  }
+
+  /**
+   * Authorises a peer whose claimed admission is not in the roster; any old invite is enough to forge one. With a quorum the peer
+   * must wait for the commit. Without one it is accepted provisionally, and {@link takeUnconfirmed} later reports false claims.
+   */
+  #authoriseUnconfirmed(
+    remote: AuthenticatedPeer,
+    seq: Seq,
+    [first]: readonly Admission[],
+  ): Refusal | null | Promise<Refusal | null> {
+    const who = remote.peer.key;
+    if (!this.#deps.hasQuorum()) {
+      // Rate-limited: one invite can fabricate any number of peers, and each connected peer is persisted.
+      if (!this.#unconfirmed.has(who) && !this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;
+      this.#unconfirmed.add(who);
+      return null;
+    }
+    // This peer is about to catch up with the admission, or the member that holds it will submit it.
+    return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(remote, first);
+  }
+
+  /**
+   * The peers accepted without a quorum whose admissions the log has not confirmed, once there has been a quorum for a
+   * while. Poll it; each peer is returned once. `now` is monotonic.
+   */
+  takeUnconfirmed(now: number): readonly PeerKey[] {
+    if (this.#unconfirmed.size === 0) return [];
+    if (!this.#deps.hasQuorum() || this.#deps.isCatchingUp()) {
+      this.#upToDateSince = null;
+      return [];
+    }
+    this.#upToDateSince ??= now;
+    if (now - this.#upToDateSince < CONFIRMATION_MS) return [];
+    const unconfirmed = [...this.#unconfirmed].filter((who) => !this.#roster.isMember(who));
+    this.#unconfirmed.clear();
+    this.#upToDateSince = null;
+    return unconfirmed;
+  }
+
+  #admissionOf({ credentials, knock, peer: { key } }: AuthenticatedPeer): Admission | null {
+    switch (credentials.kind) {
+      case 'member':
+        return null;
+      case 'invited':
+        return credentials.admission.who === key ? credentials.admission : null;
+      case 'join-code': {
+        const invite = this.joinCodes.inviteFor(knock);
+        if (invite === null) return null;
+        return { invite, who: key, signature: credentials.signature };
+      }
+    }
+  }
+
+  /**
+   * Decides a join request from the mailbox, whose signatures the caller has verified. Returns the timestamp for the admission
+   * record. Released apps void an admission that is dated after the invite's expiry, so a request within the grace period is
+   * backdated to the expiry.
+   */
+  authoriseByMail(admission: Admission): { readonly sentAt: number } | 'refused' | 'later' {
+    const { until } = admission.invite;
+    const now = wallNow();
+    const sentAt = until !== 0 && now > until && now <= until + INVITE_GRACE_MS ? until : now;
+    const isKnown = this.#roster.admittedDevices.has(admission.who);
+    if (isKnown || this.#roster.termsProblemWith(admission, sentAt) !== null) return 'refused';
+    return this.#rateLimit.tryTake(1, monotonicNow()) ? { sentAt } : 'later';
+  }
+
+  /** The refusal for a removed member; null for every other key. */
+  refusalIfRemoved(key: PeerKey): Refusal | null {
+    const removal = this.#roster.removed.get(key);
+    if (removal === undefined) return null;
+    const isFinal = this.#roster.isRemovalFinal(key);
+    const vouchers = this.#roster.vouchersFor(removal.author, VOUCHERS_MAX);
+    return {
+      ...REFUSALS.removed,
+      evidence: encodeRemovalEvidence({ message: removal, isFinal, vouchers }),
+    };
+  }
+
+  /**
+   * If the committed record is a void admission of a peer for which `isPresent` holds, returns that peer and its refusal.
+   * `isMember` is checked last, since it searches the pending records and is the most expensive check.
+   */
+  refusalForVoidAdmission(
+    { body, sentAt }: Message,
+    isPresent: (who: PeerKey) => boolean,
+  ): { readonly who: PeerKey; readonly refusal: Refusal } | null {
+    const payload = isAdmission(body) ? payloadOf(body) : null;
+    if (payload?.kind !== 'admission' || !isPresent(payload.who)) return null;
+    if (this.#roster.isFinalMember(payload.who) || this.#roster.isMember(payload.who)) return null;
+    const problem = this.#roster.finalProblemWith(payload, sentAt);
+    return { who: payload.who, refusal: this.#refusalWithEvidence(problem, payload) };
+  }
+
+  /** Concurrent connections of one joining peer share one decision. */
+  #admitOnce(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+    const who = remote.peer.key;
+    const inProgress = this.#inProgress.get(who) ?? this.#admit(remote, admission);
+    this.#inProgress.set(who, inProgress);
+    return inProgress.finally(() => this.#inProgress.delete(who));
+  }
+
+  async #admit(remote: AuthenticatedPeer, admission: Admission | null): Promise<Refusal | null> {
+    const who = remote.peer.key;
+    const refuse = (problem: AdmissionProblem, refused: Admission): Refusal => {
+      this.#deps.onRefused(refused, remote.peer.name);
+      return this.#refusalWithEvidence(problem, refused);
+    };
+    // Another member may just have admitted it.
+    if (!this.#roster.isMember(who)) {
+      if (admission === null) return NOT_INVITED;
+      const problem = this.#roster.problemWith(admission, wallNow());
+      if (problem !== null) return refuse(problem, admission);
+      if (!this.#rateLimit.tryTake(1, monotonicNow())) return WAIT;
+      if (!(await this.#writeAdmission(remote, admission))) return WAIT;
+    }
+    if (!this.#deps.hasQuorum()) return null;
+    await this.#waitForCommit(who);
+    if (this.#roster.isFinalMember(who)) return null;
+    const problem = admission && this.#roster.finalProblemWith(admission, wallNow());
+    return problem === null || admission === null ? WAIT : refuse(problem, admission);
+  }
+
+  /** A LEARNER record that the admitter writes counts only if it directly follows the admission: see `LearnerDirectory`. */
+  #writeAdmission(
+    { features = 0, peer }: AuthenticatedPeer,
+    admission: Admission,
+  ): Promise<boolean> {
+    const written = this.#deps.writeRecord(admissionTypeOf(admission), encodeAdmission(admission));
+    if (hasLearnerFlag(features)) {
+      void this.#deps.writeRecord(LEARNER, encodeLearner({ member: peer, isLearner: true }));
+    }
+    return written;
+  }
+
+  /** Attaches signed proof: the refused peer never learns who this member is, so it can't authenticate a bare refusal. */
+  #refusalWithEvidence(problem: AdmissionProblem | null, { invite }: Admission): Refusal {
+    if (problem === null) return NOT_INVITED;
+    const refusal = this.#refusalWithoutEvidence(problem);
+    const records = this.#roster.revocationEvidenceFor(invite);
+    const uses = problem === 'used' ? this.#roster.admissionsWith(invite.key) : [];
+    if (records.length + uses.length === 0) return refusal;
+    const evidence = encodeInvalidInviteProof({ roots: this.#group.roots, records, uses });
+    return { ...refusal, ...(evidence.length <= EVIDENCE_BYTES_MAX && { evidence }) };
+  }
+
+  /** The refusal without evidence. If the invite's maker is unknown and this peer may be behind, the joining peer is told to retry. */
+  #refusalWithoutEvidence(problem: AdmissionProblem): Refusal {
+    const isUpToDate = this.#deps.hasQuorum() && !this.#deps.isCatchingUp();
+    return problem === 'unknown' && !isUpToDate ? WAIT : REFUSALS[problem];
+  }
+
+  /** Resolves once the peer's admission record is committed, or after {@link COMMIT_TIMEOUT_MS}. */
+  async #waitForCommit(who: PeerKey): Promise<void> {
+    if (this.#roster.isFinalMember(who)) return;
+    await withTimeout(
+      new Promise<void>((resolve) => this.#commitWaiters.set(who, resolve)),
+      COMMIT_TIMEOUT_MS,
+    );
+    this.#commitWaiters.delete(who);
+  }
+}

@@ -1,0 +1,51 @@
+/** Proves this group's fork to the peers that it has left behind, and checks who has made another peer's fork. */
+import type { PeerKey } from '../../../shared/model.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { compareBytes, concatBytes } from '../../util/bytes.ts';
+import { encodeRoots, type GroupIdentity, readRoots } from '../keys/group-id.ts';
+import { decodeCredentials, encodeCredentials } from '../network/connection/credentials.ts';
+import type { Refusal } from '../network/connections.ts';
+import { type AdmissionControl, EVIDENCE_BYTES_MAX } from './admission-control.ts';
+
+export class ForkEvidence {
+  readonly #group: GroupIdentity;
+  readonly #admissions: AdmissionControl;
+
+  constructor(group: GroupIdentity, admissions: AdmissionControl) {
+    this.#group = group;
+    this.#admissions = admissions;
+  }
+
+  /**
+   * The GONE_ON refusal, which offers this peer's fork to a peer with the group id `remoteGroupId` and the same history. Null if the
+   * remote peer must offer its fork instead.
+   */
+  refusalFor(remoteGroupId: Uint8Array): Refusal | null {
+    const { id, roots } = this.#group;
+    const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, remoteGroupId)) === true;
+    // If both sides have forked, the one with the lower group id makes the offer.
+    const hasLowerId = roots.fork !== null && compareBytes(id, remoteGroupId) < 0;
+    if (!isFormer && !hasLowerId) return null;
+    const message = 'the group has forked without this peer, which may join the fork';
+    return { code: 'GONE_ON', message, evidence: this.encode() };
+  }
+
+  /** The fork's roots and its maker's credentials: a member that was offline may lack the maker's admission. */
+  encode(): Uint8Array {
+    const { roots } = this.#group;
+    const credentials = roots.fork === null ? null : this.#admissions.credentialsOf(roots.fork.by);
+    if (credentials === null) return encodeRoots(roots);
+    const evidence = concatBytes(encodeRoots(roots), encodeCredentials(credentials));
+    return evidence.length <= EVIDENCE_BYTES_MAX ? evidence : encodeRoots(roots);
+  }
+
+  /** Whether a fork's maker is a member, or has an invite chain from one. */
+  isByMember(by: PeerKey, evidence: Uint8Array): boolean {
+    const r = new ByteReader(evidence);
+    readRoots(r);
+    // Older apps send the roots alone.
+    const credentials = r.error === null ? decodeCredentials(r.bytes(r.remaining)) : null;
+    return this.#admissions.wouldAdmit(by, credentials?.ok ? credentials.value : null);
+  }
+}

@@ -1,0 +1,144 @@
+/**
+ * The joining side of admission: the credentials of a peer that has no group yet. They come from an invite link, a join
+ * code, or a local invite that another peer of the same user has stored on this machine.
+ */
+import { must } from '../../../shared/assert.ts';
+import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
+import {
+  admissionSignedBytes,
+  type Invite,
+  inviteSignedBytes,
+} from '../../../shared/record/membership.ts';
+import { type HeldInvite, verifyInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
+import { type JoinCodeKeys, deriveJoinCodeKeys } from '../keys/join-code.ts';
+import { groupOf, type GroupRoots } from '../keys/group-id.ts';
+import { type Identity, identityFromPrivateKey, verifySignature } from '../keys/identity.ts';
+import { type ParsedInviteLink, admissionFor } from '../keys/invite.ts';
+import type { StoredInvite, InviteStore } from '../keys/invite-store.ts';
+import { type Credentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
+import { KNOCK_KEYS_MAX } from '../network/connection/handshake.ts';
+import type { AuthenticatedPeer, ConnectionRefused, Refusal } from '../network/connections.ts';
+import { RecordVerifier } from '../record/verification.ts';
+
+export interface GivenInvite {
+  readonly invite: ParsedInviteLink | null;
+  /** In the form of `parseJoinCode`. */
+  readonly code: string | null;
+}
+
+const NO_MEMBER: Refusal = {
+  code: 'NOT_INVITED',
+  message: 'the remote peer has no proof of membership',
+};
+
+export class InviteCredentials {
+  readonly #given: GivenInvite;
+  readonly #store: InviteStore;
+  readonly #identity: Identity;
+  #localInvites: readonly StoredInvite[] = [];
+  #code: Promise<JoinCodeKeys> | null = null;
+  #codeKeys: JoinCodeKeys | null = null;
+
+  constructor(identity: Identity, given: GivenInvite, store: InviteStore) {
+    this.#identity = identity;
+    this.#given = given;
+    this.#store = store;
+  }
+
+  /** The group id in the invite link; null without a link. */
+  get groupId(): Uint8Array | null {
+    return this.#given.invite?.group ?? null;
+  }
+
+  /** The keys to offer in a KNOCK. Without an invite or a code, these are the group ids of the user's local invites. */
+  async keys(): Promise<readonly Uint8Array[]> {
+    const { code, invite } = this.#given;
+    if (invite !== null) return [invite.group];
+    if (code !== null) {
+      this.#code ??= deriveJoinCodeKeys(code);
+      this.#codeKeys = await this.#code;
+      return [this.#codeKeys.knock];
+    }
+    this.#localInvites = await this.#store.newest(KNOCK_KEYS_MAX);
+    return this.#localInvites.map(({ group }) => group);
+  }
+
+  /** The credentials for `knock`, the key from {@link keys} that the other side has accepted. */
+  credentials(knock: Uint8Array): Credentials {
+    if (this.#codeKeys !== null) {
+      const signature = identityFromPrivateKey(this.#codeKeys.privateKey).sign(
+        admissionSignedBytes(this.#identity.publicKey),
+      );
+      return { kind: 'join-code', signature };
+    }
+    const invite =
+      this.#given.invite ?? this.#localInvites.find(({ group }) => bytesEqual(group, knock));
+    const { ticket } = must(invite, 'an accepted key belongs to an invite');
+    const person = this.#given.invite?.person;
+    return {
+      kind: 'invited',
+      admission: admissionFor(ticket, this.#identity),
+      ...(person && { person }),
+    };
+  }
+
+  /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
+  authorise(remote: AuthenticatedPeer): Refusal | null {
+    return this.isMemberBySignatures(remote) ? null : NO_MEMBER;
+  }
+
+  /** Whether the peer has a valid invite chain from the founder of the group to be joined. */
+  isMemberBySignatures({ credentials, groupId, knock, peer }: AuthenticatedPeer): boolean {
+    if (credentials.kind !== 'member' || !this.#isInvitedGroup(credentials.roots, knock))
+      return false;
+    return verifyMemberCredentials(credentials, groupId, peer.key, verifySignature);
+  }
+
+  /** A join code names no group. An invite names the group id at its creation, and the group may have forked since. */
+  #isInvitedGroup(roots: GroupRoots, knock: Uint8Array): boolean {
+    const { id, origin } = groupOf(roots);
+    return this.#codeKeys !== null || bytesEqual(id, knock) || bytesEqual(origin, knock);
+  }
+
+  /**
+   * Whether this peer can verify by itself that its invite is invalid, whichever peer refused it. `now` is wall-clock
+   * time.
+   */
+  isInvalid(
+    { code, evidence }: Pick<ConnectionRefused, 'code' | 'evidence'>,
+    now: number,
+  ): boolean {
+    const { invite } = this.#given;
+    if (invite !== null && code === 'INVITE_EXPIRED') {
+      const { until } = invite.ticket.invite;
+      return until !== 0 && now > until;
+    }
+    if (invite !== null && code === 'NOT_INVITED' && !isSignedByMaker(invite.ticket.invite))
+      return true;
+    return (
+      evidence !== undefined &&
+      this.#heldInvites().some((held) =>
+        verifyInvalidInviteProof(held, evidence, hasValidSignature),
+      )
+    );
+  }
+
+  #heldInvites(): readonly HeldInvite[] {
+    const { invite } = this.#given;
+    if (this.#codeKeys !== null) {
+      const { publicKey: key } = identityFromPrivateKey(this.#codeKeys.privateKey);
+      return [{ groupId: null, invite: { key, maker: '', uses: 1 } }];
+    }
+    const invites = invite === null ? this.#localInvites : [invite];
+    return invites.map(({ group, ticket }) => ({ groupId: group, invite: ticket.invite }));
+  }
+}
+
+/** Verifies the maker's signature, which a mistyped or fabricated invite lacks. */
+function isSignedByMaker({ maker, signature, ...terms }: Invite): boolean {
+  return verifySignature(maker, inviteSignedBytes(terms), signature);
+}
+
+function hasValidSignature(origin: Uint8Array, message: Message): boolean {
+  return new RecordVerifier(origin).isSignedByAuthor(message);
+}

@@ -1,0 +1,48 @@
+/** The join codes that this peer has issued. They are kept only in memory, so they end with the process. */
+import type { JoinCode } from '../../../shared/model.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { type Invite, inviteSignedBytes } from '../../../shared/record/membership.ts';
+import { wallNow } from '../../util/clock.ts';
+import { type Identity, identityFromPrivateKey } from '../keys/identity.ts';
+import type { Ticket } from '../keys/invite.ts';
+import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../keys/join-code.ts';
+
+/** The lifetime of a join code. */
+const JOIN_CODE_MS = 10 * 60_000;
+
+/** A join code made by this peer, and the invite derived from it. */
+interface IssuedJoinCode {
+  readonly knock: Uint8Array;
+  readonly ticket: Ticket;
+}
+
+export class JoinCodeIssuer {
+  /** Ordered by expiry. */
+  #codes: readonly IssuedJoinCode[] = [];
+
+  /** Makes a single-use join code that is valid at this peer for {@link JOIN_CODE_MS}. */
+  async issue(maker: Identity): Promise<Omit<JoinCode, 'address'>> {
+    const code = createJoinCode();
+    const { knock, privateKey } = await deriveJoinCodeKeys(parseJoinCode(code) as string);
+    const terms = {
+      key: identityFromPrivateKey(privateKey).publicKey,
+      until: wallNow() + JOIN_CODE_MS,
+      uses: 1,
+    };
+    const signature = maker.sign(inviteSignedBytes(terms));
+    const invite = { maker: maker.publicKey, ...terms, signature };
+    this.#codes = [...this.#codes, { knock, ticket: { invite, privateKey } }];
+    return { key: terms.key, code, until: terms.until };
+  }
+
+  /** Forgets the expired codes, and returns the KNOCK keys of the others. */
+  knockKeys(): readonly Uint8Array[] {
+    this.#codes = this.#codes.filter(({ ticket }) => ticket.invite.until > wallNow());
+    return this.#codes.map(({ knock }) => knock);
+  }
+
+  /** The invite of the code with this KNOCK key. The caller checks its expiry. */
+  inviteFor(knock: Uint8Array): Invite | null {
+    return this.#codes.find((one) => bytesEqual(one.knock, knock))?.ticket.invite ?? null;
+  }
+}

@@ -1,0 +1,35 @@
+/** The proof that a member sends to a removed peer, and its codec. */
+import type { Message } from '../../../shared/protocol/types.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
+
+/** The most admissions that come with the evidence of a removal. */
+export const VOUCHERS_MAX = 32;
+
+/** The evidence in a REMOVED refusal. */
+export interface RemovalEvidence {
+  /** The signed removal or retirement. */
+  readonly message: Message;
+  /** If a linked device wrote the removal, the admissions that prove which person owns that device. */
+  readonly vouchers?: readonly Message[];
+  /** Whether the sender has committed it. */
+  readonly isFinal: boolean;
+}
+
+export function encodeRemovalEvidence(evidence: RemovalEvidence): Uint8Array {
+  const { isFinal, message, vouchers = [] } = evidence;
+  const w = new ByteWriter();
+  writeMessages(w, [message, ...vouchers]);
+  // Older apps ignore this byte.
+  if (isFinal) w.u8(1);
+  return w.take();
+}
+
+/** Null if the bytes are malformed. */
+export function decodeRemovalEvidence(bytes: Uint8Array): RemovalEvidence | null {
+  const r = new ByteReader(bytes);
+  const [message, ...vouchers] = readMessages(r);
+  if (r.error !== null || message === undefined || vouchers.length > VOUCHERS_MAX) return null;
+  return { message, isFinal: r.remaining > 0, ...(vouchers.length > 0 && { vouchers }) };
+}

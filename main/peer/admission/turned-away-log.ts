@@ -1,0 +1,55 @@
+/**
+ * Collects the joining peers that were refused because one of this user's invites was expired or used up. They are reported in
+ * the status, and the app stores them.
+ */
+import {
+  isWorthAdding,
+  ofLatestInvites,
+  type TurnedAway,
+} from '../../../shared/invites/turned-away.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import { type Admission, verifyAdmission } from '../../../shared/record/membership.ts';
+import { wallNow } from '../../util/clock.ts';
+import { verifySignature } from '../keys/identity.ts';
+import type { ReadonlyRoster } from './admission-control.ts';
+
+export interface TurnedAwayLogDeps {
+  readonly roster: () => ReadonlyRoster;
+  readonly isOwnPerson: (key: PeerKey) => boolean;
+  readonly onChange: () => void;
+}
+
+export class TurnedAwayLog {
+  readonly #deps: TurnedAwayLogDeps;
+  #all: readonly TurnedAway[] = [];
+
+  constructor(deps: TurnedAwayLogDeps) {
+    this.#deps = deps;
+  }
+
+  /** Since this peer's start, oldest first. */
+  get all(): readonly TurnedAway[] {
+    return this.#all;
+  }
+
+  /** Call it for every refused admission; `name` must be authenticated by the key `admission.who`. */
+  track(admission: Admission, name: string): void {
+    const roster = this.#deps.roster();
+    if (!this.#isOwnInvitation(roster, admission)) return;
+    const why = roster.termsProblemWith(admission, wallNow());
+    if (why !== 'used' && why !== 'expired') return;
+    const one = { invite: admission.invite.key, why, who: admission.who, name };
+    // The terms are checked before the signatures, so a refusal does not prove that the peer has the link.
+    if (!isWorthAdding(this.#all, one) || !verifyAdmission(admission, verifySignature)) return;
+    this.#all = ofLatestInvites([...this.#all, one]);
+    this.#deps.onChange();
+  }
+
+  /** False for join codes, device links and direct chats, and for a link that a removed member has. */
+  #isOwnInvitation(roster: ReadonlyRoster, { invite: { key } }: Admission): boolean {
+    const invite = roster.invites.get(key);
+    if (invite === undefined || invite.nonce === null || invite.device !== undefined) return false;
+    if (roster.direct !== null || !this.#deps.isOwnPerson(invite.maker)) return false;
+    return roster.admissionsWith(key).every(({ who }) => roster.hasPersonOf(who));
+  }
+}

@@ -1,0 +1,166 @@
+/** The user's commands about their own devices in one group: invites for another device, and retirement. */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import {
+  type DeviceInviteKind,
+  type InviteTerms,
+  type InviteView,
+  isCurrentMember,
+  isInviteUsable,
+  type MemberDevice,
+  type PeerError,
+  type PeerKey,
+  type SendOutcome,
+} from '../../../shared/model.ts';
+import { displayNamesOf } from '../../../shared/names.ts';
+import type { InviteState } from '../../../shared/record/roster-state.ts';
+import { encodeInvite, encodeKey } from '../../../shared/record/membership.ts';
+import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { wallNow } from '../../util/clock.ts';
+import { createInvite, createRecoveryInvite, type InviteLimits, ticketOf } from '../keys/invite.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
+import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';
+
+/** The default lifetime of a device link. */
+export const DEVICE_LINK_MS = 10 * 60_000;
+
+export interface DeviceCommandsDeps extends Pick<
+  ServiceParts,
+  'group' | 'identity' | 'network' | 'outbox' | 'runner' | 'status'
+> {
+  readonly membership: Pick<MembershipCommands, 'toInviteView' | 'inviteLinkOf'>;
+}
+
+export interface Retiring {
+  readonly device: PeerKey;
+  /** Retires the device even if the quorum needs it. Nothing becomes final then until the group forks. */
+  readonly isLost?: boolean | undefined;
+}
+
+/** The devices and invites that stem from a device, and survive its retirement. */
+export interface DeviceDescendants {
+  /** The current devices that it has linked, transitively, except this peer. */
+  readonly devices: readonly MemberDevice[];
+  /** The open recovery invites that the device or its descendants have made, or joined with. */
+  readonly invites: readonly InviteView[];
+}
+
+/** The error that names the members whose apps don't support linked devices; null if all apps do. */
+export function errorForOlderApps(members: readonly MemberDevice[]): PeerError | null {
+  const names = displayNamesOf(members);
+  const older = membersWithout(FEATURE.devices, members).map(({ key }) => names.get(key));
+  if (older.length === 0) return null;
+  const about = [...new Set(older)].join(', ');
+  const message = `The Lockstep of ${about} is too old for several devices. Ask them to update, or remove them.`;
+  return { code: 'VERSION', message, fatal: false, about, outdated: 'other' };
+}
+
+export class DeviceCommands {
+  readonly #deps: DeviceCommandsDeps;
+
+  constructor(deps: DeviceCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Makes an invite for another device of the user. Resolves once its record is durable, or with an error. The link of a recovery
+   * invite is returned only this once, since its private key can't be derived again.
+   */
+  async makeInvite(
+    terms: { readonly kind: DeviceInviteKind } & Partial<InviteTerms>,
+  ): Promise<Result<InviteView & { readonly link: string }, PeerError>> {
+    const { group, membership, network, outbox, status } = this.#deps;
+    if (!group.roster.isMember(group.self)) return err(STILL_JOINING);
+    const older = errorForOlderApps(status.current().members);
+    if (older !== null) return err(older);
+    await network.listenBeyondLoopback();
+    const defaults =
+      terms.kind === 'link'
+        ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }
+        : { until: 0, uses: 0 };
+    const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
+    const { made, ticket } = this.#create({ device, until, uses });
+    if (!(await outbox.trySendAutomatic(DEVICE_INVITE, encodeInvite(made))))
+      return err(CLOSED_BEFORE_STORED);
+    const [invite, link] = [group.roster.invites.get(made.key), membership.inviteLinkOf(ticket)];
+    if (invite === undefined || link === null) return err(STILL_JOINING);
+    return ok({ ...membership.toInviteView(invite), link });
+  }
+
+  #create(limits: InviteLimits): ReturnType<typeof createRecoveryInvite> {
+    const { identity } = this.#deps;
+    if (limits.device === 'recovery') return createRecoveryInvite(identity, limits);
+    const made = createInvite(identity, limits);
+    return { made, ticket: ticketOf(identity, made) };
+  }
+
+  /** The device invites of all the user's devices, oldest first. */
+  invites(): InviteView[] {
+    const { group, membership } = this.#deps;
+    return this.#deviceInvites()
+      .filter(({ maker }) => group.isOwnPerson(maker))
+      .map((invite) => membership.toInviteView(invite));
+  }
+
+  /**
+   * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
+   * durable, or with the rejection.
+   */
+  async retire({ device, isLost = false }: Retiring): Promise<SendOutcome> {
+    const { group, outbox, runner, status } = this.#deps;
+    if (device === group.self)
+      return badCommand('a device can not retire itself: leave the group on it');
+    if (!group.roster.isMember(device)) return badCommand('there is no such device');
+    if (!group.roster.mayRetire(group.self, device)) {
+      return badCommand('only its owner and admins can retire a device');
+    }
+    const older = errorForOlderApps(status.current().members.filter(({ key }) => key !== device));
+    if (older !== null) return err(older);
+    if (!isLost && runner.replica?.canDecideWithout(device) !== true) {
+      return badCommand({
+        message:
+          'without that device nothing could become final: leave the group on it, or go on without it',
+        reason: 'needed-for-quorum',
+      });
+    }
+    return outbox.send(RETIREMENT, encodeKey(device));
+  }
+
+  /**
+   * The devices and recovery invites through which the thief of a device could keep access after its retirement. The user decides
+   * which of them to retire and to revoke.
+   */
+  descendantsOfDevice(device: PeerKey): DeviceDescendants {
+    const { group, membership, status } = this.#deps;
+    const lineage = new Set([device]);
+    const usedInvites = new Set<string>();
+    // In the order of admission, so a maker comes before the devices that it has linked.
+    for (const [key, { admission }] of group.roster.admittedDevices) {
+      if (admission?.invite.device === undefined || key === group.self) continue;
+      if (lineage.has(admission.invite.maker)) lineage.add(key);
+      if (lineage.has(key)) usedInvites.add(admission.invite.key);
+    }
+    const devices = status
+      .current()
+      .members.filter((one) => one.key !== device && lineage.has(one.key) && isCurrentMember(one));
+    const invites = this.#deviceInvites()
+      .filter((one) => one.device === 'recovery' && isInviteUsable(one, wallNow()))
+      .filter(({ key, maker }) => lineage.has(maker) || usedInvites.has(key));
+    return { devices, invites: invites.map((invite) => membership.toInviteView(invite)) };
+  }
+
+  /** The open invites for other people that a device has made. They end with its retirement. */
+  invitationsOf(device: PeerKey): InviteView[] {
+    const { group, membership } = this.#deps;
+    return [...group.roster.invites.values()]
+      .filter((one) => one.maker === device && one.device === undefined)
+      .filter((one) => isInviteUsable(one, wallNow()))
+      .map((invite) => membership.toInviteView(invite));
+  }
+
+  #deviceInvites(): readonly InviteState[] {
+    const invites = [...this.#deps.group.roster.invites.values()];
+    return invites.filter(({ device }) => device !== undefined);
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * Applies `DEVICE_DELETION` records, by which a user deletes a message that another of their devices has written. The store
+ * erases a message by itself if the deletion has the same author key. These deletions need the roster's confirmation that both
+ * devices belong to one person.
+ */
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import { type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+
+/** The newest deletions are retained, since a message can arrive after its deletion, and a crash can lose an erasure. */
+const RETAINED_MAX = 256;
+
+export type DeviceDeletionsDeps = Pick<
+  ServiceParts,
+  'detached' | 'files' | 'group' | 'history' | 'store'
+>;
+
+interface Authorised {
+  readonly deletion: Message;
+  readonly target: MessageId;
+  /** The devices on the path of admissions that the deletion carries as proof. One of them is the target's author. */
+  readonly devices: readonly PeerKey[];
+}
+
+export class DeviceDeletions implements MessageListener {
+  readonly wantsTexts = true;
+  readonly #deps: DeviceDeletionsDeps;
+  readonly #byTarget = new Map<MessageId, readonly Authorised[]>();
+
+  constructor(deps: DeviceDeletionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** The replica has just stored a new message with its text, so a deletion that arrived before it is applied again. */
+  apply(message: Message, { isReplay }: Arrival): void {
+    const authorised = this.#retain(message);
+    if (isReplay) return;
+    if (authorised !== null) this.#erase(authorised);
+    if (this.#byTarget.size === 0) return;
+    for (const earlier of this.#byTarget.get(message.id) ?? []) this.#erase(earlier);
+  }
+
+  /** Remembers a deletion. Returns null unless the message is a device deletion that the roster allows. */
+  #retain(message: Message): Authorised | null {
+    const { devicesErasedBy, personOf } = this.#deps.group;
+    const devices = devicesErasedBy(message);
+    const target = devices.length === 0 ? null : deletionTargetOf(message.body);
+    if (target === null) return null;
+    const person = personOf(message.author);
+    // An entry's body is a slice of a large buffer, which a retained record would keep alive.
+    const deletion = { ...messageOf(message), body: Uint8Array.from(message.body) };
+    const authorised = { deletion, target, devices };
+    // One deletion is kept per person, so that another person's deletion can't displace the author's.
+    const others = (this.#byTarget.get(target) ?? []).filter(
+      (one) => personOf(one.deletion.author) !== person,
+    );
+    this.#byTarget.set(target, [...others, authorised]);
+    const [oldest = target] = this.#byTarget.keys();
+    if (this.#byTarget.size > RETAINED_MAX) this.#byTarget.delete(oldest);
+    return authorised;
+  }
+
+  /** After the replay: repeats the erasures that a crash has lost. */
+  async repair(): Promise<void> {
+    for (const [target, deletions] of new Map(this.#byTarget)) {
+      if (await this.#deps.history.isErased(target)) continue;
+      for (const authorised of deletions) this.#erase(authorised);
+    }
+  }
+
+  #erase({ deletion, devices, target }: Authorised): void {
+    const { detached, files, store } = this.#deps;
+    store.erase(deletion);
+    detached.applyDeviceDeletion(target, deletion);
+    files.trackDeleted(target, devices);
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * The commands for direct chats. They turn this peer's group into a direct chat, and sign aliases: statements that this device belongs
+ * to a given person in a direct chat, which is a separate group.
+ */
+import { must } from '../../../shared/assert.ts';
+import type { PeerError, PersonKey } from '../../../shared/model.ts';
+import { type DirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
+import { ALIAS, DIRECT } from '../../../shared/record/record-types.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { createAlias } from '../keys/alias.ts';
+import { formatInvite, readInvite } from '../keys/invite.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import type { MembershipCommands } from './membership-commands.ts';
+import { CLOSED_BEFORE_STORED, badCommand } from '../command-errors.ts';
+
+export interface DirectCommandsDeps extends Pick<
+  ServiceParts,
+  'directories' | 'group' | 'identity' | 'outbox'
+> {
+  readonly membership: Pick<MembershipCommands, 'invites' | 'makeInvite'>;
+}
+
+export class DirectCommands {
+  readonly #deps: DirectCommandsDeps;
+
+  constructor(deps: DirectCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Null unless this group is a direct chat. */
+  get terms(): DirectTerms | null {
+    return this.#deps.group.roster.direct;
+  }
+
+  /** The salt in the group's id. */
+  get salt(): Uint8Array {
+    return must(this.#deps.group.known, 'the group is open when its salt is read').roots.salt;
+  }
+
+  /** The aliases of both people in this chat. */
+  get aliases(): readonly Uint8Array[] {
+    return this.#deps.directories.aliases.all;
+  }
+
+  /** Turns a group that this peer has just founded into a direct chat. */
+  async begin(addressee: Omit<DirectTerms, 'invite'>): Promise<Result<null, PeerError>> {
+    const { group, membership, outbox } = this.#deps;
+    if (!group.roster.mayBecomeDirect) {
+      return badCommand('only its founder can make a group a direct chat, while alone in it');
+    }
+    const invite = await membership.makeInvite({ until: 0, uses: 1 });
+    if (!invite.ok) return invite;
+    const terms = encodeDirectTerms({ ...addressee, invite: invite.value.key });
+    return (await outbox.trySendAutomatic(DIRECT, terms)) ? ok(null) : err(CLOSED_BEFORE_STORED);
+  }
+
+  /** The chat's invite link with the current addresses; null except on the device that has begun it. */
+  link(): string | null {
+    const invites = this.#deps.membership.invites();
+    const read = readInvite(invites.find(({ key }) => key === this.terms?.invite)?.link ?? '');
+    // A direct chat is identified by its original group id, also after a fork.
+    const origin = this.#deps.group.known?.origin;
+    return read.ok && origin !== undefined ? formatInvite({ ...read.value, group: origin }) : null;
+  }
+
+  /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */
+  signAlias(chat: string, person: PersonKey): Uint8Array {
+    const { group, identity } = this.#deps;
+    const { origin } = must(group.known, 'the group is open when signing');
+    return createAlias(identity, { origin: hexOf(origin), chat, person });
+  }
+
+  /** Resolves with false if it was not stored. */
+  addAlias(alias: Uint8Array): Promise<boolean> {
+    return this.#deps.outbox.trySendAutomatic(ALIAS, alias);
+  }
+}

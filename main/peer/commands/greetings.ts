@@ -1,0 +1,120 @@
+/**
+ * Greetings: messages that the user writes before being admitted. They are sent with the join request, from which the admitting member
+ * extracts them, so they arrive even while their author is offline. The joining peer also submits them itself once it knows its group.
+ * Both copies have the same ids, because the timestamp and the salt are stored, so the leader orders each only once.
+ */
+import { type Greeting, GREETINGS_BYTES_MAX } from '../../../shared/mailbox/early-message.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { framedLength } from '../../../shared/protocol/wire/entry-codec.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { TEXT } from '../../../shared/record/record-types.ts';
+import { RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../shared/record/record.ts';
+import { bytesOfHex, hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { type Identity, secureRandomBytes } from '../keys/identity.ts';
+import { type RecordRequest, RecordWriter } from '../record/record-writer.ts';
+import type { Outbox } from '../runtime/outbox.ts';
+import type { EarlyMessageStore } from '../peer-options.ts';
+
+export interface GreetingsDeps {
+  readonly early: EarlyMessageStore | undefined;
+  readonly identity: Identity;
+  readonly outbox: Pick<Outbox, 'sendFirst'>;
+}
+
+export class Greetings {
+  readonly #deps: GreetingsDeps;
+  /** Null until the replica runs. */
+  #stored: Promise<void> | null = null;
+
+  constructor(deps: GreetingsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether the next join request would carry a greeting that has not been posted yet. */
+  get isDue(): boolean {
+    return this.#fitting().some(({ isPosted }) => !isPosted);
+  }
+
+  /** Turns the queued texts that fit into greetings. */
+  addQueued(): void {
+    this.#replaceFirst(this.#fitting());
+  }
+
+  /** The records of all greetings. */
+  sign(origin: Uint8Array): readonly Message[] {
+    const { identity } = this.#deps;
+    return new RecordWriter(origin, identity, null)
+      .write(this.#greetings().map(requestOf))
+      .map(({ after, body, id, sentAt }) => ({
+        id,
+        author: identity.publicKey,
+        after,
+        sentAt,
+        body,
+      }));
+  }
+
+  markUnposted(): void {
+    this.#replaceFirst(this.#greetings().map((greeting) => ({ ...greeting, isPosted: false })));
+  }
+
+  /** The relays have stored a request with this many greetings. */
+  markPosted(count: number): void {
+    this.#replaceFirst(
+      this.#greetings()
+        .slice(0, count)
+        .map((greeting) => ({ ...greeting, isPosted: true })),
+    );
+  }
+
+  /** Called before the outbox opens. A peer that has written any record has submitted its greetings in an earlier run. */
+  submit(hasWritten: boolean): void {
+    const { early, outbox } = this.#deps;
+    this.#stored = outbox
+      .sendFirst(hasWritten ? [] : this.#greetings().map(requestOf))
+      .then((outcomes) => {
+        if (outcomes.every(({ ok }) => ok))
+          early?.write(early.read().filter(({ kind }) => kind === 'queued'));
+      });
+  }
+
+  /** Resolves once the submitted greetings are durable and have left the host's store, or are rejected. */
+  async whenStored(): Promise<void> {
+    await this.#stored;
+  }
+
+  #greetings(): readonly Greeting[] {
+    return (this.#deps.early?.read() ?? []).filter((one) => one.kind === 'greeting');
+  }
+
+  /**
+   * The existing greetings, then the queued texts as new greetings, up to the first that does not fit into a join request. Once
+   * the greetings are submitted to the replica, no queued text is added.
+   */
+  #fitting(): readonly Greeting[] {
+    if (this.#stored !== null) return this.#greetings();
+    const fitting: Greeting[] = [];
+    let room = GREETINGS_BYTES_MAX;
+    for (const one of this.#deps.early?.read() ?? []) {
+      room -= framedLength(RECORD_OVERHEAD_MAX + encodeUtf8(one.text).length);
+      if (room < 0 || one.text === '') break;
+      fitting.push(one.kind === 'greeting' ? one : greetingOf(one.text));
+    }
+    return fitting;
+  }
+
+  #replaceFirst(greetings: readonly Greeting[]): void {
+    const { early } = this.#deps;
+    early?.write([...greetings, ...early.read().slice(greetings.length)]);
+  }
+}
+
+function greetingOf(text: string): Greeting {
+  const salt = hexOf(secureRandomBytes(SALT_BYTES));
+  return { kind: 'greeting', text, sentAt: wallNow(), salt, isPosted: false };
+}
+
+function requestOf({ salt, sentAt, text }: Greeting): RecordRequest {
+  return { type: TEXT, content: encodeUtf8(text), sentAt, salt: bytesOfHex(salt) };
+}

@@ -1,0 +1,81 @@
+/** The validation of a pick on a headless peer, and its cost. */
+import { expect, test, vi } from 'vitest';
+import type { MessageId, SendOutcome } from '../../../shared/model.ts';
+import { RecordVerifier } from '../record/verification.ts';
+import type { Peer } from '../assembly/peer.ts';
+import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
+
+const options = ['Tent', 'Stove'].map((label) => ({ label, seats: 0 }));
+
+function newList(peer: Peer): Promise<MessageId> {
+  const list = { text: 'Who brings what?', style: 'list', isSingle: false, options } as const;
+  return finalAt(peer, peer.messages.sendList(list));
+}
+
+function pick(peer: Peer, message: MessageId, option: number): Promise<SendOutcome> {
+  return peer.lists.checkedPick({ message, option, isOn: true });
+}
+
+async function answerTo(outcome: Promise<SendOutcome>): Promise<string> {
+  const settled = await outcome;
+  return settled.ok ? 'accepted' : settled.error.message;
+}
+
+async function pickOften(peer: Peer, message: MessageId): Promise<MessageId> {
+  const picks = Array.from({ length: 300 }, (_, n) =>
+    peer.lists.pick({ message, option: 1, isOn: n % 2 === 0 }),
+  );
+  return (await Promise.all(picks)).map(valueOf).at(-1) ?? '';
+}
+
+/** Counts the log entries read and the signatures verified for one pick. */
+async function workFor(peer: Peer, message: MessageId): Promise<number> {
+  let read = 0;
+  const all = peer.history.all.bind(peer.history);
+  const reads = vi.spyOn(peer.history, 'all').mockImplementation(async function* (...range) {
+    for await (const entries of all(...range)) {
+      read += entries.length;
+      yield entries;
+    }
+  });
+  const checks = vi.spyOn(RecordVerifier.prototype, 'isSignedByAuthor');
+  valueOf(await pick(peer, message, 2));
+  const work = read + checks.mock.calls.length;
+  for (const spy of [reads, checks]) spy.mockRestore();
+  return work;
+}
+
+test('validating a pick reads no earlier picks, and options and closings survive a restart', async () => {
+  const { data, peer } = await startPeer(1);
+  const [open, closed] = [await newList(peer), await newList(peer)];
+  valueOf(await peer.lists.addOption({ message: open, label: 'Rope', seats: 0 }));
+  valueOf(await peer.lists.closeList({ message: closed }));
+  await finalAt(peer, await pickOften(peer, open));
+  expect(await workFor(peer, open)).toBeLessThan(20);
+  await peer.close();
+  const again = (await startPeer(1, { data })).peer;
+  expect(await workFor(again, open)).toBeLessThan(20);
+  expect(await answerTo(pick(again, open, 3))).toBe('accepted');
+  expect(await answerTo(pick(again, open, 4))).toBe('that list has no option 4');
+  expect(await answerTo(pick(again, closed, 1))).toBe('that list is closed');
+}, 60_000);
+
+test('the same holds without a quorum, where pending records count', async () => {
+  const { data, peer } = await startPeer(1);
+  const other = (await joinPeer(2, peer)).peer;
+  const [open, hidden] = [await newList(peer), await newList(peer)];
+  const closed = await finalAt(peer, await newList(other));
+  await other.close();
+  await until(() => expect(peer.status().established).toBe(false));
+  await pickOften(peer, open);
+  expect(await workFor(peer, open)).toBeLessThan(20);
+  valueOf(await peer.lists.addOption({ message: open, label: 'Rope', seats: 0 }));
+  valueOf(await peer.lists.closeList({ message: closed }));
+  valueOf(await peer.messages.hideMessage({ message: hidden, isHidden: true }));
+  const answersOf = (at: Peer) =>
+    Promise.all([pick(at, open, 3), pick(at, closed, 1), pick(at, hidden, 1)].map(answerTo));
+  const answers = ['accepted', 'that list is closed', 'that message is no list'];
+  expect(await answersOf(peer)).toEqual(answers);
+  await peer.close();
+  expect(await answersOf((await startPeer(1, { data })).peer)).toEqual(answers);
+}, 60_000);

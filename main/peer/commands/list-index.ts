@@ -1,0 +1,191 @@
+/** Computes the state of a list (poll, task, queue) from the log, for commands and for a headless peer, which has no view. */
+import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
+import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
+import type { List } from '../../../shared/record/list.ts';
+import { payloadOf, verifiedPayloadOf } from '../../../shared/record/payload.ts';
+import {
+  ADMIN_CLOSING,
+  CLOSING,
+  DELETION,
+  DEPARTURE,
+  HIDING,
+  LIST,
+  OPTION,
+  DEVICE_DELETION,
+  REMOVAL,
+} from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
+import {
+  foldPending,
+  type MessageChange,
+  contentAfterChanges,
+} from '../../../shared/view/changes.ts';
+import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
+import { leaverIn } from '../../../shared/view/row.ts';
+import type { MemberGoneStep } from '../../../shared/view/seats.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+
+export type ListIndexDeps = Pick<ServiceParts, 'group' | 'history' | 'status'>;
+
+export interface ListResult {
+  readonly author: PersonKey;
+  /** The question. */
+  readonly text: string;
+  readonly list: List;
+  /** The result covers the committed entries up to here. */
+  readonly seq: Seq;
+}
+
+const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
+/**
+ * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
+ * or the roster reports it as hidden.
+ */
+const DELETION_OR_HIDING: ReadonlySet<unknown> = new Set([DELETION, HIDING, DEVICE_DELETION]);
+
+export class ListIndex implements MessageListener {
+  readonly wantsTexts = false;
+  readonly #deps: ListIndexDeps;
+  /**
+   * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, so that validating a pick reads no earlier picks.
+   * Committed ones are entries.
+   */
+  readonly #records = new Map<MessageId, Map<MessageId, Entry | Message>>();
+  /**
+   * Lists whose added options have been loaded from the log. The replay at startup covers closings, but not options.
+   */
+  readonly #listsWithLoadedOptions = new Set<MessageId>();
+
+  constructor(deps: ListIndexDeps) {
+    this.#deps = deps;
+  }
+
+  apply(message: Message, { entry }: Pick<Arrival, 'entry'>): void {
+    const target = targetOf(message);
+    if (target === null) return;
+    const records = this.#recordsOf(target);
+    if (entry === null) records.set(message.id, records.get(message.id) ?? messageOf(message));
+    else if (OPTION_OR_CLOSING.has(recordTypeOf(entry.body))) records.set(entry.id, copyOf(entry));
+    else records.delete(entry.id);
+    if (records.size === 0) this.#records.delete(target);
+  }
+
+  #recordsOf(target: MessageId): Map<MessageId, Entry | Message> {
+    const records = this.#records.get(target) ?? new Map<MessageId, Entry | Message>();
+    this.#records.set(target, records);
+    return records;
+  }
+
+  /** The committed result of a list. Null for an unknown, deleted or hidden list. */
+  async resultOf(message: MessageId): Promise<ListResult | null> {
+    const list = await this.#find(message);
+    if (list === null) return null;
+    const { commit } = this.#deps.status.current();
+    const changes = isFinal(list)
+      ? this.#changesIn(await this.#entriesUpTo(list, commit), list)
+      : [];
+    return this.#resultAfter(list, changes, commit);
+  }
+
+  /**
+   * A list's options and closed state, pending records included, without picks and edits. Null as in {@link resultOf}.
+   */
+  async outlineOf(message: MessageId): Promise<Pick<ListResult, 'author' | 'list'> | null> {
+    const { history, status } = this.#deps;
+    const list = await this.#find(message);
+    if (list === null) return null;
+    if (isFinal(list) && !this.#listsWithLoadedOptions.has(message)) {
+      const additions = await this.#additionsTo(list, status.current().commit);
+      for (const entry of additions) if (targetOf(entry) === message) this.apply(entry, { entry });
+      this.#listsWithLoadedOptions.add(message);
+    }
+    const records = [...(this.#records.get(message)?.values() ?? [])];
+    const final = isFinal(list) ? this.#changesIn(records.filter(isFinal), list) : [];
+    const uncommitted = records.flatMap((one) =>
+      isFinal(one) ? [] : history.toPendingMessage(one, null),
+    );
+    const pending = foldPending(uncommitted).changes.get(message) ?? [];
+    return this.#resultAfter(list, [...final, ...pending], status.current().commit);
+  }
+
+  /** The list's record; its entry if it is committed. */
+  async #find(message: MessageId): Promise<Entry | Message | null> {
+    const { history, status } = this.#deps;
+    const found = await history.find(message);
+    if (found === null || recordTypeOf(found.body) !== LIST || history.hiderOf(message) !== null)
+      return null;
+    const [entry] = await history.read({ only: { message }, from: 1, to: Infinity });
+    return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
+  }
+
+  #resultAfter(
+    list: Message,
+    changes: readonly (MessageChange | MemberGoneStep)[],
+    seq: Seq,
+  ): ListResult | null {
+    const author = this.#deps.group.personOf(list.author);
+    const payload = verifiedPayloadOf(list, this.#deps.history.hasValidSignature);
+    const now = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
+    if (now?.kind !== 'text' || now.list === undefined) return null;
+    return { author, text: now.text, list: now.list, seq };
+  }
+
+  /** The committed entries about a list, and the departures and removals, which free seats in all lists. */
+  async #entriesUpTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
+    const controls = this.#deps.history.read({ only: 'control-records', from: list.seq, to });
+    const read = await Promise.all([controls, this.#additionsTo(list, to)]);
+    return read.flat().filter(({ body }) => {
+      const payload = payloadOf(body);
+      return 'message' in payload
+        ? payload.message === list.id
+        : recordTypeOf(body) === DEPARTURE || recordTypeOf(body) === REMOVAL;
+    });
+  }
+
+  /** The committed additions by all devices of the list's author, to any message. */
+  async #additionsTo(list: Entry, to: Seq): Promise<readonly Entry[]> {
+    const devices = this.#deps.group.everyDeviceOf(list.author);
+    const read = await Promise.all(
+      devices.map((additionsBy) =>
+        this.#deps.history.read({ only: { additionsBy }, from: list.seq, to }),
+      ),
+    );
+    return read.flat();
+  }
+
+  /** Folds these entries into changes of the list, as the view does. */
+  #changesIn(records: readonly Entry[], list: Entry): readonly (MessageChange | MemberGoneStep)[] {
+    const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
+    const verdicts = this.#deps.group.roster.verdictsFrom(list.seq);
+    const { changes } = foldEntries(
+      viewAfter(list.seq),
+      entries,
+      this.#deps.history.hasValidSignature,
+      verdicts,
+    );
+    return changes.flatMap((change): readonly (MessageChange | MemberGoneStep)[] => {
+      if (change.kind !== 'added') return [change];
+      const author = leaverIn(change.row);
+      return author === null ? [] : [{ kind: 'gone', author }];
+    });
+  }
+}
+
+/** An entry's bytes are a slice of a large buffer, which a retained entry would keep alive. */
+function copyOf(entry: Entry): Entry {
+  return { ...entry, body: Uint8Array.from(entry.body), hash: Uint8Array.from(entry.hash) };
+}
+
+function isFinal(message: Entry | Message): message is Entry {
+  return 'seq' in message;
+}
+
+/** The message that a record of {@link OPTION_OR_CLOSING} or {@link DELETION_OR_HIDING} is about; null for other records. */
+function targetOf({ body }: Message): MessageId | null {
+  const payload =
+    OPTION_OR_CLOSING.has(recordTypeOf(body)) || DELETION_OR_HIDING.has(recordTypeOf(body))
+      ? payloadOf(body)
+      : null;
+  return payload !== null && 'message' in payload ? payload.message : null;
+}

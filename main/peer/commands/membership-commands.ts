@@ -1,0 +1,265 @@
+/** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
+import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
+import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
+import {
+  isCurrentMember,
+  type SafetyNumber,
+  type InviteTerms,
+  type InviteView,
+  isActiveMember,
+  isAdmittedMember,
+  type JoinCode,
+  type MemberDevice,
+  type PeerError,
+  type InviteKey,
+  type PersonKey,
+  type SendOutcome,
+} from '../../../shared/model.ts';
+import { defaultNameOf } from '../../../shared/names.ts';
+import { personsOf } from '../../../shared/persons.ts';
+import type { InviteState } from '../../../shared/record/roster-state.ts';
+import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
+import {
+  type Appointment,
+  encodeAppointment,
+  encodeInvite,
+  encodeKey,
+} from '../../../shared/record/membership.ts';
+import {
+  APPOINTMENT,
+  BROWSER_POLICY,
+  INVITE,
+  REMOVAL,
+  REVOCATION,
+} from '../../../shared/record/record-types.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import { wallNow } from '../../util/clock.ts';
+import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../keys/invite.ts';
+import { safetyNumberOf } from '../keys/safety-number.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
+
+export const STILL_JOINING: PeerError = {
+  code: 'NOT_READY',
+  message: 'This peer is still joining. Wait until it has the history.',
+  fatal: false,
+};
+
+/** A member that became an admin by a fork can't remove or demote earlier admins: `shared/record/admins.ts`. */
+const EARLIER_ADMIN_REJECTION = {
+  reason: 'earlier-admin',
+  message: 'they were an admin before the group went on, and you only stand in: ask another admin',
+} as const;
+
+const DIRECT_CHAT_REJECTION = 'this is a chat of two: nobody else can be invited';
+
+export type MembershipCommandsDeps = Pick<
+  ServiceParts,
+  'clockMonitor' | 'directories' | 'group' | 'identity' | 'network' | 'outbox' | 'runner' | 'status'
+>;
+
+interface Removal {
+  readonly who: PersonKey;
+  readonly revokesInvites?: boolean | undefined;
+}
+
+/** Commands resolve when their record is durable or rejected. */
+export class MembershipCommands {
+  readonly #deps: MembershipCommandsDeps;
+
+  constructor(deps: MembershipCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Resolves once the invite's record is durable, or with the rejection. */
+  async makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
+    const { clockMonitor, group, identity, network, outbox } = this.#deps;
+    if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
+    await network.listenBeyondLoopback();
+    const invite = createInvite(identity, terms);
+    if (!(await outbox.trySendAutomatic(INVITE, encodeInvite(invite))))
+      return err(CLOSED_BEFORE_STORED);
+    clockMonitor.check();
+    const view = this.invites().find(({ key }) => key === invite.key);
+    return view === undefined ? err(STILL_JOINING) : ok(view);
+  }
+
+  /**
+   * A single-use invite link with which the user can rejoin under a new key. It is not recorded in the log until it is
+   * used.
+   */
+  rejoinLink(): string | null {
+    const { identity } = this.#deps;
+    return this.inviteLinkOf(ticketOf(identity, createInvite(identity, { until: 0, uses: 1 })));
+  }
+
+  /** All members' invites for other people, oldest first. */
+  invites(): InviteView[] {
+    const invites = [...this.#deps.group.roster.invites.values()];
+    return invites
+      .filter(({ device }) => device === undefined)
+      .map((one) => this.toInviteView(one));
+  }
+
+  toInviteView(invite: InviteState): InviteView {
+    const { group, identity } = this.#deps;
+    const { device, isRevoked, key, madeAt, maker, nonce, until, used, uses } = invite;
+    const canDeriveLink = maker === identity.publicKey && nonce !== null && device !== 'recovery';
+    const link = canDeriveLink ? this.inviteLinkOf(ticketOf(identity, { ...invite, nonce })) : null;
+    const deviceFields = device && {
+      device,
+      makerDevice: maker,
+      ...(madeAt !== undefined && { madeAt }),
+    };
+    return {
+      key,
+      maker: group.personOf(maker),
+      until,
+      uses,
+      used,
+      isRevoked,
+      link,
+      ...deviceFields,
+    };
+  }
+
+  /** Only the invite's maker and admins may revoke it. */
+  async revokeInvite({ invite: key }: { readonly invite: InviteKey }): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    const invite = group.roster.invites.get(key);
+    if (invite === undefined) return badCommand('there is no such invite');
+    if (!group.isOwnPerson(invite.maker) && !group.isAdmin) {
+      return badCommand('only its maker and admins can take back an invite');
+    }
+    return outbox.send(REVOCATION, encodeKey(key));
+  }
+
+  /** Makes a one-time join code. It is valid at this peer only, and while it runs. */
+  async makeJoinCode(): Promise<Result<JoinCode, PeerError>> {
+    const { group, identity, network } = this.#deps;
+    if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
+    await network.listenBeyondLoopback();
+    const { known } = group;
+    const { listening } = network;
+    if (known === null || listening === null)
+      return err({
+        ...CLOSED_BEFORE_STORED,
+        message: 'This peer is not listening, so nobody could use a code.',
+      });
+    return ok({
+      ...(await known.admissionControl.joinCodes.issue(identity)),
+      address: listening.address,
+    });
+  }
+
+  /** For admins. `revokesInvites` also revokes all open invites. */
+  async removeMember({ revokesInvites = false, who: key }: Removal): Promise<SendOutcome> {
+    const { group, outbox, runner } = this.#deps;
+    const who = group.personOf(key);
+    if (!group.isAdmin) return onlyAdminsCan('remove somebody');
+    if (group.isOwnPerson(who)) {
+      return badCommand('nobody can remove themselves: leave the group');
+    }
+    if (!this.#hasPerson(who)) return badCommand('there is no such member');
+    if (!this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
+    const devices = group.roster.devicesOf(who);
+    if (runner.replica?.canDecideWithout(...devices) !== true) {
+      return badCommand({
+        message:
+          'without them nothing could become final: wait until an earlier removal is final, or go on without them',
+        reason: 'needed-for-quorum',
+      });
+    }
+    this.#revokeInvitesOf(who, revokesInvites);
+    return outbox.send(REMOVAL, encodeKey(who));
+  }
+
+  /**
+   * A removed member could rejoin under a new key with the invite that it used, or with any other link that it has
+   * seen. Its own invites end with the removal.
+   */
+  #revokeInvitesOf(who: PersonKey, revokesAll: boolean): void {
+    const roster = this.#deps.group.roster;
+    const usedInvite = roster.admittedDevices.get(who)?.admission?.invite.key;
+    for (const invite of roster.invites.values()) {
+      const mayHaveLink =
+        invite.key === usedInvite ||
+        (revokesAll && invite.device === undefined && roster.personOf(invite.maker) !== who);
+      if (!mayHaveLink || !isUsableWithinGrace(invite, wallNow())) continue;
+      void this.#deps.outbox.trySendAutomatic(REVOCATION, encodeKey(invite.key));
+    }
+  }
+
+  /** Grants or revokes admin rights; for admins. */
+  async setAdmin({ isAdmin, who }: Appointment): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    if (!group.isAdmin) return onlyAdminsCan('appoint admins');
+    if (!this.#hasPerson(who)) return badCommand('there is no such member');
+    if (group.isOwnPerson(who)) {
+      return badCommand('only another admin can take that from you');
+    }
+    if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
+    return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }));
+  }
+
+  /** Forbids or allows learners; for admins. */
+  async allowBrowsers(policy: BrowserPolicy): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    if (!group.isAdmin) return onlyAdminsCan('forbid or allow browsers');
+    if (!policy.isAllowed && group.learners.has(group.self)) {
+      return badCommand('a browser can not forbid browsers: it would lock itself out');
+    }
+    return outbox.send(BROWSER_POLICY, encodeBrowserPolicy(policy));
+  }
+
+  /** The safety number that members compare to verify each other's keys. */
+  safetyNumber(): SafetyNumber {
+    return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAdmittedMember));
+  }
+
+  #mayRemoveOrDemote(who: PersonKey): boolean {
+    const { group, identity } = this.#deps;
+    return group.roster.mayRemoveOrDemote(identity.publicKey, who);
+  }
+
+  #hasPerson(who: PersonKey): boolean {
+    return this.#deps.group.roster.hasPersonOf(who);
+  }
+
+  /** The link of one of this peer's invites; null while this peer does not listen. */
+  inviteLinkOf(ticket: Ticket): string | null {
+    const [group, listening] = [this.#deps.group.known, this.#deps.network.listening];
+    if (group === null || listening === null) return null;
+    const { groupName: name, id, members, peers } = this.#deps.status.current();
+    const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
+    const own = { id, address: listening.address, up: true };
+    const others = members
+      .filter((member) => member.id !== id && isCurrentMember(member))
+      .map(({ id, address }) => ({ id, address, up: up.has(id) }));
+    const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
+    const { roster } = this.#deps.group;
+    const relays = this.#deps.directories.mail.relays(roster);
+    const people = roster.direct ? null : peopleIn(members, this.#deps.group.person);
+    return formatInvite({
+      group: group.id,
+      origin: group.origin,
+      ticket,
+      person: this.#deps.group.person,
+      name,
+      by,
+      ...(people && { people }),
+      relays,
+      seeds: seedsFor(own, others, relays.length > 0),
+    });
+  }
+}
+
+/** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */
+function peopleIn(members: readonly MemberDevice[], inviter: PersonKey): InvitePeople | null {
+  const persons = personsOf(members).filter(isActiveMember);
+  const names = persons
+    .filter(({ id, name }) => name !== defaultNameOf(id))
+    .toSorted((a, b) => Number(b.key === inviter) - Number(a.key === inviter))
+    .map(({ name }) => name);
+  return invitePeople(persons.length, names);
+}

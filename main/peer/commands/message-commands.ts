@@ -1,0 +1,269 @@
+/**
+ * The user's message commands. Each validates its input and encodes a record: text, file, list, edit, link preview,
+ * reaction, deletion or hiding. An edit, a deletion or a link preview is written without a check of the message's author,
+ * since every peer ignores one from another person. The JSON and terminal interfaces check, in order to report an error.
+ */
+import { runtime } from '#platform/runtime';
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import { isFileName } from '../../../shared/files/names.ts';
+import {
+  BODY_BYTES_MAX,
+  type Edit,
+  type Hiding,
+  type MessageId,
+  type PeerError,
+  type Reaction,
+  type SendOutcome,
+  TEXT_BYTES_MAX,
+} from '../../../shared/model.ts';
+import { mentionsIn } from '../../../shared/names.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import {
+  type Attachment,
+  isValidReducedPicture,
+  isValidThumbnail,
+} from '../../../shared/record/attachment.ts';
+import {
+  encodeEdit,
+  encodeFile,
+  encodeHiding,
+  encodeLinkPreview,
+  encodeList,
+  encodeReaction,
+  encodeText,
+  isEmoji,
+  isOneEmoji,
+  type Text,
+} from '../../../shared/record/contents.ts';
+import { type AddedLinkPreview, isLinkPreview } from '../../../shared/record/link-preview.ts';
+import { listProblem, type NewList } from '../../../shared/record/list.ts';
+import {
+  EDIT,
+  FILE,
+  HIDING,
+  LINK_PREVIEW,
+  LIST,
+  REACTION,
+  REFERRING_TEXT,
+  TEXT,
+} from '../../../shared/record/record-types.ts';
+import { RECORD_OVERHEAD_MAX } from '../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { RecordRequest } from '../record/record-writer.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import { IS_CLOSED } from './list-commands.ts';
+import type { ListIndex } from './list-index.ts';
+import { badCommand, onlyAdminsCan } from '../command-errors.ts';
+import type { OwnAdditions } from './own-additions.ts';
+import type { ReducedPictures } from './reduced-pictures.ts';
+import type { TopicCommands, TopicRef } from './topic-commands.ts';
+
+export interface MessageCommandsDeps extends Pick<
+  ServiceParts,
+  'files' | 'group' | 'history' | 'outbox' | 'status'
+> {
+  readonly additions: OwnAdditions;
+  readonly listIndex: ListIndex;
+  readonly reduced: Pick<ReducedPictures, 'offer'>;
+  readonly topics: TopicCommands;
+}
+
+export interface MessageContext {
+  /** The message that this one replies to. */
+  readonly replyTo?: MessageId | undefined;
+  readonly topic?: TopicRef | undefined;
+}
+
+interface NewText extends MessageContext {
+  readonly text: string;
+}
+
+interface FileCaption extends NewText {
+  readonly withoutMentions?: boolean;
+  /** A screen-sized copy of a picture. It follows the message if some member may need it. */
+  readonly reduced?: Uint8Array | undefined;
+}
+
+const IS_DELETED = { reason: 'message-deleted', message: 'that message is deleted' } as const;
+
+type EncodeResult = Result<Pick<RecordRequest, 'type' | 'content'>, PeerError>;
+
+/** Commands resolve when their record is durable or rejected. */
+export class MessageCommands {
+  readonly #deps: MessageCommandsDeps;
+
+  constructor(deps: MessageCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /** `@name` mentions are resolved against the current names. */
+  sendText({ replyTo, text, topic }: NewText): Promise<SendOutcome> {
+    return this.#send(this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic));
+  }
+
+  /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */
+  enqueueText({ replyTo, text, topic }: NewText, settle: (outcome: SendOutcome) => void): void {
+    const encoded = this.#enqueueTopicAssignmentFor(this.#encodeText(text, replyTo), topic);
+    if (encoded.ok) this.#deps.outbox.enqueue(encoded.value, { settle });
+    else settle(encoded);
+  }
+
+  /** Sends a list; the text is its question. */
+  sendList({ text, topic, ...list }: NewList & Omit<NewText, 'replyTo'>): Promise<SendOutcome> {
+    return this.#send(this.#enqueueTopicAssignmentFor(this.#encodeList(text, list), topic));
+  }
+
+  #encodeList(text: string, list: NewList): EncodeResult {
+    const [checked, problem] = [this.#nonEmptyText(text), listProblem(list)];
+    if (!checked.ok) return checked;
+    if (problem !== null) return badCommand(problem);
+    return withinSizeLimit(LIST, encodeList(checked.value, list), 'these options');
+  }
+
+  /** A message's topic is a separate record that precedes it. Enqueues that record if the message is valid. */
+  #enqueueTopicAssignmentFor(encoded: EncodeResult, topic: MessageContext['topic']): EncodeResult {
+    const assigned = encoded.ok ? this.#deps.topics.enqueueTopicAssignment(topic) : encoded;
+    return assigned.ok ? encoded : assigned;
+  }
+
+  #send(encoded: EncodeResult): Promise<SendOutcome> {
+    return encoded.ok
+      ? this.#deps.outbox.send(encoded.value.type, encoded.value.content)
+      : Promise.resolve(encoded);
+  }
+
+  /** Sends an imported file with an optional caption. `withoutMentions` suppresses mentions, for a forwarded file. */
+  async sendFile(file: Attachment, caption: FileCaption): Promise<SendOutcome> {
+    const encoded = this.#enqueueTopicAssignmentFor(this.#encodeFile(file, caption), caption.topic);
+    if (!encoded.ok) await this.#deps.files.dropUnsent(file.digest);
+    const sent = await this.#send(encoded);
+    if (sent.ok && caption.reduced !== undefined)
+      await this.#deps.reduced.offer({ message: sent.value, picture: caption.reduced });
+    return sent;
+  }
+
+  #encodeFile(
+    file: Attachment,
+    { withoutMentions = false, replyTo, reduced, text }: FileCaption,
+  ): EncodeResult {
+    const checked = this.#checkedText(text, withoutMentions);
+    if (!checked.ok) return checked;
+    if (!isFileName(file.name)) return badCommand('a file can’t have this name');
+    if (!isValidThumbnail(file.thumbnail)) return badCommand('a thumbnail is a small WebP picture');
+    if (reduced !== undefined && !(file.media === 'picture' && isValidReducedPicture(reduced)))
+      return badCommand('a reduced picture is a small WebP copy of a picture');
+    const content = encodeFile({
+      ...checked.value,
+      file,
+      ...(replyTo !== undefined && { re: replyTo }),
+    });
+    return withinSizeLimit(FILE, content, 'a file');
+  }
+
+  /** Sends a text from another group, without mentions. */
+  forwardText({ text }: { readonly text: string }): Promise<SendOutcome> {
+    const checked = this.#nonEmptyText(text);
+    return checked.ok ? this.#deps.outbox.send(TEXT, encodeUtf8(text)) : Promise.resolve(checked);
+  }
+
+  /**
+   * Edits one of the user's messages. A deleted message is rejected, since no
+   * deletion would ever erase the new text.
+   */
+  async editMessage({ message, text }: Omit<Edit, 'mentions'>): Promise<SendOutcome> {
+    const checked = this.#nonEmptyText(text);
+    if (!checked.ok) return checked;
+    const [isErased, outline] = await Promise.all([
+      this.#deps.history.isErased(message),
+      this.#deps.listIndex.outlineOf(message),
+    ]);
+    if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
+    if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
+    // Gives queued link previews their ids, so that outdated ones can be deleted below.
+    this.#deps.outbox.flush();
+    const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }));
+    this.#deps.additions.deleteOutdatedLinkPreviews(message, text);
+    return edited;
+  }
+
+  /**
+   * Attaches a link preview to one of the user's messages. Rejected without a
+   * quorum if a member has an older app, which would show a placeholder row for the pending record.
+   */
+  async addLinkPreview(added: AddedLinkPreview): Promise<SendOutcome> {
+    if (!isLinkPreview(added.preview)) return badCommand('no record can have this preview');
+    const { established, members } = this.#deps.status.current();
+    if (!established && membersWithout(FEATURE.linkPreviews, members).length > 0) {
+      return badCommand('not everybody can read previews until messages are final again');
+    }
+    const { message } = added;
+    const isErased = await this.#deps.history.isErased(message);
+    if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
+    return this.#deps.outbox.send(LINK_PREVIEW, encodeLinkPreview(added));
+  }
+
+  /** Adds or removes a reaction. */
+  async react(reaction: Reaction): Promise<SendOutcome> {
+    // The first release allowed several emoji in one reaction, and those must stay removable.
+    const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
+    if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
+    return this.#deps.outbox.send(REACTION, encodeReaction(reaction));
+  }
+
+  /**
+   * Deletes one of the user's messages with its edits, link previews and added options. Each member erases them on storing the
+   * deletion, even before it is final.
+   */
+  deleteMessage({ message: id }: { readonly message: MessageId }): Promise<SendOutcome> {
+    return this.#deps.additions.deleteWithAdditions(id);
+  }
+
+  /** Hides a message for all members, or shows it again; for admins. Its bytes stay on disk until its author deletes it. */
+  async hideMessage({ isHidden, message }: Hiding): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    if (!group.isAdmin) return onlyAdminsCan('hide what somebody has said');
+    return outbox.send(HIDING, encodeHiding({ isHidden, message }));
+  }
+
+  /** A text without a reply or mentions uses the shorter record type. */
+  #encodeText(text: string, replyTo?: MessageId): EncodeResult {
+    const checked = this.#nonEmptyText(text);
+    if (!checked.ok) return checked;
+    if (replyTo === undefined && checked.value.mentions === undefined) {
+      return ok({ type: TEXT, content: runtime.toUtf8(text) });
+    }
+    const content = encodeText({ ...checked.value, ...(replyTo !== undefined && { re: replyTo }) });
+    return ok({ type: REFERRING_TEXT, content });
+  }
+
+  /** Unlike a caption, a text must not be empty. */
+  #nonEmptyText(text: string): Result<Omit<Text, 're'>, PeerError> {
+    if (text !== '') return this.#checkedText(text);
+    return badCommand('there is no text in it');
+  }
+
+  /** Checks the length, and resolves the mentions. */
+  #checkedText(text: string, withoutMentions = false): Result<Omit<Text, 're'>, PeerError> {
+    const length = runtime.utf8Length(text);
+    if (length > TEXT_BYTES_MAX) {
+      const message = `The text has ${length} bytes; at most ${TEXT_BYTES_MAX} can be sent.`;
+      return err({ code: 'TOO_LONG', message, fatal: false });
+    }
+    const mentions =
+      text.includes('@') && !withoutMentions
+        ? mentionsIn(text, this.#deps.status.current().members)
+        : [];
+    return ok(mentions.length === 0 ? { text } : { text, mentions });
+  }
+}
+
+/** Rejects a record that exceeds the size limit. `sentWith` names what accompanies the text, for the error message. */
+function withinSizeLimit(type: number, content: Uint8Array, sentWith: string): EncodeResult {
+  const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
+  return isTooLong
+    ? badCommand({
+        message: `the text is too long to go with ${sentWith}`,
+        reason: 'text-too-long',
+      })
+    : ok({ type, content });
+}

@@ -1,0 +1,182 @@
+/**
+ * Cascading deletion. Tracks the user's additions (edits, link previews, added list options and reduced pictures) by their
+ * message, and deletes them with it: each is a record of its own, whose content would otherwise stay on every disk.
+ */
+import type { MessageId, PeerError, PeerKey, SendOutcome } from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import {
+  deletionTargetOf,
+  DEVICE_PATH_MAX,
+  devicePathBetween,
+  encodeDeviceDeletion,
+} from '../../../shared/record/device-deletion.ts';
+import { hasAddress } from '../../../shared/record/link-preview.ts';
+import type { Admission } from '../../../shared/record/membership.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
+import { encodeDeletion, isAddition } from '../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import type { RecordRequest } from '../record/record-writer.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import { errorForOlderApps } from './device-commands.ts';
+import { badCommand } from '../command-errors.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+
+export type OwnAdditionsDeps = Pick<ServiceParts, 'group' | 'history' | 'outbox' | 'status'>;
+
+type DeletionRecord = Pick<RecordRequest, 'type' | 'content'>;
+
+function ownDeletionOf(message: MessageId): DeletionRecord {
+  return { type: DELETION, content: encodeDeletion(message) };
+}
+
+export class OwnAdditions implements MessageListener {
+  readonly wantsTexts = false;
+  readonly #deps: OwnAdditionsDeps;
+  /** By message, then by addition. The value is a link preview's URL, and null for other additions. */
+  readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
+  /** Messages that the user has deleted in this process, or whose deletion was pending at startup. */
+  readonly #deleted = new Set<MessageId>();
+
+  constructor(deps: OwnAdditionsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether the user has deleted the message, even if its record is not erased yet. */
+  hasDeleted(message: MessageId): boolean {
+    return this.#deleted.has(message);
+  }
+
+  deleteWithAdditions(message: MessageId): Promise<SendOutcome> {
+    const { group } = this.#deps;
+    const otherDevices = group.everyDeviceOf(group.self).filter((device) => device !== group.self);
+    return otherDevices.length === 0
+      ? this.#delete(message, ownDeletionOf(message))
+      : this.#deleteAcrossDevices(otherDevices, message);
+  }
+
+  /** Also deletes what the user's other devices wrote, since they may never come online to do it. */
+  async #deleteAcrossDevices(
+    otherDevices: readonly PeerKey[],
+    message: MessageId,
+  ): Promise<SendOutcome> {
+    const { history, outbox, status } = this.#deps;
+    const author = (await history.find(message))?.author ?? '';
+    const deletion = otherDevices.includes(author)
+      ? this.#deletionFor(author, message)
+      : ok(ownDeletionOf(message));
+    if (!deletion.ok) return deletion;
+    const pending = history
+      .pending(isAddition)
+      .flatMap(({ author: person, device = person, id, payload }) =>
+        'message' in payload && payload.message === message ? [[id, device] as const] : [],
+      );
+    const additions = new Map(pending.filter(([, device]) => otherDevices.includes(device)));
+    for (const additionsBy of otherDevices) {
+      for await (const entries of history.all({ additionsBy }, status.current().commit)) {
+        for (const { body, id } of entries) {
+          const payload = payloadOf(body);
+          if ('message' in payload && payload.message === message) additions.set(id, additionsBy);
+        }
+      }
+    }
+    const deleted = this.#delete(message, deletion.value);
+    for (const [id, device] of additions) {
+      const record = this.#deletionFor(device, id);
+      if (record.ok) void outbox.trySendAutomatic(record.value.type, record.value.content);
+    }
+    return deleted;
+  }
+
+  /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */
+  #deletionFor(author: PeerKey, message: MessageId): Result<DeletionRecord, PeerError> {
+    const { group, status } = this.#deps;
+    const unsupported = errorForOlderApps(status.current().members);
+    if (unsupported !== null) return err(unsupported);
+    const chainOf = (device: PeerKey): readonly Admission[] =>
+      group.roster.admissionChainOf(device) ?? [];
+    const path = devicePathBetween(chainOf(group.self), chainOf(author));
+    if (path.length > DEVICE_PATH_MAX) {
+      return badCommand(
+        `more than ${DEVICE_PATH_MAX} links lie between this device and the one that wrote it`,
+      );
+    }
+    return ok({
+      type: DEVICE_DELETION,
+      content: encodeDeviceDeletion({ message, by: group.self, path }),
+    });
+  }
+
+  #delete(message: MessageId, { content, type }: DeletionRecord): Promise<SendOutcome> {
+    const { outbox } = this.#deps;
+    // A queued edit has no id until it is flushed.
+    outbox.flush();
+    this.#deleted.add(message);
+    const deleted = outbox.send(type, content);
+    for (const addition of this.#takeUndeletedAdditions(message))
+      void outbox.send(DELETION, encodeDeletion(addition));
+    return deleted;
+  }
+
+  /** Deletes the link previews whose URLs are missing from the message's new text. */
+  deleteOutdatedLinkPreviews(message: MessageId, text: string): void {
+    for (const [id, address] of this.#additions.get(message) ?? []) {
+      if (address === null || this.#deleted.has(id) || hasAddress(text, address)) continue;
+      void this.#deps.outbox.send(DELETION, encodeDeletion(id));
+    }
+  }
+
+  /** Tracks one of the user's records. Returns the message that it deletes or adds to; null for other records. */
+  track({ body, id }: Pick<Message, 'id' | 'body'>): MessageId | null {
+    const deleted = deletionTargetOf(body);
+    if (deleted !== null) this.#deleted.add(deleted);
+    const payload = isAddition(body) ? payloadOf(body) : null;
+    if (payload === null || !('message' in payload)) return deleted;
+    const additions = this.#additions.get(payload.message) ?? new Map<MessageId, string | null>();
+    additions.set(id, payload.kind === 'link-preview' ? payload.preview.address : null);
+    this.#additions.set(payload.message, additions);
+    return payload.message;
+  }
+
+  /**
+   * After a restore from a backup, this peer may receive its own edits of a message that is
+   * already deleted. They are deleted here.
+   */
+  apply(message: Message, { isReplay, stage }: Arrival): void {
+    const { author, body } = message;
+    const { group } = this.#deps;
+    if (stage === 'detached' || !group.isOwnPerson(author)) return;
+    if (isReplay && stage === 'pending' && author === group.self) this.track(message);
+    const isOwnAddition = author === group.self && isAddition(body);
+    const target = isOwnAddition ? this.#trackIfSigned(message) : deletionTargetOf(body);
+    if (target !== null && this.#additions.has(target)) void this.#deleteOrphanedAdditions(target);
+  }
+
+  /** Skips the signature verification if the addition is already tracked, as most are. */
+  #trackIfSigned(addition: Message): MessageId | null {
+    const payload = payloadOf(addition.body);
+    if ('message' in payload && this.#additions.get(payload.message)?.has(addition.id) === true)
+      return payload.message;
+    return this.#deps.group.hasValidSignature(addition) ? this.track(addition) : null;
+  }
+
+  /**
+   * Deletes the remaining additions of a message if the log has erased it. The log is the authority, because it erases a message
+   * only for a deletion that the author has signed.
+   */
+  async #deleteOrphanedAdditions(message: MessageId): Promise<void> {
+    const { history, outbox } = this.#deps;
+    if (!(await history.isErased(message))) return;
+    for (const id of this.#takeUndeletedAdditions(message))
+      void outbox.trySendAutomatic(DELETION, encodeDeletion(id));
+  }
+
+  /** Returns the additions that are not deleted yet. The caller must delete them. */
+  #takeUndeletedAdditions(message: MessageId): readonly MessageId[] {
+    const ids = [...(this.#additions.get(message)?.keys() ?? [])];
+    const undeleted = ids.filter((id) => !this.#deleted.has(id));
+    for (const id of undeleted) this.#deleted.add(id);
+    this.#additions.delete(message);
+    return undeleted;
+  }
+}

@@ -1,0 +1,91 @@
+/**
+ * Writes the reduced (screen-sized) copies of the pictures in the user's messages. They stay in every member's log, so they are written
+ * only if some reader may depend on the mailbox alone. They are also throttled, because an author's records are delivered in order and
+ * Nostr relays are rate-limited: this lets the messages that the user writes meanwhile overtake the delayed pictures. Delayed pictures
+ * are dropped when the peer closes.
+ */
+import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import { isCurrentMember, type MessageId, type PeerStatus } from '../../../shared/model.ts';
+import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../shared/record/attachment.ts';
+import { encodeReducedPicture } from '../../../shared/record/contents.ts';
+import { REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { monotonicNow } from '../../util/clock.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import type { OwnAdditions } from './own-additions.ts';
+
+/** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */
+const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
+/** Pictures beyond this many waiting ones keep only their thumbnail. */
+const WAITING_MAX = 50;
+
+export interface ReducedPicturesDeps extends Pick<
+  ServiceParts,
+  'history' | 'lifecycle' | 'outbox' | 'status'
+> {
+  readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
+  /** Resolves with whether the file servers bring a message's file to every device. */
+  readonly isMailedWhole: (message: MessageId) => Promise<boolean>;
+}
+
+export class ReducedPictures {
+  readonly #deps: ReducedPicturesDeps;
+  readonly #bucket = new TokenBucket(PACE, monotonicNow());
+  #waiting = 0;
+
+  constructor(deps: ReducedPicturesDeps) {
+    this.#deps = deps;
+  }
+
+  /**
+   * Resolves once the picture is durable, delayed by the rate limit, or dropped. If the group has file servers it resolves at
+   * once, and the picture is written later unless they deliver the whole file.
+   */
+  async offer(reduced: ReducedPicture): Promise<void> {
+    const { isMailedWhole, status } = this.#deps;
+    if ((status.current().mailbox?.fileServers ?? []).length === 0) return this.#enqueue(reduced);
+    void isMailedWhole(reduced.message).then((isWhole) =>
+      isWhole ? undefined : this.#enqueue(reduced),
+    );
+  }
+
+  async #enqueue(reduced: ReducedPicture): Promise<void> {
+    if (this.#waiting >= WAITING_MAX || !isWorthWriting(this.#deps.status.current())) return;
+    const debt = reduced.picture.length - this.#bucket.left(monotonicNow());
+    this.#bucket.take(reduced.picture.length);
+    if (debt <= 0) return this.#write(reduced);
+    this.#waiting += 1;
+    const writeLater = (): void => {
+      this.#waiting -= 1;
+      void this.#write(reduced);
+    };
+    this.#deps.lifecycle.timeouts.after((debt / PACE.rate) * 1_000, writeLater);
+  }
+
+  async #write(reduced: ReducedPicture): Promise<void> {
+    const { additions, history, lifecycle, outbox, status } = this.#deps;
+    if (lifecycle.rejectsCommands || !isWorthWriting(status.current())) return;
+    // A picture written after its message's deletion would never be erased.
+    if ((await history.isErased(reduced.message)) || additions.hasDeleted(reduced.message)) return;
+    await outbox.send(REDUCED_PICTURE, encodeReducedPicture(reduced));
+  }
+}
+
+function isWorthWriting({ established, key, mailbox, members, peers }: PeerStatus): boolean {
+  if (mailbox?.state !== 'on') return false;
+  const hasMail = (member: { readonly key: string }): boolean =>
+    !mailbox.unreachable.includes(member.key);
+  // The first release, which also lacks link previews, shows a placeholder row for a pending amendment. A peer without
+  // the history knows nobody's features, but a member with mail keys has a newer app.
+  if (!established && !membersWithout(FEATURE.linkPreviews, members).every(hasMail)) return false;
+  const current = members.filter(isCurrentMember);
+  const connected = new Set([
+    key,
+    ...peers.filter((peer) => peer.connected).map((peer) => peer.key),
+  ]);
+  // If the user is the only member, the picture is written for those who will later join through the mailbox.
+  return (
+    current.length === 1 ||
+    current.filter(hasMail).some((member) => member.learner === true || !connected.has(member.key))
+  );
+}

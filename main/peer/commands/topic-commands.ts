@@ -1,0 +1,156 @@
+/** The user's topic commands: open, rename and close a topic, file a message under one, and move a message. */
+import type {
+  MessageId,
+  PeerError,
+  Rejection,
+  SendOutcome,
+  TopicId,
+  TopicView,
+} from '../../../shared/model.ts';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { ADMIN_MOVE, TOPIC_ASSIGNMENT, MOVE, TOPIC } from '../../../shared/record/record-types.ts';
+import {
+  encodeTopicAssignment,
+  encodeMove,
+  encodeTopicAction,
+  type TopicAction,
+  topicIdIn,
+} from '../../../shared/record/topic.ts';
+import {
+  findTopicByName,
+  normalizeTopicName,
+  TOPICS_MAX,
+} from '../../../shared/record/topic-directory.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import { EMPTY_NAME, nameError } from '../peer-options.ts';
+import { badCommand } from '../command-errors.ts';
+
+export type TopicCommandsDeps = Pick<ServiceParts, 'directories' | 'group' | 'history' | 'outbox'>;
+
+/** A topic by id or by name. An unknown name opens a new topic. */
+export type TopicRef = TopicId | { readonly name: string };
+
+export const NO_TOPIC = 'the group has no such topic';
+const NAME_TAKEN: Rejection = {
+  message: 'another topic has this name',
+  reason: 'topic-name-taken',
+};
+const CLOSED: Rejection = { message: 'that topic is closed', reason: 'topic-closed' };
+
+export class TopicCommands {
+  readonly #deps: TopicCommandsDeps;
+  /** Topics whose opening records are not durable yet. */
+  readonly #opening = new Map<TopicId, Promise<SendOutcome>>();
+
+  constructor(deps: TopicCommandsDeps) {
+    this.#deps = deps;
+  }
+
+  /** The id of the topic with this name. If the group has none, this opens it. */
+  #idFor(name: string): Result<TopicId, PeerError> {
+    const wrong = topicNameError(name);
+    if (wrong !== null) return badCommand(wrong);
+    const topics = this.#deps.directories.topics.all;
+    const known = findTopicByName(topics, name);
+    if (known !== undefined) return ok(known.id);
+    if (topics.length + this.#opening.size >= TOPICS_MAX)
+      return badCommand(`a group has at most ${TOPICS_MAX} topics`);
+    const topic = this.#freeId(name);
+    if (!this.#opening.has(topic)) {
+      const opened = this.#send({ topic, verb: 'open', name });
+      this.#opening.set(topic, opened);
+      void opened.then(() => this.#opening.delete(topic));
+    }
+    return ok(topic);
+  }
+
+  /** Opens a topic unless one has this name. Resolves with its id once it is durable. */
+  async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, PeerError>> {
+    const topic = this.#idFor(name);
+    const opened = topic.ok ? await this.#opening.get(topic.value) : undefined;
+    return opened?.ok === false ? opened : topic;
+  }
+
+  /**
+   * The id is derived from the name, so that two members who open the same name concurrently get one topic. A renamed
+   * topic keeps its id, and its old name then maps to the next free one.
+   */
+  #freeId(name: string): TopicId {
+    for (let attempt = 0; ; attempt++) {
+      const id = topicIdIn(sha256(encodeUtf8(`${attempt} ${normalizeTopicName(name)}`)));
+      if (this.#find(id) === undefined) return id;
+    }
+  }
+
+  /** Files the user's next record under a topic. The caller must enqueue that record synchronously. */
+  enqueueTopicAssignment(wanted: TopicRef | undefined): Result<unknown, PeerError> {
+    if (wanted === undefined) return ok(null);
+    const topic = this.#resolveOpenTopic(wanted);
+    if (topic.ok)
+      void this.#deps.outbox.send(TOPIC_ASSIGNMENT, encodeTopicAssignment({ topic: topic.value }));
+    return topic;
+  }
+
+  /** Only the topic's creator and admins may rename it. Resolves once the record is durable. */
+  async renameTopic({ name, topic }: { name: string; topic: TopicId }): Promise<SendOutcome> {
+    const other = findTopicByName(this.#deps.directories.topics.all, name);
+    const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
+    const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
+    if (wrong !== null) return badCommand(wrong);
+    return this.#send({ topic, verb: 'rename', name });
+  }
+
+  /** Closes a topic, or opens it again. Like {@link renameTopic}. */
+  async closeTopic(change: { isClosed: boolean; topic: TopicId }): Promise<SendOutcome> {
+    const { isClosed, topic } = change;
+    const wrong = this.#changeError(topic);
+    if (wrong !== null) return badCommand(wrong);
+    return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });
+  }
+
+  /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
+  async moveMessage(move: {
+    readonly message: MessageId;
+    readonly topic: TopicRef | null;
+  }): Promise<SendOutcome> {
+    const { group, history, outbox } = this.#deps;
+    const message = await history.find(move.message);
+    if (message === null) return badCommand('this peer has no message with that id');
+    const isOwn = group.isOwnPerson(message.author);
+    if (!isOwn && !group.isAdmin)
+      return badCommand('only its author and admins can move a message');
+    const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
+    if (!topic.ok) return topic;
+    return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }));
+  }
+
+  /** Resolves a reference to the id of an open topic. */
+  #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
+    const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
+    if (!topic.ok || this.#opening.has(topic.value)) return topic;
+    const known = this.#find(topic.value);
+    if (known === undefined) return badCommand(NO_TOPIC);
+    return known.isClosed ? badCommand(CLOSED) : topic;
+  }
+
+  #changeError(topic: TopicId): string | null {
+    const known = this.#find(topic);
+    if (known === undefined) return NO_TOPIC;
+    const may = this.#deps.group.isOwnPerson(known.by) || this.#deps.group.isAdmin;
+    return may ? null : 'only admins and the member who has opened a topic can change it';
+  }
+
+  #find(topic: TopicId): TopicView | undefined {
+    return this.#deps.directories.topics.all.find(({ id }) => id === topic);
+  }
+
+  #send(act: TopicAction): Promise<SendOutcome> {
+    return this.#deps.outbox.send(TOPIC, encodeTopicAction(act));
+  }
+}
+
+function topicNameError(name: string): Rejection | null {
+  return nameError(name) ?? (normalizeTopicName(name) === '' ? EMPTY_NAME : null);
+}

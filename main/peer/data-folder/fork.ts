@@ -1,0 +1,139 @@
+/**
+ * Forks a group that has lost its quorum for good (the command `go-on`). One member decides it. The fork has a new
+ * group id and a voter set with that member alone; members that follow are added like joining peers. Committed entries
+ * keep their numbers, and uncommitted messages become pending in the fork.
+ *
+ * The data are changed while the peer is closed.
+ */
+import type { Seq } from '../../../shared/model.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { keyBoundTo, knownPeersInFork } from '../../../shared/protocol/membership/known-peers.ts';
+import { createForkEntry } from '../../../shared/protocol/membership/membership.ts';
+import type { DurableState, WriteOp } from '../../../shared/protocol/ready.ts';
+import { bytesEqual, messageOf } from '../../../shared/protocol/types.ts';
+import { recordId } from '../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../shared/result.ts';
+import {
+  forkSignedBytes,
+  decodeRoots,
+  encodeRoots,
+  formerIdOf,
+  type GroupIdentity,
+  groupOf,
+  readRoots,
+} from '../keys/group-id.ts';
+import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../keys/identity.ts';
+import { chainHash } from '../record/verification.ts';
+import { type LogStore, readAllEntries } from '../storage/log-store.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { ForkRequest } from '../peer-options.ts';
+
+/** Null if the user wants to follow a fork, and no member has offered one. */
+export function forkDecisionOf(
+  how: ForkRequest['kind'],
+  encodedRoots: Uint8Array | null,
+): ForkRequest | null {
+  if (how === 'create') return { kind: how };
+  return encodedRoots === null ? null : { kind: how, roots: encodedRoots };
+}
+
+/** Rewrites the store of a peer that is not running. On an error, which is a sentence, the store is unchanged. */
+export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Result<null, string>> {
+  const { durable, metadata, group } = store.stored;
+  const roots = group === null ? null : decodeRoots(group.roots);
+  if (group === null || durable === null || metadata === null || roots === null) {
+    return err('this peer belongs to no group');
+  }
+  const currentGroup = groupOf(roots);
+  const next =
+    how.kind === 'create'
+      ? forkAt(currentGroup, durable, metadata.privateKey)
+      : forkIn(currentGroup, how.roots);
+  if (next === null) return err('that is no group with the same history');
+  const { fork } = next.roots;
+  if (fork === null) return err('that group has not gone on');
+  const keep = Math.min(durable.commitIndex, fork.from - 1, (roots.fork?.from ?? Infinity) - 1);
+  const hash = await hashAt(store, durable, keep);
+  if (keep === fork.from - 1 && (hash === null || !bytesEqual(hash, fork.hash))) {
+    return err('the history here is another one');
+  }
+  const self = identityFromPrivateKey(metadata.privateKey).publicKey;
+  // A peer that joined by mail may have a taken id, since no member has checked its id in a handshake.
+  const isIdTaken = (keyBoundTo(durable.known, metadata.selfId) ?? self) !== self;
+  if (how.kind === 'create' && isIdTaken) {
+    return err(`the id ${metadata.selfId} belongs to another member: start with another id first`);
+  }
+  const firstVoterSet: WriteOp[] = [];
+  if (how.kind === 'create' && hash !== null) {
+    const member = { id: metadata.selfId, key: self, name: metadata.name, address: '' };
+    const entry = createForkEntry(member, {
+      id: recordId(wallNow(), secureRandomBytes(32)),
+      sentAt: wallNow(),
+      chainHash,
+      groupHash: hash,
+      seq: fork.from,
+      number: durable.promised.number + 1,
+    });
+    firstVoterSet.push(
+      { kind: 'promise', epoch: entry.epoch },
+      { kind: 'append', entries: [entry] },
+      { kind: 'commit', seq: entry.seq },
+    );
+  }
+  const voterEntries = await readAllEntries(store, { from: 1, to: keep, only: 'voters' });
+  const later = await readAllEntries(store, { from: keep + 1, to: Infinity });
+  const messages = later.filter(({ kind }) => kind === 'message').map(messageOf);
+  const ops: readonly WriteOp[] = [
+    { kind: 'add-pending', messages, at: 'front' },
+    { kind: 'cut', after: keep },
+    ...firstVoterSet,
+    ...knownPeersInFork(durable.known, voterEntries).map((peer): WriteOp => ({
+      kind: 'known-peer',
+      peer,
+    })),
+  ];
+  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
+  // By definition this folder has the fork's whole history.
+  if (how.kind === 'create' && metadata.stale)
+    await store.saveMetadata({ ...metadata, stale: null });
+  return ok(null);
+}
+
+function forkAt(
+  currentGroup: GroupIdentity,
+  { commitIndex: mark, tail, tailPrev }: DurableState,
+  privateKey: Uint8Array,
+): GroupIdentity {
+  const maker = identityFromPrivateKey(privateKey);
+  const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
+  const { roots } = currentGroup;
+  const former = [...(roots.fork?.former ?? []), formerIdOf(currentGroup)];
+  const fork = { from: mark + 1, hash, former, by: maker.publicKey };
+  const signature = maker.sign(forkSignedBytes(fork));
+  return groupOf({ ...roots, fork: { ...fork, signature } });
+}
+
+/** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `present`. */
+export function forkIn(
+  currentGroup: GroupIdentity,
+  encodedRoots: Uint8Array,
+): GroupIdentity | null {
+  const r = new ByteReader(encodedRoots);
+  const roots = readRoots(r);
+  if (r.error !== null || roots.fork === null) return null;
+  const { fork } = roots;
+  const next = groupOf(roots);
+  const isSame =
+    bytesEqual(next.origin, currentGroup.origin) && !bytesEqual(next.id, currentGroup.id);
+  return isSame && verifySignature(fork.by, forkSignedBytes(fork), fork.signature) ? next : null;
+}
+
+async function hashAt(
+  store: LogStore,
+  durable: DurableState,
+  seq: Seq,
+): Promise<Uint8Array | null> {
+  if (seq === durable.tailPrev.position.seq) return durable.tailPrev.hash;
+  const [entry] = await store.readEntries({ from: seq, to: seq, bytesMax: 1 });
+  return entry?.hash ?? null;
+}

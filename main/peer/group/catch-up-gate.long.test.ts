@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { LAG_THRESHOLD } from '../services/recent-exchange.ts';
+import { finalAt, linkOf, startPeer, until } from '../testing/peers.ts';
+
+test('a peer whose catch-up is held has the newest messages and can write, and loads the rest once allowed', async () => {
+  const { peer: ada } = await startPeer(2, { name: 'Ada' });
+  for (let i = 0; i < LAG_THRESHOLD + 400; i++) ada.messages.enqueueText({ text: 'y' }, () => {});
+  await finalAt(ada, ada.messages.sendText({ text: 'The newest' }));
+  const [consent, asked] = [Promise.withResolvers(), []];
+  const holdCatchUp = (progress) => (asked.push(progress) === 1 ? consent.promise : null);
+  const invite = await linkOf(ada);
+  const { peer: mia } = await startPeer(1, { invite, learner: true, holdCatchUp });
+  await until(() =>
+    expect(mia.history.pending().map(({ payload }) => payload.text)).toContain('The newest'),
+  );
+  await finalAt(ada, mia.messages.sendText({ text: 'Hello' }));
+  expect([mia.status().commit, asked.length]).toEqual([0, 1]);
+  consent.resolve();
+  await until(() => expect(mia.status().commit).toBe(ada.status().commit));
+});

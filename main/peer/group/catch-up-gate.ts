@@ -1,0 +1,54 @@
+/**
+ * Delays catch-up until the host allows it, for example until the user has agreed to download a very long history. All other traffic
+ * continues, so the newest messages still arrive. To the replica a withheld FETCH looks like a slow one, which it retries with backoff.
+ */
+import type { Ready } from '../../../shared/protocol/ready.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import type { CoreRunner } from '../runtime/core-runner.ts';
+
+type Send = Ready['sends'][number];
+
+export interface CatchUpGateDeps {
+  readonly runner: Pick<CoreRunner, 'replica'>;
+  readonly send: (send: Send) => void;
+  readonly holdCatchUp: PeerOptions['holdCatchUp'];
+}
+
+export class CatchUpGate {
+  readonly #deps: CatchUpGateDeps;
+  /**
+   * The withheld FETCH frames of the latest `Ready` that had any; the replica has given up on earlier ones. Null while the gate
+   * is open.
+   */
+  #held: readonly Send[] | null = null;
+
+  constructor(deps: CatchUpGateDeps) {
+    this.#deps = deps;
+  }
+
+  /** Returns the frames of one `Ready` that may be sent now, and withholds the others. */
+  pass(sends: readonly Send[]): readonly Send[] {
+    if (this.#deps.holdCatchUp === undefined || !sends.some(isCatchUp)) return sends;
+    if (this.#held === null && !this.#shouldClose()) return sends;
+    this.#held = sends.filter(isCatchUp);
+    return sends.filter((send) => !isCatchUp(send));
+  }
+
+  #shouldClose(): boolean {
+    const { holdCatchUp, runner } = this.#deps;
+    const progress = runner.replica?.status().progress ?? null;
+    const allowed = progress === null ? null : (holdCatchUp?.(progress) ?? null);
+    void allowed?.then(() => this.#open());
+    return allowed !== null;
+  }
+
+  #open(): void {
+    for (const send of this.#held ?? []) this.#deps.send(send);
+    this.#held = null;
+  }
+}
+
+/** A FETCH with an epoch belongs to an election. */
+function isCatchUp({ message }: Send): boolean {
+  return message.kind === 'fetch' && message.epoch === null;
+}

@@ -1,0 +1,101 @@
+/** The policy of the handshake: which peers may connect, why the others are refused, and which credentials this peer presents. */
+import { must } from '../../../shared/assert.ts';
+import { FEATURE, hasFeature, hasLearnerFlag } from '../../../shared/features.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
+import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
+import type { Credentials } from '../network/connection/credentials.ts';
+import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
+import { NO_BROWSERS } from '../admission/admission-refusals.ts';
+import type { GroupState, GroupStateDeps } from './group-state.ts';
+
+export interface ConnectionAuthoriserDeps extends Pick<GroupStateDeps, 'invite' | 'runner'> {
+  readonly group: GroupState;
+}
+
+const OUTDATED_MAX = 1_000;
+
+const LACKS_MULTI_DEVICE: Refusal = {
+  code: 'TOO_OLD',
+  message: 'people in this group have several devices, which this app does not know',
+};
+
+export class ConnectionAuthoriser {
+  readonly #deps: ConnectionAuthoriserDeps;
+  /** Joining peers whose last HELLO lacked a feature that the group needs. */
+  readonly #outdated = new Set<PeerKey>();
+
+  constructor(deps: ConnectionAuthoriserDeps) {
+    this.#deps = deps;
+  }
+
+  /** The pre-shared keys that this peer offers or accepts in a KNOCK. */
+  knockKeys(): Promise<readonly Uint8Array[]> {
+    const keys = this.#deps.group.admissionControl?.knockKeys();
+    return keys === undefined ? this.#deps.invite.keys() : Promise.resolve(keys);
+  }
+
+  /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
+  credentials(knock: Uint8Array): Credentials {
+    const { group } = this.#deps;
+    if (group.known === null) return group.createJoinCredentials(knock);
+    const own = group.known.admissionControl.credentialsOf(group.self) ?? group.joinCredentials;
+    return must(own, 'a member has founded the group, or has joined with credentials');
+  }
+
+  /** Authorises an authenticated peer; null accepts the connection. */
+  authorise(remote: AuthenticatedPeer): Promise<Refusal | null> {
+    const { features = 0, peer } = remote;
+    const control = this.#deps.group.admissionControl;
+    this.#trackOutdated(peer.key, features);
+    const ban = hasLearnerFlag(features) ? this.refusalForLearner(peer.key) : null;
+    if (ban !== null) return Promise.resolve(control?.refusalIfRemoved(peer.key) ?? ban);
+    return control?.authorise(remote) ?? Promise.resolve(this.#deps.invite.authorise(remote));
+  }
+
+  /** The last check of a handshake: refuses an app that is too old, an id that is taken, and a promise that was rolled back. */
+  refusalFor(peer: ConnectedPeer): Refusal | null {
+    if (this.#outdated.has(peer.key)) return LACKS_MULTI_DEVICE;
+    const { group, runner } = this.#deps;
+    return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
+  }
+
+  refusalForLearner(key: PeerKey): Refusal | null {
+    return this.#deps.group.bansLearner(key) ? NO_BROWSERS : null;
+  }
+
+  /**
+   * Remembers a joining peer whose app is too old. It is refused only after this peer has authenticated itself, since it
+   * would not show the reason of an unauthenticated refusal.
+   */
+  #trackOutdated(key: PeerKey, features: number): void {
+    const { admissionControl, roster } = this.#deps.group;
+    const isOld = !hasFeature(features, FEATURE.devices) && !roster.isMember(key);
+    if (!isOld || admissionControl?.requiresMultiDevice !== true) {
+      this.#outdated.delete(key);
+      return;
+    }
+    // Any holder of an invite can try any number of keys.
+    if (this.#outdated.size >= OUTDATED_MAX) this.#outdated.clear();
+    this.#outdated.add(key);
+  }
+
+  isMemberBySignatures(remote: AuthenticatedPeer): boolean {
+    const { group, invite } = this.#deps;
+    return (group.admissionControl ?? invite).isMemberBySignatures(remote);
+  }
+}
+
+/** Words the result of {@link refusalByKnownPeers} for the handshake. */
+export function refusalForIdConflict(
+  peer: ConnectedPeer,
+  known: ReadonlyMap<PeerKey, KnownPeer>,
+  learner: PeerKey | null = null,
+): Refusal | null {
+  const code = refusalByKnownPeers(peer, known, learner);
+  const messages = {
+    ID_TAKEN: `id ${peer.id} belongs to someone else`,
+    ROLLED_BACK: `peer ${peer.id} was rolled back: its stored promise is lower than an earlier one`,
+  };
+  return code === null ? null : { code, message: messages[code] };
+}

@@ -1,0 +1,232 @@
+/**
+ * Signed messages whose predecessors are missing, because of a gap in the mail or a history that is still loading. The replica
+ * can't hold them (V1), so they are kept outside the log until they are pending or final.
+ */
+import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import { type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { erase } from '../../../shared/record/erasure.ts';
+import { deletedIdIn, isControlRecord } from '../../../shared/record/record.ts';
+import { wallNow } from '../../util/clock.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { GroupState } from './group-state.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import { DetachedFile } from './detached-file.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+
+/** Beyond this many messages, or bytes of them, the oldest are evicted. Control records don't count. */
+export const DETACHED_MAX = 10_000;
+const BYTES_MAX = 32 * 1024 * 1024;
+/** Control records are never evicted. Beyond this many bytes of them, which only a flood reaches, new ones are refused. */
+const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
+
+export interface DetachedMessagesDeps extends Pick<RuntimeParts, 'logger' | 'runner' | 'store'> {
+  readonly folder: string;
+  readonly group: Pick<GroupState, 'roster' | 'self'>;
+  /** Applies a new detached message like a pending one. */
+  readonly onAdded: (message: Message) => void;
+}
+
+export class DetachedMessages implements MessageListener {
+  readonly wantsTexts = true;
+  readonly #deps: DetachedMessagesDeps;
+  readonly #file: DetachedFile;
+  readonly #byId = new Map<MessageId, Message>();
+  /** The id of the message that follows each id. */
+  readonly #next = new Map<MessageId, MessageId>();
+  /** By target and author, so that another member's deletion can't displace the valid one. */
+  readonly #deletions = new Map<MessageId, Map<PeerKey, Message>>();
+  /** Messages whose predecessor has arrived, and that the replica has not been offered since. */
+  readonly #attachable = new Set<MessageId>();
+  /**
+   * For each running {@link addUnlessLogged}, the ids that it is looking up in the store. An id is removed if its message arrives
+   * meanwhile.
+   */
+  readonly #lookups = new Set<Set<MessageId>>();
+  #controlBytes = 0;
+  #needsRewrite = false;
+  #isClosed = false;
+
+  constructor(deps: DetachedMessagesDeps) {
+    this.#deps = deps;
+    const { folder, logger, store } = deps;
+    const barrier = (): Promise<unknown> => store.findIds([]);
+    this.#file = new DetachedFile({ folder, logger, barrier, current: () => this.all() });
+  }
+
+  /** In arrival order. */
+  all(): readonly Message[] {
+    return [...this.#byId.values()];
+  }
+
+  has(id: MessageId): boolean {
+    return this.#byId.has(id);
+  }
+
+  get(id: MessageId): Message | undefined {
+    return this.#byId.get(id);
+  }
+
+  /** Reads the file at startup. `pending` are the stored messages that are not final. The caller applies the result. */
+  async load(pending: readonly Message[]): Promise<readonly Message[]> {
+    const stored = await this.#file.read();
+    if (stored.length === 0) return [];
+    const ids = new Set(stored.flatMap(({ after, id }) => (after === null ? id : [after, id])));
+    const logged = await this.#deps.store.findIds([...ids]);
+    for (const message of stored) if (!this.has(message.id)) this.#keep(message);
+    for (const id of [...logged, ...pending.map((message) => message.id)]) this.#trackArrival(id);
+    return this.all();
+  }
+
+  /**
+   * The caller has verified ids and signatures, and knows that the log lacks these messages. Control records are applied first, in
+   * the given order. Of the other records only members' are kept.
+   */
+  add(messages: readonly Message[]): void {
+    const { group, onAdded, runner } = this.#deps;
+    if (this.#isClosed) return;
+    const added: MessageId[] = [];
+    const addIfNew = (message: Message): boolean => {
+      const { after, body, id } = message;
+      if (this.has(id) || runner.pendingMessage(id) !== undefined) return false;
+      // A body is a slice of a frame or an envelope, which it would keep alive.
+      this.#keep({ ...messageOf(message), body: Uint8Array.from(body) });
+      if (runner.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
+      added.push(id);
+      return true;
+    };
+    for (const message of messages) {
+      const hasRoom = this.#controlBytes < CONTROL_BYTES_MAX;
+      if (isControlRecord(message.body) && hasRoom && addIfNew(message)) onAdded(message);
+    }
+    for (const message of messages) {
+      if (!isControlRecord(message.body) && group.roster.isMember(message.author))
+        addIfNew(message);
+    }
+    if (added.length === 0) return;
+    this.#evict();
+    const kept = added.flatMap((id) => this.get(id) ?? []);
+    this.#file.append(kept);
+    for (const message of kept) if (!isControlRecord(message.body)) onAdded(message);
+    runner.schedule();
+  }
+
+  /** Like {@link add}, for messages that the log may have. */
+  async addUnlessLogged(messages: readonly Message[]): Promise<void> {
+    const missing = new Set(messages.map(({ id }) => id));
+    this.#lookups.add(missing);
+    for (const id of await this.#deps.store.findIds([...missing])) missing.delete(id);
+    this.#lookups.delete(missing);
+    this.add(messages.filter(({ id }) => missing.has(id)));
+  }
+
+  /** A message that has become pending or final is detached no longer, and may let its successor attach. */
+  apply({ id }: Message, { isReplay, stage }: Arrival): void {
+    if (!isReplay && stage !== 'detached') this.#trackArrival(id);
+  }
+
+  #trackArrival(id: MessageId): void {
+    for (const missing of this.#lookups) missing.delete(id);
+    if (this.#byId.size === 0) return;
+    this.#drop(id);
+    // The replica has just stored the message with its text, so the detached deletions of it must erase it now.
+    for (const deletion of this.#deletions.get(id)?.values() ?? [])
+      this.#deps.store.erase(deletion);
+    const next = this.#next.get(id);
+    if (next !== undefined) this.#attachable.add(next);
+  }
+
+  /**
+   * Offers the replica the messages whose predecessors have arrived. Called after each `Ready`. During a catch-up it offers none,
+   * since the catch-up is about to deliver them as entries.
+   */
+  afterTurn(): void {
+    const { runner } = this.#deps;
+    this.#rewriteIfNeeded();
+    if (this.#attachable.size === 0 || !runner.isCaughtUp) return;
+    const chains = new Set<MessageId>();
+    for (const first of this.#attachable) {
+      let id: MessageId | undefined = first;
+      for (; id !== undefined && !chains.has(id); id = this.#next.get(id)) chains.add(id);
+    }
+    this.#attachable.clear();
+    const messages = orderBacklog(
+      [...chains].flatMap((id) => this.get(id) ?? []),
+      { self: this.#deps.group.self, now: wallNow() },
+    );
+    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
+  }
+
+  /** Resolves once everything that was added is on disk. */
+  flush(): Promise<void> {
+    return this.#file.flush();
+  }
+
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.flush();
+  }
+
+  #keep(message: Message): void {
+    const { after, author, body, id } = message;
+    this.#byId.set(id, message);
+    if (after !== null) this.#next.set(after, id);
+    if (isControlRecord(body)) this.#controlBytes += body.length;
+    const target = deletedIdIn(body);
+    if (target !== null) {
+      this.#deletions.set(
+        target,
+        (this.#deletions.get(target) ?? new Map<PeerKey, Message>()).set(author, message),
+      );
+      if (!this.has(target)) this.#deps.store.erase(message);
+    }
+    if (this.#erase(target ?? id) && target !== null) this.#needsRewrite = true;
+  }
+
+  /** Applies a deletion by another device of the author, which the caller has authorised. */
+  applyDeviceDeletion(target: MessageId, deletion: Message): void {
+    if (this.#erase(target, deletion)) this.#needsRewrite = true;
+  }
+
+  #erase(id: MessageId, given?: Message): boolean {
+    const message = this.get(id);
+    const deletion = message && (given ?? this.#deletions.get(id)?.get(message.author));
+    const body = message && deletion && erase(sha256, message, deletion);
+    if (body) this.#byId.set(id, { ...message, body });
+    return Boolean(body);
+  }
+
+  #drop(id: MessageId): void {
+    const message = this.get(id);
+    if (message === undefined) return;
+    const { after, author, body } = message;
+    this.#byId.delete(id);
+    this.#attachable.delete(id);
+    if (after !== null && this.#next.get(after) === id) this.#next.delete(after);
+    if (isControlRecord(body)) this.#controlBytes -= body.length;
+    const target = deletedIdIn(body);
+    const deletions = this.#deletions.get(target ?? '');
+    deletions?.delete(author);
+    if (target !== null && deletions?.size === 0) this.#deletions.delete(target);
+    this.#needsRewrite = true;
+  }
+
+  #evict(): void {
+    const content = this.all().filter(({ body }) => !isControlRecord(body));
+    let count = content.length;
+    let bytes = content.reduce((sum, { body }) => sum + body.length, 0);
+    const isOverLimit = (): boolean => count > DETACHED_MAX || bytes > BYTES_MAX;
+    for (const { body, id } of isOverLimit() ? content.sort((a, b) => a.sentAt - b.sentAt) : []) {
+      if (!isOverLimit()) break;
+      this.#drop(id);
+      count -= 1;
+      bytes -= body.length;
+    }
+    this.#rewriteIfNeeded();
+  }
+
+  #rewriteIfNeeded(): void {
+    if (this.#needsRewrite) this.#file.rewrite();
+    this.#needsRewrite = false;
+  }
+}

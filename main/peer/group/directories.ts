@@ -1,0 +1,88 @@
+/** The state that follows from a group's control records. Each record, pending or final, passes the directories and the roster here. */
+import { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
+import { MailDirectory } from '../../../shared/mailbox/directory.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { PushDirectory } from '../../../shared/push/directory.ts';
+import { AliasDirectory } from '../../../shared/record/direct.ts';
+import { GroupProfile } from '../../../shared/record/group-profile.ts';
+import { isControlRecord } from '../../../shared/record/record.ts';
+import type { Roster } from '../../../shared/record/roster.ts';
+import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
+import { verifySignature } from '../keys/identity.ts';
+import type { GroupState } from './group-state.ts';
+import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
+
+/** A directory ignores the record types of the others. Each method returns whether the directory may have changed. */
+interface Directory {
+  applyPending(message: Message, roster: Roster): boolean;
+  /** Called in log order. */
+  applyFinal(entry: Entry, roster: Roster): boolean;
+}
+
+export class Directories {
+  /** The names of the group and its members, their features, and who has left. */
+  readonly profile: GroupProfile;
+  readonly topics: TopicDirectory;
+  /** The group's relays, and its devices' mail keys. */
+  readonly mail: MailDirectory;
+  readonly blobs: BlobDirectory;
+  readonly push: PushDirectory;
+  /** Empty unless the group is a direct chat. */
+  readonly aliases = new AliasDirectory();
+  readonly #group: GroupState;
+  readonly #all: readonly Directory[];
+
+  constructor(group: GroupState) {
+    const { hasValidSignature } = (this.#group = group);
+    this.profile = new GroupProfile(hasValidSignature, () => group.roster);
+    this.topics = new TopicDirectory(hasValidSignature);
+    this.mail = new MailDirectory({ hasValidSignature, verify: verifySignature });
+    this.blobs = new BlobDirectory(hasValidSignature);
+    this.push = new PushDirectory(hasValidSignature);
+    const { aliases, blobs, mail, profile, push, topics } = this;
+    this.#all = [aliases, blobs, group.learners, mail, profile, push, topics];
+  }
+
+  /** Whether a device is admitted, and has neither been removed nor left. Pending records count. */
+  isActiveMember(key: PeerKey): boolean {
+    return this.#group.roster.isMember(key) && !this.profile.departed.has(key);
+  }
+
+  /** Passes a committed voter set to the roster, which learns from it which members have followed a fork. */
+  applyVoters(entry: Entry): void {
+    const voters = votersIn(entry).map(({ key }) => key);
+    this.#group.mutableRoster.applyVoters(entry.seq, voters);
+  }
+
+  /** Call in log order. Returns whether anything may have changed. */
+  applyFinal(entry: Entry): boolean {
+    if (entry.kind === 'voters') {
+      this.applyVoters(entry);
+      this.profile.trackVoters(entry.seq, votersIn(entry));
+      return true;
+    }
+    return (
+      entry.kind === 'message' &&
+      this.#apply(entry, (directory, roster) => directory.applyFinal(entry, roster))
+    );
+  }
+
+  /** Returns whether anything may have changed. */
+  applyPending(message: Message): boolean {
+    return this.#apply(message, (directory, roster) => directory.applyPending(message, roster));
+  }
+
+  /** Applies a record that proves this peer's own removal, to the roster alone. Returns whether the roster may have changed. */
+  applyEvidence(message: Message, stage: 'pending' | 'final-elsewhere'): boolean {
+    const roster = this.#group.mutableRoster;
+    return stage === 'pending' ? roster.applyPending(message) : roster.applyFinalElsewhere(message);
+  }
+
+  /** The roster comes last, so that the directories judge a record by the rights that its author had before it. */
+  #apply({ body }: Message, applyTo: (directory: Directory, roster: Roster) => boolean): boolean {
+    const roster = this.#group.mutableRoster;
+    if (!isControlRecord(body)) return false;
+    return [...this.#all, roster].map((one) => applyTo(one, roster)).includes(true);
+  }
+}

@@ -1,0 +1,258 @@
+/** The group that this peer belongs to: its identity and roster, and this peer's credentials and rights in it. */
+import { must } from '../../../shared/assert.ts';
+import type { ForkPoint, PeerKey, PersonKey } from '../../../shared/model.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
+import { LearnerDirectory } from '../../../shared/record/learner-directory.ts';
+import type { Admission } from '../../../shared/record/membership.ts';
+import { Roster } from '../../../shared/record/roster.ts';
+import {
+  forkPointsOf,
+  createGroup,
+  decodeRoots,
+  encodeRoots,
+  type GroupIdentity,
+  groupOf,
+  isChatRoots,
+} from '../keys/group-id.ts';
+import { verifySignature } from '../keys/identity.ts';
+import type { InviteStore } from '../keys/invite-store.ts';
+import { createInvite, ticketOf } from '../keys/invite.ts';
+import {
+  type Credentials,
+  decodeCredentials,
+  encodeCredentials,
+} from '../network/connection/credentials.ts';
+import { RecordVerifier } from '../record/verification.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import { AdmissionControl, type ReadonlyRoster } from '../admission/admission-control.ts';
+import { ForkEvidence } from '../admission/fork-evidence.ts';
+import type { InviteCredentials } from '../admission/invite-credentials.ts';
+import { TurnedAwayLog } from '../admission/turned-away-log.ts';
+
+export interface GroupStateDeps extends Pick<
+  RuntimeParts,
+  'identity' | 'logger' | 'metadata' | 'outbox' | 'runner' | 'store'
+> {
+  /** Used until the group is known. */
+  readonly invite: InviteCredentials;
+  readonly inviteStore: InviteStore;
+  readonly onTurnedAway: () => void;
+  readonly wouldBeRefused: (peer: ConnectedPeer) => boolean;
+}
+
+/** The group's identity, and the checks that depend on it. */
+export interface KnownGroup extends GroupIdentity {
+  readonly verifier: RecordVerifier;
+  readonly admissionControl: AdmissionControl;
+  readonly forkEvidence: ForkEvidence;
+}
+
+export class GroupState {
+  /** This peer's public key. */
+  readonly self: PeerKey;
+  readonly learners = new LearnerDirectory(
+    (message) => this.hasValidSignature(message),
+    () => this.roster,
+  );
+  readonly turnedAway = new TurnedAwayLog({
+    roster: () => this.roster,
+    isOwnPerson: (key) => this.isOwnPerson(key),
+    onChange: () => this.#deps.onTurnedAway(),
+  });
+  readonly #deps: GroupStateDeps;
+  #known: KnownGroup | null = null;
+  #roster = new Roster(null, { hasValidSignature: () => false, verify: verifySignature });
+  #firstEntryHash: Uint8Array | null = null;
+  #joinCredentials: Credentials | null = null;
+
+  constructor(deps: GroupStateDeps) {
+    this.#deps = deps;
+    this.self = deps.identity.publicKey;
+    const stored = deps.store.stored.group;
+    if (stored === null) return;
+    const joinCredentials = decodeCredentials(stored.credentials);
+    if (joinCredentials.ok) this.#joinCredentials = joinCredentials.value;
+    this.initialise(groupOf(must(decodeRoots(stored.roots), 'the stored group roots are valid')));
+  }
+
+  /** Null until the peer has founded, resumed or joined a group. */
+  get known(): KnownGroup | null {
+    return this.#known;
+  }
+
+  /** Null until the group is known: a joining peer admits nobody. */
+  get admissionControl(): AdmissionControl | null {
+    return this.#known?.admissionControl ?? null;
+  }
+
+  /** The group's id; while joining, the one in the invite link. Null if there is neither. */
+  get id(): Uint8Array | null {
+    return this.#known?.id ?? this.#deps.invite.groupId;
+  }
+
+  /** Null for a founder. */
+  get joinCredentials(): Credentials | null {
+    return this.#joinCredentials;
+  }
+
+  /** The admission that this peer has signed to join with an invite link. */
+  get ownAdmission(): Admission | null {
+    return this.#joinCredentials?.kind === 'invited' ? this.#joinCredentials.admission : null;
+  }
+
+  /** Empty until the group is known. */
+  get roster(): ReadonlyRoster {
+    return this.#roster;
+  }
+
+  /** Only `Directories` may change the roster. */
+  get mutableRoster(): Roster {
+    return this.#roster;
+  }
+
+  /** The hash of entry 1, which only admitted peers know. Null while this peer has no history. */
+  get firstEntryHash(): Uint8Array | null {
+    return this.#firstEntryHash;
+  }
+
+  /** The group's forks, in log order. */
+  get forks(): readonly ForkPoint[] {
+    return this.#known === null ? [] : forkPointsOf(this.#known.roots);
+  }
+
+  /** Whether this peer's user is an admin. Pending appointments count. */
+  get isAdmin(): boolean {
+    return this.roster.admins.has(this.self);
+  }
+
+  /** Whether a committed voter set has bound this peer's current id to its key. */
+  get isBound(): boolean {
+    return this.#deps.runner.isBoundTo(this.self, this.#deps.metadata.current.selfId);
+  }
+
+  /** Whether `key` has never been a voter. Always false while this peer is joining and may lack voter sets. */
+  readonly wasNeverVoter = (key: PeerKey): boolean =>
+    (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.runner.isBound(key);
+
+  /** Whether `key` was never a voter and is no learner. All such peers share one read budget. */
+  readonly isStranger = (key: PeerKey): boolean =>
+    this.wasNeverVoter(key) && !this.learners.isFinal(key);
+
+  /** Whether `key` is in the newest voter set. */
+  readonly hasVote = (who: PeerKey): boolean =>
+    this.#deps.runner.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
+    true;
+
+  /** Whether an admin's ban of browsers applies to this learner. One that is still a voter is exempt: it has to hand over its vote. */
+  bansLearner(key: PeerKey): boolean {
+    return this.learners.areForbidden && !this.hasVote(key);
+  }
+
+  /**
+   * This peer's user. A linked device takes the person from its device link, because its own admission is at the end of the log
+   * and arrives last.
+   */
+  get person(): PersonKey {
+    const linked =
+      this.#joinCredentials?.kind === 'invited' ? this.#joinCredentials.person : undefined;
+    return linked ?? this.roster.personOf(this.self);
+  }
+
+  /** The person who owns a device. Pending admissions count. */
+  readonly personOf = (key: PeerKey): PersonKey =>
+    key === this.self ? this.person : this.roster.personOf(key);
+
+  /** All devices that the owner of `key` has ever had. */
+  everyDeviceOf(key: PeerKey): readonly PeerKey[] {
+    const { roster } = this;
+    if (!roster.hasLinkedDevices || !roster.admittedDevices.has(key)) return [key];
+    const person = roster.personOf(key);
+    return [...roster.admittedDevices.keys()].filter(
+      (device) => roster.personOf(device) === person,
+    );
+  }
+
+  /**
+   * The devices whose message a `DEVICE_DELETION` may erase. Empty for other records, and unless the roster confirms that the
+   * author is a member and that all these devices belong to one person. The record's own proof is not enough: it stays valid
+   * after a retirement, and anyone who has seen a used device link can make one.
+   */
+  readonly devicesErasedBy = (deletion: Message): readonly PeerKey[] => {
+    const proof = deviceDeletionIn(deletion.body);
+    if (proof?.by !== deletion.author || !this.roster.isMember(proof.by)) return [];
+    const devices = proof.path.flatMap(({ invite, who }) => [invite.maker, who]);
+    const person = this.personOf(proof.by);
+    const isOnePerson = devices.every((device) => this.personOf(device) === person);
+    return isOnePerson && this.#known?.verifier.isValidDeletion(deletion) === true ? devices : [];
+  };
+
+  /** Whether `key` is this peer's user, or one of the user's devices. */
+  isOwnPerson(key: PeerKey): boolean {
+    return this.personOf(key) === this.person;
+  }
+
+  /** Verifies the author's signature. */
+  readonly hasValidSignature = (message: Message): boolean =>
+    this.#known?.verifier.isSignedByAuthor(message) === true;
+
+  /** See {@link RecordVerifier.isIntact}. */
+  readonly isIntact = (message: Message): boolean =>
+    this.#known?.verifier.isIntact(message) === true;
+
+  /** Founds a new group. */
+  async create(isDirect: boolean): Promise<void> {
+    const group = createGroup(this.self, isDirect);
+    this.initialise(group);
+    // The invite is saved before this peer listens: a local peer that is already dialling looks for it at once. If the start fails,
+    // the invite is never used.
+    await this.saveLocalInvite(group);
+  }
+
+  initialise(group: GroupIdentity): void {
+    const { outbox, runner } = this.#deps;
+    const { roots } = group;
+    const checks = { hasValidSignature: this.hasValidSignature, verify: verifySignature };
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
+    const admissionControl = new AdmissionControl(group, {
+      roster: this.#roster,
+      commitIndex: () => runner.commitIndex,
+      hasQuorum: () => runner.replica?.status().established === true,
+      isCatchingUp: () => !runner.isCaughtUp,
+      wouldBeRefused: this.#deps.wouldBeRefused,
+      writeRecord: (type, content) => outbox.trySendAutomatic(type, content),
+      onRefused: (admission, name) => this.turnedAway.track(admission, name),
+    });
+    const forkEvidence = new ForkEvidence(group, admissionControl);
+    const verifier = new RecordVerifier(group.origin);
+    this.#known = { ...group, admissionControl, forkEvidence, verifier };
+  }
+
+  /** Persists the group; `first` is entry 1 if this peer is the founder. */
+  save({ origin, roots }: GroupIdentity, first: Entry | null): Promise<void> {
+    const credentials =
+      this.#joinCredentials === null ? new Uint8Array(0) : encodeCredentials(this.#joinCredentials);
+    return this.#deps.store.saveGroup(
+      { id: origin, roots: encodeRoots(roots), credentials },
+      first,
+    );
+  }
+
+  /** Stores an invite on this machine, so that the user's other local peers need only an address to join. */
+  async saveLocalInvite({ id }: GroupIdentity): Promise<void> {
+    const { identity, inviteStore, logger } = this.#deps;
+    const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));
+    const saved = await inviteStore.put({ group: id, ticket });
+    if (!saved.ok) logger.warn('invite-not-kept', { why: saved.error });
+  }
+
+  trackFirstEntry({ hash, seq }: Pick<Entry, 'hash' | 'seq'>): void {
+    if (seq === 1) this.#firstEntryHash = hash.slice();
+  }
+
+  /** Derives the credentials for joining from this peer's invite, and keeps them. */
+  createJoinCredentials(knock: Uint8Array): Credentials {
+    return (this.#joinCredentials = this.#deps.invite.credentials(knock));
+  }
+}

@@ -1,0 +1,181 @@
+/** Read access to a group's messages: committed entries from the store, and pending messages from the replica. */
+import {
+  type MessageId,
+  type PendingMessage,
+  type PersonKey,
+  type Seq,
+} from '../../../shared/model.ts';
+import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
+import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { PICK } from '../../../shared/record/record-types.ts';
+import {
+  isErased,
+  isServerChoice,
+  needsAdmin,
+  recordTypeOf,
+} from '../../../shared/record/record.ts';
+import { encodeRoots } from '../keys/group-id.ts';
+import {
+  type EntryRange,
+  readAllEntries,
+  readBatches,
+  type WholeRange,
+} from '../storage/log-store.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import type { GroupState } from './group-state.ts';
+import type { DetachedMessages } from './detached-messages.ts';
+
+/** The batch size for the view worker: small, so that it can answer queries between two batches. */
+const PACKED_READ_BYTES = 256 * 1024;
+
+export interface HistoryDeps extends Pick<RuntimeParts, 'runner' | 'store'> {
+  readonly detached: Pick<DetachedMessages, 'all' | 'get'>;
+  readonly group: GroupState;
+}
+
+export class History {
+  readonly #deps: HistoryDeps;
+
+  constructor(deps: HistoryDeps) {
+    this.#deps = deps;
+  }
+
+  /** Verifies the author's signature. */
+  readonly hasValidSignature = (message: Message): boolean =>
+    this.#deps.group.hasValidSignature(message);
+
+  /** Whether a pending message already takes effect. Some records need an admin, and a pick needs a member. */
+  readonly hasEffect = (message: Message): boolean => {
+    if (!this.hasValidSignature(message)) return false;
+    const { author, body } = message;
+    const roster = this.#deps.group.roster;
+    if (roster.isRetired(author)) return false;
+    if (recordTypeOf(body) === PICK) return roster.isMember(author);
+    if (isServerChoice(body)) return roster.mayChooseRelays(author);
+    return !needsAdmin(body) || roster.admins.has(author);
+  };
+
+  /** The admin who has hidden a committed message; null if it is visible. */
+  hiderOf(message: MessageId): PersonKey | null {
+    return this.#deps.group.roster.hiderOf(message);
+  }
+
+  /** The message with this id, final or not; null if this peer does not have it. */
+  async find(message: MessageId): Promise<Message | null> {
+    const waiting = this.#deps.runner.pendingMessage(message);
+    if (waiting !== undefined) return waiting;
+    for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
+    return this.#deps.detached.get(message) ?? null;
+  }
+
+  /**
+   * Whether an unknown message may still arrive: this peer is catching up, or the id (a UUIDv7, ordered by time) is
+   * newer than the end of the log.
+   */
+  mayStillArrive(message: MessageId): boolean {
+    const { replica } = this.#deps.runner;
+    if (replica === null || replica.status().progress !== null) return true;
+    const { entryAt, last } = replica.inspect();
+    return message > (entryAt(last.seq)?.id ?? '');
+  }
+
+  /** Whether the log has a tombstone for the message. */
+  async isErased(message: MessageId): Promise<boolean> {
+    for await (const entries of this.all({ message }, Infinity)) {
+      for (const { body } of entries) if (isErased(body)) return true;
+    }
+    const detached = this.#deps.detached.get(message);
+    return detached !== undefined && isErased(detached.body);
+  }
+
+  /** Entry 1, committed or not. */
+  async first(): Promise<Entry | undefined> {
+    return (await this.#deps.store.readEntries({ from: 1, to: 1, bytesMax: 1 }))[0];
+  }
+
+  /** At most `limit` committed entries from `from` on. */
+  async entries(from: Seq, limit: number): Promise<Entry[]> {
+    const to = Math.min(this.#deps.runner.commitIndex, from + limit - 1);
+    return from > to ? [] : this.read({ from: Math.max(1, from), to });
+  }
+
+  /**
+   * One batch of committed entries from `from` on, packed for a worker; empty if there are none. The caller owns the
+   * bytes.
+   */
+  async packedEntries(from: Seq): Promise<Uint8Array> {
+    return this.#deps.store.readPacked({
+      from,
+      to: this.#deps.runner.commitIndex,
+      bytesMax: PACKED_READ_BYTES,
+    });
+  }
+
+  /** The encoded roots from which the group id is derived; null while the group is unknown. */
+  roots(): Uint8Array | null {
+    const group = this.#deps.group.known;
+    return group === null ? null : encodeRoots(group.roots);
+  }
+
+  /** The stored entries of one kind between two sequence numbers, in batches. */
+  all(
+    only: NonNullable<EntryRange['only']>,
+    to: Seq,
+    from: Seq = 1,
+  ): AsyncGenerator<readonly Entry[]> {
+    return readBatches(this.#deps.store, { from, to, only });
+  }
+
+  /** The stored entries of a range, all at once. */
+  read(range: WholeRange): Promise<Entry[]> {
+    return readAllEntries(this.#deps.store, range);
+  }
+
+  /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. `isWanted` filters them. */
+  pending(isWanted: (body: Uint8Array) => boolean = () => true): PendingMessage[] {
+    const inspection = this.#deps.runner.replica?.inspect();
+    if (inspection === undefined) return [];
+    const found = uncommittedInReplica(inspection);
+    const attached = new Set(found.map(({ id }) => id));
+    const detached = this.#deps.detached.all().filter(({ id }) => !attached.has(id));
+    return [
+      ...found
+        .filter(({ body }) => isWanted(body))
+        .map((each) => this.toPendingMessage(each, inspection.provisionalPosition(each.id))),
+      ...detached.filter(({ body }) => isWanted(body)).map((each) => this.describeDetached(each)),
+    ];
+  }
+
+  /** A pending message as the peer reports it; `provisionalSeq` is its provisional position. */
+  toPendingMessage(message: Message, provisionalSeq: number | null): PendingMessage {
+    return pendingMessageOf(message, provisionalSeq, this.hasEffect, this.#deps.group.personOf);
+  }
+
+  describeDetached(message: Message): PendingMessage {
+    return { ...this.toPendingMessage(message, null), isDetached: true };
+  }
+}
+
+/** The stored messages that are not final: the log's uncommitted tail, then the pending ones. */
+export function uncommittedOnDisk({
+  commitIndex,
+  pending,
+  tail,
+}: DurableState): readonly Message[] {
+  return [...tail.filter(({ kind, seq }) => kind === 'message' && seq > commitIndex), ...pending];
+}
+
+/** A running replica's messages that are not final: the log's uncommitted tail, then the pending ones. */
+export function uncommittedInReplica(log: Inspection): readonly Message[] {
+  const found: Message[] = [];
+  for (let seq = log.commitIndex + 1; seq <= log.last.seq; seq++) {
+    const entry = log.entryAt(seq);
+    if (entry?.kind === 'message') found.push(messageOf(entry));
+  }
+  for (const id of log.pending) {
+    const message = log.pendingMessage(id);
+    if (message !== undefined) found.push(message);
+  }
+  return found;
+}

@@ -1,0 +1,56 @@
+/** What is known of a member that has announced nothing. */
+import { expect, test, vi } from 'vitest';
+import { FEATURE, OWN_FEATURES, recordFeaturesIn } from '../../../shared/features.ts';
+import { displayNamesOf } from '../../../shared/names.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { Directories } from './directories.ts';
+import { OnlinePeers } from './online-peers.ts';
+import { MemberDescriber } from './member-describer.ts';
+
+/** Describes the members 2, 3 and so on, all called Olga. Each is admitted at a seq, or pending since a time. */
+function olgas(
+  admissions: readonly (readonly [seq: number | null, sentAt: number])[],
+  { hasMailKeys = false, isLearner = false } = {},
+) {
+  const admittedDevices = new Map(
+    admissions.map(([seq, sentAt], at) => [keyOf(at + 2), { seq, voucher: { sentAt } }]),
+  );
+  const personOf = (key: string) => key;
+  const roster = { admittedDevices, personOf, admins: new Set(), removed: new Map() };
+  const group = { self: keyOf(1), personOf, roster, learners: { has: () => isLearner } };
+  const directories = new Directories(group);
+  const memberDescriber = new MemberDescriber({
+    directories,
+    group,
+    online: new OnlinePeers({}),
+    features: 0,
+  });
+  vi.spyOn(directories.mail, 'hasKeys').mockReturnValue(hasMailKeys);
+  return [...admittedDevices.keys()].map((key, at) =>
+    memberDescriber.describe(
+      { id: at + 2, key, name: 'Olga', address: '', voter: false },
+      { members: [], peers: [] },
+    ),
+  );
+}
+
+test.each([
+  [{ hasMailKeys: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
+  [{ isLearner: true }, recordFeaturesIn(OWN_FEATURES) & ~(1 << FEATURE.ringing)],
+  [{}, undefined],
+])('a member with %j that has announced no features is taken to have %s', (signs, features) => {
+  expect(olgas([[5, 0]], signs)[0]?.features).toBe(features);
+});
+
+test.each([
+  ['final', [5, 900], [8, 100]],
+  ['final and pending', [5, 900], [null, 100]],
+  ['pending', [null, 100], [null, 900]],
+] as const)('the namesake who was admitted first keeps the name: %s', (_, older, newer) => {
+  const names = (...admissions: Parameters<typeof olgas>[0]) => {
+    const members = olgas(admissions, { isLearner: true });
+    return members.map(({ key }) => displayNamesOf(members).get(key));
+  };
+  expect(names(older, newer)).toEqual(['Olga', 'Olga (2)']);
+  expect(names(newer, older)).toEqual(['Olga (2)', 'Olga']);
+});

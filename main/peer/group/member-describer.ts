@@ -1,0 +1,137 @@
+/** Describes each member for the status, from the roster, the directories and the connections. */
+import {
+  type Features,
+  FEATURES_OF_MAIL_APPS,
+  recordFeaturesIn,
+} from '../../../shared/features.ts';
+import {
+  isLive,
+  type MemberDevice,
+  type PeerKey,
+  type ReplicaStatus,
+} from '../../../shared/model.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
+import { encodeFeatures } from '../../../shared/record/contents.ts';
+import { FEATURES, RETIREMENT } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
+import type { Outbox } from '../runtime/outbox.ts';
+import type { Directories } from './directories.ts';
+import type { OnlinePeers } from './online-peers.ts';
+import type { GroupState } from './group-state.ts';
+
+export interface MemberDescriberDeps {
+  readonly directories: Pick<Directories, 'mail' | 'profile'>;
+  readonly group: GroupState;
+  readonly online: OnlinePeers;
+  readonly outbox: Outbox;
+  /** The features of this build. */
+  readonly features: Features;
+}
+
+export class MemberDescriber {
+  readonly #deps: MemberDescriberDeps;
+  #hasAnnouncedFeatures = false;
+
+  constructor(deps: MemberDescriberDeps) {
+    this.#deps = deps;
+  }
+
+  /** Whether the log, or else the member's HELLO, says that the member is a learner. */
+  isLearner(key: PeerKey): boolean {
+    return this.#deps.online.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
+  }
+
+  /** Adds what the replica does not know of a member: its newest name, its admission, and indirect reachability. */
+  describe(
+    member: MemberDevice,
+    { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
+  ): MemberDevice {
+    const { directories, group, online } = this.#deps;
+    const { id, key } = member;
+    const { profile } = directories;
+    const person = group.personOf(key);
+    const first = person === key ? member : members.find((one) => one.key === person);
+    const name = profile.nameOf(person) ?? (first ?? member).name;
+    // A learner enters no voter set, and announces no name unless it changes it.
+    const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
+    const joined = admitted ?? profile.joinedOf(key);
+    const features = this.#featuresOf(key);
+    const isDirect = key === group.self || peers.some((one) => one.id === id && isLive(one));
+    return {
+      ...member,
+      name,
+      ...this.#membershipOf(key),
+      ...this.#deviceLinkOf(key),
+      ...profile.seniorityOf(person),
+      ...(joined !== null && { joined }),
+      ...(features !== 0 && { features }),
+      ...(profile.departed.has(key) && { departed: true as const }),
+      ...(this.isLearner(key) && { learner: true as const }),
+      ...(!isDirect && online.isHeardByOthers(id) && { heard: true as const }),
+    };
+  }
+
+  #featuresOf(key: PeerKey): Features {
+    const { directories, features, group, online } = this.#deps;
+    // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
+    const announced = key === group.self ? features : online.featuresOf(key);
+    if (announced !== undefined) return recordFeaturesIn(announced);
+    // A member can record its features only with a quorum, for which one that has joined by mail may wait long.
+    const implied = directories.mail.hasKeys(key) || this.isLearner(key);
+    return directories.profile.featuresOf(key) || (implied ? FEATURES_OF_MAIL_APPS : 0);
+  }
+
+  /**
+   * Records this build's features in the log, unless they are there. It waits for a quorum: the first release shows a
+   * placeholder row for an unknown record while that is pending.
+   */
+  afterTurn({ status }: Ready): void {
+    if (status?.established !== true || status.progress !== null) return;
+    const { directories, group, outbox } = this.#deps;
+    const own = this.#featuresOf(group.self);
+    if (this.#hasAnnouncedFeatures || directories.profile.featuresOf(group.self) === own) return;
+    this.#hasAnnouncedFeatures = true;
+    void outbox.trySendAutomatic(FEATURES, encodeFeatures(own));
+  }
+
+  #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {
+    const { group } = this.#deps;
+    const person = group.personOf(key);
+    if (person === key) return {};
+    const { admission, voucher } = group.roster.admittedDevices.get(key) ?? {};
+    const link = admission &&
+      voucher && { linkedBy: admission.invite.maker, linkedAt: voucher.sentAt };
+    return { person, ...link };
+  }
+
+  #membershipOf(
+    key: PeerKey,
+  ): Pick<
+    MemberDevice,
+    | 'admin'
+    | 'removed'
+    | 'retired'
+    | 'removedBy'
+    | 'uninvited'
+    | 'invitedBy'
+    | 'invitedWith'
+    | 'admitted'
+  > {
+    const roster = this.#deps.group.roster;
+    const device = roster.admittedDevices.get(key);
+    const removal = roster.removed.get(key);
+    const inviter = roster.admittedDevices.get(roster.personOf(key))?.admission?.invite.maker;
+    // An honest voter was admitted before it entered a voter set.
+    const isUninvited =
+      device === undefined && this.#deps.directories.profile.sinceOf(key) !== null;
+    return {
+      ...(roster.admins.has(key) && { admin: true }),
+      ...(removal !== undefined && { removed: true, removedBy: roster.personOf(removal.author) }),
+      ...(recordTypeOf(removal?.body) === RETIREMENT && { retired: true }),
+      ...(isUninvited && { uninvited: true }),
+      ...(inviter !== undefined && { invitedBy: roster.personOf(inviter) }),
+      ...(device?.admission && { invitedWith: device.admission.invite.key }),
+      ...(device?.admission && device.seq !== null && { admitted: device.seq }),
+    };
+  }
+}

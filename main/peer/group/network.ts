@@ -1,0 +1,277 @@
+/** The network side of one peer: its listening address, its transport, and the connections to the other members. */
+import { network } from '#platform/network';
+import { must } from '../../../shared/assert.ts';
+import { asLearner, OWN_FEATURES } from '../../../shared/features.ts';
+import type { PeerError, PeerId, Reachability } from '../../../shared/model.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
+import type { Member } from '../../../shared/protocol/types.ts';
+import { ok, type Result } from '../../../shared/result.ts';
+import { missingAddonError } from '../../util/missing-addon.ts';
+import { ConnectionManager } from '../network/connection-manager.ts';
+import type { ConnectionHandlers, ConnectionManagerDeps } from '../network/connections.ts';
+import type { Listening, Transport } from '../network/transport.ts';
+import type { WebRtcOptions } from '../network/webrtc/peer-connections.ts';
+import { SignallingSlot } from '../network/webrtc/signalling.ts';
+import { withWebRtc } from '../network/webrtc/webrtc-transport.ts';
+import type { ConnectionAuthoriser } from './connection-authoriser.ts';
+import type { GroupState } from './group-state.ts';
+import { DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import { CatchUpGate } from './catch-up-gate.ts';
+import { unreachableError } from './unreachable.ts';
+
+/** The connection events that `PeerNetwork` passes on to other components. It handles the omitted ones itself. */
+export type NetworkEvents = Omit<
+  ConnectionHandlers,
+  'found' | 'hostMissing' | 'moved' | 'seedUnreachable'
+> & {
+  readonly frames: ConnectionManagerDeps['frames'];
+  /** The address or the reachability in the status has changed. */
+  readonly changed: () => void;
+};
+
+export interface PeerNetworkDeps extends Pick<
+  RuntimeParts,
+  'checkedOptions' | 'identity' | 'lifecycle' | 'metadata' | 'nonce' | 'options' | 'runner'
+> {
+  readonly authoriser: ConnectionAuthoriser;
+  readonly group: GroupState;
+  readonly holdCatchUp: PeerOptions['holdCatchUp'];
+  /** The host on which the data folder's peer listened last. */
+  readonly previousHost: string | null;
+  readonly events: () => NetworkEvents;
+}
+
+export class PeerNetwork {
+  readonly #signalling = new SignallingSlot();
+  readonly #deps: PeerNetworkDeps;
+  readonly #gate: CatchUpGate;
+  #connections: ConnectionManager | null = null;
+  #listening: Listening | null = null;
+  #reachability: Reachability;
+  /** The peer listens on loopback until its first invite: `PeerOptions.loopbackUntilInvite`. */
+  #isLoopbackOnly = false;
+  #opening: Promise<void> = Promise.resolve();
+  #stopDiscovery = (): void => undefined;
+
+  constructor(deps: PeerNetworkDeps) {
+    this.#deps = deps;
+    this.#gate = new CatchUpGate({
+      runner: deps.runner,
+      holdCatchUp: deps.holdCatchUp,
+      send: ({ message, to }) => this.#connections?.send(to, message),
+    });
+    this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
+  }
+
+  /** Where the mailbox plugs in its signalling, and for which side; null without WebRTC. */
+  get webRtc(): { readonly role: WebRtcOptions['role']; readonly slot: SignallingSlot } | null {
+    const role = this.#deps.options.webRtc?.role;
+    return role === undefined ? null : { role, slot: this.#signalling };
+  }
+
+  /** Null until this peer listens. */
+  get connections(): ConnectionManager | null {
+    return this.#connections;
+  }
+
+  get listening(): Listening | null {
+    return this.#listening;
+  }
+
+  /** Whether peers in other networks can reach this one through the DHT. */
+  get reachability(): Reachability {
+    return this.#reachability;
+  }
+
+  /** This peer as it appears in a voter set. */
+  get member(): Member {
+    const { identity, metadata } = this.#deps;
+    const { name, selfId } = metadata.current;
+    return { id: selfId, key: identity.publicKey, name, address: this.#listening?.address ?? '' };
+  }
+
+  /** Carries out the network part of a `Ready`. */
+  send({ addresses, disconnects, sends }: Ready): void {
+    const connections = this.#connections;
+    if (connections === null) return;
+    for (const { to, message } of this.#gate.pass(sends)) connections.send(to, message);
+    for (const { peer, reason } of disconnects) {
+      const message = `refused by peer ${this.#deps.metadata.current.selfId}`;
+      connections.disconnect(peer, { code: reason, message });
+    }
+    if (addresses !== null) connections.setAddresses(addresses);
+  }
+
+  /** Whether this peer tells others that it is a learner. */
+  get isLearner(): boolean {
+    return this.#deps.options.learner === true;
+  }
+
+  /** Sends to the connected peer `to`, or by default to all. The frame is never stored. */
+  sendEphemeral(frame: EphemeralFrame, to?: PeerId): void {
+    this.#connections?.sendEphemeral(frame, to);
+  }
+
+  /** With port 0 in the options, falls back to a free port if the folder's is taken. */
+  async listen(): Promise<Result<null, PeerError>> {
+    const { group, metadata, options } = this.#deps;
+    const { admittedDevices, invites } = group.roster;
+    const isAlone = admittedDevices.size === 1 && invites.size === 0;
+    this.#isLoopbackOnly =
+      options.loopbackUntilInvite === true && isAlone && !metadata.current.anywhere;
+    return this.#listenWithFallback(options.port === 0);
+  }
+
+  /** Moves from loopback to the configured interface, if the peer has deferred that. */
+  async listenBeyondLoopback(): Promise<void> {
+    if (this.#isLoopbackOnly) {
+      this.#isLoopbackOnly = false;
+      this.#opening = this.#relisten();
+    }
+    await this.#opening;
+  }
+
+  /** No invite names the port yet, so any free port will do. */
+  async #relisten(): Promise<void> {
+    const { group, lifecycle, metadata } = this.#deps;
+    const previous = this.#connections;
+    this.#connections = null;
+    await previous?.close();
+    const listening = await this.#listenWithFallback(true);
+    if (!listening.ok) {
+      lifecycle.fail(listening.error);
+      return;
+    }
+    const { address, port } = must(this.#listening, 'the peer is listening');
+    await metadata.update({ port });
+    this.#onMoved(address);
+    this.discover(must(group.known, 'the group is known before an invite is made').id, port);
+  }
+
+  async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, PeerError>> {
+    const { port } = this.#deps.metadata.current;
+    const listening = await this.#listenOn(port);
+    const mayFallBack = isAnyPort && port !== 0;
+    if (listening.ok || !mayFallBack || listening.error.code !== 'PORT_IN_USE') return listening;
+    return this.#listenOn(0);
+  }
+
+  async #listenOn(port: number): Promise<Result<null, PeerError>> {
+    const connections = this.#createConnections(port);
+    const listening = await connections.listen();
+    if (!listening.ok) return listening;
+    this.#connections = connections;
+    // The configured host, also while this peer is on loopback only.
+    this.#listening = { ...listening.value, host: this.#deps.metadata.current.host };
+    return ok(null);
+  }
+
+  /** Looks for members in the local network by mDNS, and announces this peer unless `port` is null. */
+  discover(groupId: Uint8Array, port: number | null): void {
+    this.#stopDiscovery();
+    if (this.#isLoopbackOnly) return;
+    const { nearby } = this.#deps.options;
+    const found = (address: string): void => this.#connections?.addSeed(address);
+    this.#stopDiscovery = nearby?.seek({ groupId, port, found }) ?? ((): void => undefined);
+  }
+
+  async close(): Promise<void> {
+    this.#stopDiscovery();
+    await this.#connections?.close();
+  }
+
+  #createConnections(port: number): ConnectionManager {
+    const { authoriser, checkedOptions, group, identity, metadata, nonce, options, runner } =
+      this.#deps;
+    const { host, name, selfId } = metadata.current;
+    const { features = OWN_FEATURES } = options;
+    const connections = new ConnectionManager(
+      {
+        self: { id: selfId, name, identity },
+        nonce,
+        group: group.known,
+        keys: () => authoriser.knockKeys(),
+        credentials: (knock) => authoriser.credentials(knock),
+        firstEntryHash: () => group.firstEntryHash,
+        forkRefusalFor: (remoteGroupId) =>
+          group.known?.forkEvidence.refusalFor(remoteGroupId) ?? null,
+        authorise: (remote) => authoriser.authorise(remote),
+        isMemberBySignatures: (remote) => authoriser.isMemberBySignatures(remote),
+        promised: () => runner.durablePromise,
+        refusalFor: (peer) => authoriser.refusalFor(peer),
+        hasVote: group.hasVote,
+        isStranger: group.isStranger,
+        mayReach: (member, to) => runner.replica?.mayHear(member, to) !== false,
+        host: this.#isLoopbackOnly ? DEFAULT_HOST : host,
+        port,
+        dialOverrides: checkedOptions.dial,
+        pages: options.pages,
+        handlers: this.#handlers(),
+        features: this.isLearner ? asLearner(features) : features,
+        frames: this.#deps.events().frames,
+        logger: options.logger,
+      },
+      options.createTransport?.() ?? this.#createTransport(),
+    );
+    for (const seed of checkedOptions.seeds) connections.addSeed(seed);
+    return connections;
+  }
+
+  #createTransport(): Transport {
+    const { webRtc = null } = this.#deps.options;
+    const own = (): Transport => this.#createPlatformTransport();
+    return webRtc === null ? own() : withWebRtc(own, webRtc, this.#signalling);
+  }
+
+  #createPlatformTransport(): Transport {
+    const { group, identity, metadata, options } = this.#deps;
+    if (!metadata.current.anywhere) return network.createTransport();
+    const { bootstrap = null } = options;
+    const { privateKey } = identity;
+    return network.createTransport({ privateKey, bootstrap, groupId: () => group.id });
+  }
+
+  #handlers(): ConnectionHandlers {
+    const { events, lifecycle, metadata, previousHost } = this.#deps;
+    return {
+      ...events(),
+      found: (isFound, missing) => this.#onReachability(isFound, missing),
+      moved: (address) => this.#onMoved(address),
+      // If no interface has the listen address, the peer waits for it only if it has listened there before: a new one may be a typo.
+      hostMissing: metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
+      seedUnreachable: (address, joinFailure, why) => {
+        lifecycle.emit({ kind: 'error', error: unreachableError(address, joinFailure, why) });
+      },
+    };
+  }
+
+  #onMoved(address: string): void {
+    if (this.#listening === null) return;
+    this.#listening = { ...this.#listening, address };
+    this.#deps.events().changed();
+    this.#deps.runner.queueAndSchedule({ kind: 'moved', address });
+  }
+
+  #onHostMissing(): void {
+    const { host } = this.#deps.metadata.current;
+    const message = `Others do not reach this peer yet: this computer does not have the address ${host}. Still waiting for it.`;
+    const error = { code: 'NO_ADDRESS', message, fatal: false, about: host } as const;
+    this.#deps.lifecycle.emit({ kind: 'error', error });
+  }
+
+  #onReachability(isFound: boolean, missing?: string): void {
+    const { events, lifecycle } = this.#deps;
+    this.#reachability = isFound ? 'on' : 'blocked';
+    events().changed();
+    if (isFound) return;
+    if (missing !== undefined) {
+      lifecycle.emit({ kind: 'error', error: missingAddonError(missing) });
+      return;
+    }
+    const message =
+      'People elsewhere are out of reach: this computer is offline, or its network blocks UDP. Still trying.';
+    lifecycle.emit({ kind: 'error', error: { code: 'BLOCKED', message, fatal: false } });
+  }
+}

@@ -1,0 +1,73 @@
+/** What the connections tell about the other peers: who is connected, whom those hear, and what each one's HELLO has announced. */
+import { type Features, hasLearnerFlag } from '../../../shared/features.ts';
+import type { PeerId, PeerKey } from '../../../shared/model.ts';
+import type { ConnectedPeer, Ready } from '../../../shared/protocol/ready.ts';
+import type { PeerNetwork } from './network.ts';
+
+export class OnlinePeers {
+  readonly #network: Pick<PeerNetwork, 'connections'>;
+  readonly #connected = new Map<PeerId, PeerKey>();
+  /** For each connected member, the peers that its last heartbeat reported as reachable. */
+  readonly #reachableVia = new Map<PeerId, readonly PeerId[]>();
+  readonly #features = new Map<PeerKey, Features>();
+  /** The voters while there is no quorum; otherwise empty. */
+  #neededVoters: readonly PeerId[] = [];
+
+  constructor(network: Pick<PeerNetwork, 'connections'>) {
+    this.#network = network;
+  }
+
+  get connected(): ReadonlyMap<PeerId, PeerKey> {
+    return this.#connected;
+  }
+
+  isConnected(key: PeerKey): boolean {
+    return [...this.#connected.values()].includes(key);
+  }
+
+  /** Whether a connected member hears this peer. */
+  isHeardByOthers(id: PeerId): boolean {
+    return [...this.#reachableVia.values()].some((ids) => ids.includes(id));
+  }
+
+  /** The features in a peer's last HELLO, also after it has disconnected. */
+  featuresOf(key: PeerKey): Features | undefined {
+    return this.#features.get(key);
+  }
+
+  hasAnnouncedLearner(key: PeerKey): boolean {
+    return hasLearnerFlag(this.featuresOf(key) ?? 0);
+  }
+
+  onConnected({ id, key }: ConnectedPeer, features: Features): void {
+    this.#features.set(key, features);
+    this.#connected.set(id, key);
+  }
+
+  /** Returns the key of the peer that was connected. */
+  onDisconnected(id: PeerId): PeerKey | null {
+    const key = this.#connected.get(id) ?? null;
+    this.#connected.delete(id);
+    this.#reachableVia.delete(id);
+    return key;
+  }
+
+  /**
+   * Records the peers that a member's heartbeat reports as reachable. They are up, so their dial backoff is reset. Returns whether the
+   * member's report has changed for a peer that is not connected here.
+   */
+  trackReachable(via: PeerId, ids: readonly PeerId[]): boolean {
+    const before = this.#reachableVia.get(via) ?? [];
+    this.#reachableVia.set(via, ids);
+    this.#network.connections?.resetBackoff(ids);
+    const indirect = (all: readonly PeerId[]): string =>
+      all.filter((id) => !this.#connected.has(id)).join();
+    return indirect(before) !== indirect(ids);
+  }
+
+  /** Without a quorum the voters are dialled without backoff, since nothing signals the end of a partition. */
+  afterTurn({ status }: Ready): void {
+    if (status !== null) this.#neededVoters = status.established ? [] : status.lists.flat();
+    this.#network.connections?.resetBackoff(this.#neededVoters);
+  }
+}

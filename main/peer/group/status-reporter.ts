@@ -1,0 +1,85 @@
+/** Builds the peer's status from the replica's, and emits it at most once per turn. */
+import type { PeerStatus, ReplicaStatus } from '../../../shared/model.ts';
+import { hexOf } from '../../util/bytes.ts';
+import type { GroupState } from './group-state.ts';
+import type { MemberDescriber } from './member-describer.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import type { Directories } from './directories.ts';
+import type { PeerNetwork } from './network.ts';
+import { disconnectedStatus, joiningStatus } from '../idle-status.ts';
+
+export interface StatusReporterDeps extends Pick<RuntimeParts, 'lifecycle' | 'runner'> {
+  readonly directories: Pick<Directories, 'profile' | 'topics'>;
+  readonly group: GroupState;
+  readonly memberDescriber: MemberDescriber;
+  readonly network: PeerNetwork;
+}
+
+/** A feature that has fields of its own in the status. */
+export interface StatusExtension {
+  extend(status: PeerStatus): PeerStatus;
+}
+
+export class StatusReporter {
+  readonly #deps: StatusReporterDeps;
+  readonly #extensions: StatusExtension[] = [];
+  #isDirty = false;
+
+  constructor(deps: StatusReporterDeps) {
+    this.#deps = deps;
+  }
+
+  register(extension: StatusExtension): void {
+    this.#extensions.push(extension);
+  }
+
+  /** Whether something outside the replica has changed since the last status event. */
+  get isDirty(): boolean {
+    return this.#isDirty;
+  }
+
+  /** Something outside the replica has changed. The end of this turn, or else the next turn, emits the status. */
+  invalidate(): void {
+    this.#isDirty = true;
+    this.#deps.runner.schedule();
+  }
+
+  current(): PeerStatus {
+    const { lifecycle, network, runner } = this.#deps;
+    const status = runner.replica?.status();
+    if (status === undefined) return this.#withExtensions(joiningStatus(network.member));
+    return this.extend(lifecycle.isReadOnly ? disconnectedStatus(status) : status);
+  }
+
+  /** Adds what the replica does not know. */
+  extend(status: ReplicaStatus): PeerStatus {
+    const { directories, group, memberDescriber, network } = this.#deps;
+    const [direct, founder] = [group.roster.direct, group.known?.roots.founder];
+    return this.#withExtensions({
+      ...status,
+      groupId: hexOf(group.known?.id ?? new Uint8Array(0)),
+      members: status.members.map((member) => memberDescriber.describe(member, status)),
+      ...(group.person !== group.self && { person: group.person }),
+      groupName: directories.profile.groupName,
+      ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),
+      ...(direct && founder && { direct: { founder, to: direct.name } }),
+      ...(group.learners.areForbidden && { browsersForbidden: true }),
+      ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),
+      anywhere: network.reachability,
+      farLinks: network.connections?.indirectConnections() ?? [],
+    });
+  }
+
+  #withExtensions(plain: PeerStatus): PeerStatus {
+    return this.#extensions.reduce((status, extension) => extension.extend(status), plain);
+  }
+
+  /** Emits a status event if anything has changed, and returns whether it has. `changed` is the replica's new status, or null if that is unchanged. */
+  flush(changed: ReplicaStatus | null): boolean {
+    const { lifecycle, runner } = this.#deps;
+    const status = changed ?? (this.#isDirty ? runner.replica?.status() : undefined);
+    this.#isDirty = false;
+    if (status !== undefined) lifecycle.emit({ kind: 'status', status: this.extend(status) });
+    return status !== undefined;
+  }
+}

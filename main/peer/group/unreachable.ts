@@ -1,0 +1,21 @@
+/** The warning for a seed address at which no member is reached. */
+import type { JoinFailureCause, PeerError } from '../../../shared/model.ts';
+
+const DEAD_ENDS: Readonly<Record<JoinFailureCause, string>> = {
+  silent: 'does not answer',
+  'no-peer': 'is no Lockstep peer',
+  joining: 'has no group itself yet',
+  itself: 'is the address of this computer itself',
+  others: 'belongs to somebody who does not let this peer in',
+};
+
+/** `why` is the system's error for an address that does not answer. */
+export function unreachableError(
+  address: string,
+  joinFailure: JoinFailureCause,
+  why: string,
+): PeerError {
+  const detail = joinFailure === 'silent' ? ` (${why})` : '';
+  const message = `${address} ${DEAD_ENDS[joinFailure]}${detail}; still trying.`;
+  return { code: 'UNREACHABLE', message, fatal: false, about: address, joinFailure };
+}

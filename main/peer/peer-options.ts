@@ -1,0 +1,256 @@
+/**
+ * The options of a peer and their validation. Whatever can be checked without a file or a socket is refused here with
+ * BAD_OPTION.
+ */
+import { runtime } from '#platform/runtime';
+import type { Features } from '../../shared/features.ts';
+import {
+  NAME_BYTES_MAX,
+  type PeerError,
+  type PeerStatus,
+  PEER_ID_MAX,
+  type PeerId,
+  type PeerKey,
+  type Rejection,
+  type Seq,
+} from '../../shared/model.ts';
+import {
+  configFor,
+  defaultConfig,
+  type ProtocolConfig,
+  validateConfig,
+} from '../../shared/protocol/config.ts';
+import type { PendingReads } from '../../shared/protocol/pending-reads.ts';
+import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
+import { decodeUtf8, encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
+import { err, ok, type Result } from '../../shared/result.ts';
+import type { DiskQuota } from './files/disk-quota.ts';
+import type { InviteStore } from './keys/invite-store.ts';
+import type { PushTransport } from '../../shared/push/transport.ts';
+import { type ParsedInviteLink, parseDeviceLink, parseInvite } from './keys/invite.ts';
+import { parseJoinCode } from './keys/join-code.ts';
+import type { Logger } from '../util/logger.ts';
+import type { Relays } from './network/nostr-relays.ts';
+import { parseAddress } from '../util/addresses.ts';
+import type { LocalDiscovery } from './network/local-discovery.ts';
+import type { AttachEndpoint } from './network/pages/group-endpoint.ts';
+import type { Transport } from './network/transport.ts';
+import type { WebRtcOptions } from './network/webrtc/peer-connections.ts';
+import type { StoreOpener } from './storage/log-store.ts';
+import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
+
+export interface PeerOptions {
+  /** The data folder; created if it is missing. */
+  readonly data: string;
+  /** Required for a fresh folder; otherwise it must be the folder's. */
+  readonly id: PeerId | null;
+  /** Interface to listen on; null: the folder's, or 127.0.0.1. */
+  readonly host: string | null;
+  /** 0 picks a free one, which the folder keeps; null: the folder's, or 6001. */
+  readonly port: number | null;
+  /**
+   * Whether to use HyperDHT for NAT traversal to peers in other networks; null: as stored, or on if a seed is a DHT
+   * address.
+   */
+  readonly anywhere?: boolean | null;
+  /**
+   * Listen on loopback only until the first invite is made, so that the system's firewall prompt comes when the user
+   * knows why.
+   */
+  readonly loopbackUntilInvite?: boolean;
+  /** `host:port` of DHT bootstrap nodes, in place of the public ones. */
+  readonly bootstrap?: readonly string[];
+  /** `[ID:]HOST:PORT` each. */
+  readonly seeds: readonly string[];
+  /** An invite link: with it, or with a code and a seed, a peer joins a group. */
+  readonly invite: string | null;
+  /** A device link, in place of `invite`: this peer joins as another device of the link's maker. */
+  readonly deviceLink?: string | null;
+  /** What the user writes before being admitted. A join request by mail carries it: see greetings.ts. */
+  readonly early?: EarlyMessageStore | undefined;
+  /** A one-time join code, valid at the peer that made it. */
+  readonly code: string | null;
+  /** Display name; null: the folder's, or `peer_ID`. */
+  readonly name: string | null;
+  /** The name of a new group; ignored unless this peer founds one. */
+  readonly groupName?: string | null;
+  /** A group that this peer founds is a direct chat: see `isChatRoots`. */
+  readonly isDirect?: boolean;
+  /** Forks the group before this peer starts: see fork.ts. */
+  readonly fork?: ForkRequest;
+  readonly heartbeatMs?: number;
+  readonly evictAfterMs?: number;
+  readonly leadAfterMs?: number;
+  /** Dial addresses that override those of single peers; for tests that cut connections. */
+  readonly dial?: ReadonlyMap<PeerId, string>;
+  /** Creates the transport; the platform's unless a test passes another. */
+  readonly createTransport?: () => Transport;
+  /** The page server of this process. Without it no browser can connect by WebSocket. */
+  readonly pages?: AttachEndpoint | undefined;
+  /** The user's local invites; the default store unless a test passes one. */
+  readonly inviteStore?: InviteStore;
+  /** A disk quota shared with other groups; without it the group has its own. */
+  readonly quota?: DiskQuota;
+  /** Download every file, whatever its size and age, up to this many bytes in total; null: only small, recent ones. */
+  readonly keepFiles?: number | null;
+  /** The features to announce; those of this build unless a test overrides them. */
+  readonly features?: Features;
+  /** Opens the data folder; SQLite unless a test passes another store. */
+  readonly openStore?: StoreOpener;
+  /**
+   * Stay open read-only after a removal, and rejoin after a departure. Without it a removed peer closes, and a departed
+   * one does not start.
+   */
+  readonly staysReadable?: boolean;
+  /**
+   * This peer is a learner: it never asks to become a voter, which suits a browser. If it founds or forks a group, it is the only voter
+   * until another peer can take over.
+   */
+  readonly learner?: boolean;
+  /**
+   * Called before each batch of a catch-up. The batch waits for the returned promise; null means no wait. With this option the
+   * first batch also waits for the recent messages: in a browser, the history would compete with them for the only thread.
+   */
+  readonly holdCatchUp?: (progress: NonNullable<PeerStatus['progress']>) => Promise<void> | null;
+  /** Without these options the peer stays out of the mailbox, and contacts no relay. */
+  readonly mailbox?: MailboxOptions | null;
+  /** The Web Push transport; the platform's if left out. With null this peer sends no pushes, and leaves that to the other members. */
+  readonly pushTransport?: PushTransport | null;
+  /** Connects browsers on the site with computers, signalled through the mailbox. Off if left out. */
+  readonly webRtc?: WebRtcOptions | null;
+  readonly logger: Logger;
+  /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
+  readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
+  /** A headless peer has none. */
+  readonly sessionHooks?: SessionHooks;
+}
+
+export type ForkRequest =
+  /** Start a fork. */
+  | { readonly kind: 'create' }
+  /** Follow a fork, whose `roots` one of its members has sent. */
+  | { readonly kind: 'follow'; readonly roots: Uint8Array };
+
+/** Where the host keeps the texts that the user writes before being admitted. */
+export interface EarlyMessageStore {
+  readonly read: () => readonly EarlyMessage[];
+  readonly write: (messages: readonly EarlyMessage[]) => void;
+}
+
+/** What a peer asks of the app's session and tells it, outside the log: read marks, ephemeral frames, and signs of life by mail. */
+export interface SessionHooks {
+  /** The user's read position, sent to each peer that connects; 0 to keep it private. */
+  readonly readTo: () => Seq;
+  /** The read receipt for pending messages, sent together with `readTo`; undefined if none are read, or receipts are private. */
+  readonly pendingReads?: () => PendingReads | undefined;
+  /** The user's read position, also if it is not shared. */
+  readonly localReadMark?: () => Seq;
+  /** Receives another member's presence and trace frames. */
+  readonly onEphemeral: (who: PeerKey, frame: EphemeralFrame) => void;
+  /** Another member has posted a letter at this time, by that member's clock. */
+  readonly onLetter?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
+}
+
+export interface MailboxOptions {
+  /** Shared by all groups of the process. Called only once a group uses the mailbox. */
+  readonly relays: () => Promise<Relays>;
+  /** If this peer is an admin, it makes these the group's relays, once for each different list. */
+  readonly choose?: readonly string[];
+  readonly fileServers?: FileServerOptions;
+}
+
+export interface FileServerOptions {
+  /** Origins from this computer's own options, or a pattern for them. Any other must be `https://`, with public addresses only. */
+  readonly allowed: readonly string[] | RegExp;
+  /** Like `MailboxOptions.choose`. They must be valid and distinct. */
+  readonly choose?: readonly string[];
+  /** Whether the user pays for traffic now. */
+  readonly isMetered?: () => boolean;
+}
+
+/** The parsed options. */
+export interface CheckedOptions {
+  readonly config: ProtocolConfig;
+  readonly seeds: readonly string[];
+  readonly invite: ParsedInviteLink | null;
+  readonly code: string | null;
+  readonly dial: ReadonlyMap<PeerId, string>;
+}
+
+export const DEFAULT_HOST = '127.0.0.1';
+export const DEFAULT_PORT = 6001;
+
+/** Fails with BAD_OPTION. */
+export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
+  const wrong = idPortOrNameError(options);
+  if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
+  const invite = invitationIn(options);
+  if (invite?.ok === false) return badOption(invite.error);
+  const code = options.code === null ? null : parseJoinCode(options.code);
+  if (code === null && options.code !== null) {
+    return badOption('the code is not 13 letters and digits');
+  }
+  const dial = options.dial ?? new Map<PeerId, string>();
+  for (const address of [...options.seeds, ...dial.values()]) {
+    const parsed = parseAddress(address);
+    if (!parsed.ok) return badOption(parsed.error);
+  }
+  const config = validateConfig(
+    configFor(
+      options.heartbeatMs ?? defaultConfig.heartbeatMs,
+      options.evictAfterMs ?? defaultConfig.evictAfterMs,
+      options.leadAfterMs,
+    ),
+  );
+  if (!config.ok) return badOption(config.error);
+  return ok({
+    config: config.value,
+    seeds: [...options.seeds, ...(invite?.value.seeds ?? [])],
+    invite: invite?.value ?? null,
+    code,
+    dial,
+  });
+}
+
+function invitationIn({
+  code,
+  deviceLink = null,
+  invite,
+}: PeerOptions): Result<ParsedInviteLink, string> | null {
+  if (deviceLink === null) return invite === null ? null : parseInvite(invite);
+  const isAlone = invite === null && code === null;
+  return isAlone
+    ? parseDeviceLink(deviceLink)
+    : err('a device link goes with no invite link and no code');
+}
+
+function idPortOrNameError({ id, port, name, groupName = null }: PeerOptions): Rejection | null {
+  if (id !== null && !(Number.isInteger(id) && id >= 1 && id <= PEER_ID_MAX)) {
+    return { message: `the id must be a whole number from 1 to ${PEER_ID_MAX}` };
+  }
+  if (port !== null && !(Number.isInteger(port) && port >= 0 && port <= 65_535)) {
+    return { message: 'the port must be a whole number from 0 to 65535' };
+  }
+  return (
+    (name === null ? null : nameError(name)) ?? (groupName === null ? null : nameError(groupName))
+  );
+}
+
+export const EMPTY_NAME: Rejection = { message: 'the name is empty', reason: 'name-invalid' };
+
+/** Validates a member's or a group's name. Null if it is valid. */
+export function nameError(name: string): Rejection | null {
+  if (name.trim() === '') return EMPTY_NAME;
+  if (/\p{Cc}/u.test(name)) {
+    return { message: 'the name has control characters', reason: 'name-invalid' };
+  }
+  if (decodeUtf8(encodeUtf8(name)) !== name) {
+    return { message: 'the name is not well-formed text', reason: 'name-invalid' };
+  }
+  if (runtime.utf8Length(name) <= NAME_BYTES_MAX) return null;
+  return { message: `the name is longer than ${NAME_BYTES_MAX} bytes`, reason: 'name-too-long' };
+}
+
+export function badOption(message: string): { readonly ok: false; readonly error: PeerError } {
+  return err({ code: 'BAD_OPTION', message, fatal: true });
+}

@@ -1,0 +1,229 @@
+/**
+ * Drives the replica, the pure protocol core, in turns. A turn steps the replica through all queued inputs, usually at the end of
+ * an event loop iteration, and carries out the resulting `Ready` in the order that shared/protocol/ready.ts demands: persist,
+ * send, read, apply. The replica is never entered re-entrantly.
+ */
+import { runtime } from '#platform/runtime';
+import type { MessageId, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { Input, KnownPeer, Read, Ready } from '../../../shared/protocol/ready.ts';
+import type { Replica } from '../../../shared/protocol/replica.ts';
+import { type Epoch, EPOCH_ZERO, type Message } from '../../../shared/protocol/types.ts';
+import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
+import type { LogStore } from '../storage/log-store.ts';
+import type { MetadataStore } from '../data-folder/folder-metadata.ts';
+import type { Tracer } from './tracer.ts';
+
+export interface CoreRunnerDeps {
+  /** Runs first in a turn; inputs that it queues are part of that turn. */
+  readonly beforeTurn: () => void;
+  /** Sends the frames of a `Ready` whose write has been queued. */
+  readonly send: (ready: Ready) => void;
+  /** Applies the committed entries and the events of a `Ready`. */
+  readonly apply: (ready: Ready) => void;
+  /** After {@link CoreRunner.stop}: an own message has become durable. */
+  readonly accepted: (message: Message) => void;
+  /** After {@link CoreRunner.stop}: an own message never reached the replica. */
+  readonly dropped: (id: MessageId) => void;
+}
+
+export class CoreRunner {
+  readonly #store: LogStore;
+  readonly #metadata: MetadataStore;
+  readonly #deps: CoreRunnerDeps;
+  readonly #alarm = new Alarm(() => this.queueAndSchedule({ kind: 'tick', wall: wallNow() }));
+  readonly #knownPeers = new Map<PeerKey, KnownPeer>();
+  #replica: Replica | null = null;
+  #tracer: Tracer | null = null;
+  #inbox: Input[] = [];
+  #isScheduled = false;
+  #isStopped = false;
+  #lastWrite = 0;
+  #lastUrgentWrite = 0;
+  #lastDurableWrite = 0;
+  #waitingForDisk: { readonly write: number; readonly resolve: () => void }[] = [];
+
+  constructor(store: LogStore, metadata: MetadataStore, deps: CoreRunnerDeps) {
+    this.#store = store;
+    this.#metadata = metadata;
+    this.#deps = deps;
+    for (const known of store.stored.durable?.known ?? []) this.#trackPeer(known);
+  }
+
+  /** Null until the group is known. */
+  get replica(): Replica | null {
+    return this.#replica;
+  }
+
+  /** 0 until the group is known. */
+  get commitIndex(): Seq {
+    return this.#replica?.inspect().commitIndex ?? 0;
+  }
+
+  /** Whether the replica runs, and is not catching up. */
+  get isCaughtUp(): boolean {
+    return this.#replica?.status().progress === null;
+  }
+
+  pendingMessage(id: MessageId): Message | undefined {
+    return this.#replica?.pendingMessage(id);
+  }
+
+  /** Every peer that is persisted, or queued to be. */
+  get knownPeers(): ReadonlyMap<PeerKey, KnownPeer> {
+    return this.#knownPeers;
+  }
+
+  /** The highest promise that is on disk. */
+  get durablePromise(): Epoch {
+    const stored = this.#store.stored.durable?.promised ?? EPOCH_ZERO;
+    return this.#replica?.inspect().durablePromised ?? stored;
+  }
+
+  /** Whether a committed voter set has bound this key to its id. */
+  isBound(key: PeerKey): boolean {
+    return this.#knownPeers.get(key)?.bound === true;
+  }
+
+  /** Whether a committed voter set has bound this key to this id: a peer takes a new id after a rollback. */
+  isBoundTo(key: PeerKey, id: PeerId): boolean {
+    const known = this.#knownPeers.get(key);
+    return known?.bound === true && known.member.id === id;
+  }
+
+  #trackPeer(peer: KnownPeer): void {
+    this.#knownPeers.set(peer.member.key, peer);
+  }
+
+  start(replica: Replica): void {
+    this.#replica = replica;
+    this.#tracer?.begin(replica);
+    this.#inbox.unshift({ kind: 'tick', wall: wallNow() });
+    this.schedule();
+  }
+
+  /** Starts tracing the replica's inputs and outputs; null stops it. */
+  setTracer(tracer: Tracer | null): void {
+    this.#tracer = tracer;
+    if (this.#replica !== null) tracer?.begin(this.#replica);
+  }
+
+  queueAndSchedule(input: Input): void {
+    if (this.#isStopped) return;
+    this.queue(input);
+    if (!isKeepalive(input)) this.schedule();
+    else if (this.#inbox.length === 1) queueMicrotask(() => this.#drainUnlessScheduled());
+  }
+
+  /** Runs the turn for a keepalive input in a microtask: `setImmediate` would wake an idle process a second time. */
+  #drainUnlessScheduled(): void {
+    if (!this.#isScheduled) this.drain();
+  }
+
+  /** Queues an input for a turn that is already scheduled. */
+  queue(input: Input): void {
+    this.#inbox.push(input);
+  }
+
+  /** Runs a turn after the current I/O, so that all inputs of this event loop iteration share one write. */
+  schedule(): void {
+    if (this.#isScheduled || this.#replica === null) return;
+    this.#isScheduled = true;
+    runtime.setImmediate(() => this.drain());
+  }
+
+  /** Runs a turn now. */
+  drain(): void {
+    this.#isScheduled = false;
+    const replica = this.#replica;
+    if (replica === null || this.#isStopped) return;
+    const now = monotonicNow();
+    this.#deps.beforeTurn();
+    const inbox = this.#inbox;
+    this.#inbox = [];
+    for (const input of inbox) replica.step(now, input);
+    const ready = replica.takeReady();
+    if (this.#tracer !== null) this.#tracer.trace(inbox, ready);
+    this.#persist(ready);
+    this.#deps.send(ready);
+    for (const read of ready.reads) void this.#read(read);
+    this.#deps.apply(ready);
+    this.#alarm.set(ready.wakeAt);
+  }
+
+  #persist({ status, write }: Ready): void {
+    if (write !== null) {
+      for (const op of write.ops) if (op.kind === 'known-peer') this.#trackPeer(op.peer);
+      this.#store.write(write);
+      this.#lastWrite = write.number;
+      if (write.urgent) this.#lastUrgentWrite = write.number;
+    }
+    // The stale mark is cleared after the write, which holds the entries that this peer has caught up with.
+    if (this.#metadata.current.stale && status !== null && status.stale !== true) {
+      void this.#metadata.update({ stale: null });
+    }
+  }
+
+  async #read(read: Read): Promise<void> {
+    const { request } = read;
+    if (read.kind === 'find-ids') {
+      const found = await this.#store.findIds(read.ids);
+      this.queueAndSchedule({ kind: 'ids-found', request, found });
+    } else {
+      const entries = await this.#store.readEntries(read);
+      this.queueAndSchedule({ kind: 'entries-read', request, entries });
+    }
+  }
+
+  /** Persists a pending message for the next start, bypassing the replica, which may be stopped before it sees the message. */
+  persistPending(message: Message, at: 'front' | 'back'): void {
+    const op = { kind: 'add-pending', messages: [message], at } as const;
+    this.#store.write({ number: this.#lastWrite + 1, ops: [op], urgent: true });
+  }
+
+  /** Resolves once every entry, message and promise that the replica holds now is durable; never if the store fails. */
+  whenDurable(): Promise<void> {
+    const write = this.#lastUrgentWrite;
+    if (write <= this.#lastDurableWrite) return Promise.resolve();
+    return new Promise((resolve) => void this.#waitingForDisk.push({ write, resolve }));
+  }
+
+  /** Writes up to this number are durable. */
+  onPersisted(upTo: number): void {
+    this.#lastDurableWrite = upTo;
+    while ((this.#waitingForDisk[0]?.write ?? Infinity) <= upTo)
+      this.#waitingForDisk.shift()?.resolve();
+    if (this.#isStopped) this.#acceptDurable(upTo);
+    else this.queueAndSchedule({ kind: 'persisted', upTo });
+  }
+
+  /** The replica gets no further inputs. Own messages that become durable are still reported as accepted. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#alarm.clear();
+  }
+
+  /** After {@link stop}: reports each own message in the queue as dropped or accepted. */
+  reportQueuedMessages(): void {
+    const inbox = this.#inbox;
+    this.#inbox = [];
+    for (const input of inbox) {
+      if (input.kind === 'submit') this.#deps.dropped(input.id);
+      else if (input.kind === 'persisted') this.#acceptDurable(input.upTo);
+    }
+  }
+
+  /** Steps a stopped replica only to learn which messages are accepted. The rest of its `Ready` is discarded. */
+  #acceptDurable(upTo: number): void {
+    if (this.#replica === null) return;
+    this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
+    for (const event of this.#replica.takeReady().events) {
+      if (event.kind === 'accepted') this.#deps.accepted(event.message);
+    }
+  }
+}
+
+/** The only inputs of an idle group. They cause no write, so batching them gains nothing. */
+function isKeepalive(input: Input): boolean {
+  if (input.kind === 'message') return input.message.kind === 'heartbeat';
+  return input.kind === 'tick' || input.kind === 'bytes';
+}

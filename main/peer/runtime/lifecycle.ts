@@ -1,0 +1,104 @@
+/**
+ * The lifecycle state of a peer and its event stream to the host. Any component may read the state, emit an event or report
+ * a fatal error here. shutdown.ts does the teardown that follows.
+ */
+import type { PeerError } from '../../../shared/model.ts';
+import type { PeerEvent } from '../peer-event.ts';
+import { type Epoch, EPOCH_ZERO } from '../../../shared/protocol/types.ts';
+import { Timeouts } from '../../util/clock.ts';
+import type { Logger } from '../../util/logger.ts';
+
+export interface LifecycleDeps {
+  readonly onEvent: (event: PeerEvent) => void;
+  /** A fatal error was emitted: the peer must close. */
+  readonly close: () => void;
+  /** An admin has removed this peer. */
+  readonly stopAsRemoved: () => void;
+}
+
+export class Lifecycle {
+  /** Cancelled when the peer closes. */
+  readonly timeouts = new Timeouts();
+  readonly #deps: LifecycleDeps;
+  readonly #logger: Logger;
+  #startError: PeerError | null = null;
+  #isReadOnly = false;
+  #isStopping = false;
+  #isClosing = false;
+  #isMuted = false;
+  #rollbackPromise: Epoch | null = null;
+
+  constructor(logger: Logger, deps: LifecycleDeps) {
+    this.#logger = logger;
+    this.#deps = deps;
+  }
+
+  /** The peer was removed from its group, and stays open for reading only. */
+  get isReadOnly(): boolean {
+    return this.#isReadOnly;
+  }
+
+  /** The peer accepts no new messages from its user. */
+  get rejectsCommands(): boolean {
+    return this.#isStopping || this.#isClosing || this.#isReadOnly;
+  }
+
+  get isClosing(): boolean {
+    return this.#isClosing;
+  }
+
+  /** The peer is closing, or its store failed during startup. */
+  get isClosingOrFailed(): boolean {
+    return this.#isClosing || this.#startError !== null;
+  }
+
+  get startError(): PeerError | null {
+    return this.#startError;
+  }
+
+  /** The promise of the member that detected a rollback of this peer's data; null without a rollback. */
+  get rollbackPromise(): Epoch | null {
+    return this.#rollbackPromise;
+  }
+
+  enter(state: 'read-only' | 'stopping' | 'closing' | 'muted'): void {
+    if (state === 'read-only') this.#isReadOnly = true;
+    else if (state === 'stopping') this.#isStopping = true;
+    else if (state === 'closing') this.#isClosing = true;
+    else this.#isMuted = true;
+    if (state === 'closing') this.timeouts.close();
+  }
+
+  /** Errors are dropped once the peer closes: programs read the last error as the cause. */
+  readonly emit = (event: PeerEvent): void => {
+    if (event.kind === 'error' && this.#isClosing) return;
+    if (!this.#isMuted) this.#deps.onEvent(event);
+  };
+
+  /** Emits a fatal error and closes the peer. */
+  fail(error: PeerError): void {
+    if (this.#isClosing) return;
+    this.#logger.error('peer-failed', { code: error.code, why: error.message });
+    this.emit({ kind: 'error', error });
+    this.#deps.close();
+  }
+
+  failStart(error: PeerError): void {
+    this.#startError ??= error;
+  }
+
+  /**
+   * A member has seen a higher promise from this peer than its data folder holds. The peer closes, and its host reopens it under
+   * a new id (main/peer/data-folder/rejoin.ts).
+   */
+  rolledBack(error: PeerError, theirPromise: Epoch | null): void {
+    if (this.#isClosing) return;
+    this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;
+    this.emit({ kind: 'error', error });
+    this.#deps.close();
+  }
+
+  stopAsRemoved(): void {
+    this.#deps.stopAsRemoved();
+  }
+}

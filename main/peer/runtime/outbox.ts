@@ -1,0 +1,169 @@
+/**
+ * The outbox: the user's messages from the request until they are durable. It queues them until the group is known,
+ * then signs them and submits them to the replica in order. Every request gets exactly one answer.
+ */
+import type {
+  MessageId,
+  PeerError,
+  PeerKey,
+  PendingMessage,
+  PersonKey,
+  SendOutcome,
+} from '../../../shared/model.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { hasTrait } from '../../../shared/record/record-types.ts';
+import { HybridClock } from '../../../shared/record/hybrid-clock.ts';
+import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { err, ok } from '../../../shared/result.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts';
+import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
+
+export interface SendRequest {
+  /** Receives the outcome, before the `accepted` event. */
+  readonly settle: (outcome: SendOutcome) => void;
+  /** The peer sends the record on its own, so no `accepted` event is emitted. */
+  readonly isAutomatic?: true;
+}
+
+export interface OutboxDeps {
+  /** True once the peer is leaving or closed. */
+  readonly rejectsCommands: () => boolean;
+  /** Must schedule a call of {@link Outbox.flush}. */
+  readonly onQueued: () => void;
+  readonly personOf: (device: PeerKey) => PersonKey;
+  readonly submit: (submission: SignedSubmission) => void;
+  readonly onAccepted: (message: PendingMessage) => void;
+}
+
+export class Outbox {
+  readonly #deps: OutboxDeps;
+  readonly #clock = new HybridClock();
+  readonly #submitted = new Map<MessageId, SendRequest>();
+  #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
+  #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
+  #onDrained: (() => void)[] = [];
+
+  constructor(deps: OutboxDeps) {
+    this.#deps = deps;
+  }
+
+  /** Requests that are not durable yet. */
+  get unstoredCount(): number {
+    return this.#submitted.size + this.#queue.length;
+  }
+
+  /** Advances the hybrid clock, so that the user's later records are dated after this message. */
+  observe({ sentAt }: Pick<Message, 'sentAt'>): void {
+    this.#clock.observe(sentAt, wallNow());
+  }
+
+  /** Queues a record for the next {@link flush}. */
+  enqueue(
+    unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
+    request: SendRequest,
+  ): void {
+    if (this.#deps.rejectsCommands()) {
+      this.#reject(request, CLOSED_BEFORE_STORED);
+      return;
+    }
+    const now = wallNow();
+    const sentAt =
+      unsigned.sentAt ?? (hasTrait(unsigned.type, 'wall-time') ? now : this.#clock.next(now));
+    this.#queue.push({ record: { ...unsigned, sentAt }, request });
+    this.#deps.onQueued();
+  }
+
+  /** Queues a record. Resolves once it is durable, or with the rejection. */
+  send(type: number, content: Uint8Array): Promise<SendOutcome> {
+    return new Promise((settle) => {
+      this.enqueue({ type, content }, { settle });
+    });
+  }
+
+  /**
+   * Like {@link send}, for a record that the peer writes by itself: no `accepted` event, and wall-clock time. Resolves
+   * with false if it was rejected.
+   */
+  trySendAutomatic(type: number, content: Uint8Array, sentAt = wallNow()): Promise<boolean> {
+    return new Promise((resolve) => {
+      const settle = (outcome: SendOutcome): void => resolve(outcome.ok);
+      this.enqueue({ type, content, sentAt }, { settle, isAutomatic: true });
+    });
+  }
+
+  /** Queues records before all others. Resolves once they are durable or rejected. */
+  sendFirst(records: readonly RecordRequest[]): Promise<readonly SendOutcome[]> {
+    const later = this.#queue.splice(0);
+    const sent = records.map(
+      (record) => new Promise<SendOutcome>((settle) => this.enqueue(record, { settle })),
+    );
+    this.#queue = [...this.#queue, ...later];
+    return Promise.all(sent);
+  }
+
+  /** Supplies the record signer once the replica runs. Until then, {@link flush} does nothing. */
+  open(sign: (records: readonly RecordRequest[]) => readonly SignedSubmission[]): void {
+    this.#sign = sign;
+  }
+
+  /** Submits the queued records, signed as one batch. */
+  flush(): void {
+    if (this.#sign === null || this.#queue.length === 0) return;
+    const queued = this.#queue;
+    this.#queue = [];
+    for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
+      const request = queued[i]?.request;
+      if (request !== undefined) this.#submitted.set(submission.id, request);
+      this.#deps.submit(submission);
+    }
+  }
+
+  /** Called when a submitted message is durable. */
+  onStored(message: Message): void {
+    const { id } = message;
+    const request = this.#submitted.get(id);
+    if (request === undefined) return;
+    this.#submitted.delete(id);
+    const pending = pendingMessageOf(message, null, () => true, this.#deps.personOf);
+    request.settle(ok(id));
+    if (request.isAutomatic !== true) this.#deps.onAccepted(pending);
+    this.#notifyIfDrained();
+  }
+
+  /** Resolves once every request is durable or rejected. */
+  async whenDrained(): Promise<void> {
+    if (this.unstoredCount === 0) return;
+    await new Promise<void>((resolve) => {
+      this.#onDrained.push(resolve);
+    });
+  }
+
+  #notifyIfDrained(): void {
+    if (this.unstoredCount > 0) return;
+    for (const resolve of this.#onDrained.splice(0)) resolve();
+  }
+
+  /** Rejects the requests that are not submitted yet. */
+  rejectQueued(error: PeerError): void {
+    for (const { request } of this.#queue.splice(0)) this.#reject(request, error);
+  }
+
+  /** Rejects every open request. */
+  rejectAll(error: PeerError): void {
+    this.rejectQueued(error);
+    for (const id of this.#submitted.keys()) this.reject(id, error);
+  }
+
+  /** Rejects one submitted message, unless it is accepted already. */
+  reject(id: MessageId, error: PeerError): void {
+    const request = this.#submitted.get(id);
+    this.#submitted.delete(id);
+    if (request !== undefined) this.#reject(request, error);
+  }
+
+  #reject(request: SendRequest, error: PeerError): void {
+    request.settle(err(error));
+    this.#notifyIfDrained();
+  }
+}

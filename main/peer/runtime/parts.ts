@@ -1,0 +1,27 @@
+/**
+ * The lowest of a peer's four layers: runtime/, group/, services/ and the features. assembly/assemble.ts builds one object for each,
+ * from which the classes of the layers above pick their dependencies.
+ */
+import type { Identity } from '../keys/identity.ts';
+import type { Logger } from '../../util/logger.ts';
+import type { LogStore } from '../storage/log-store.ts';
+import type { Outbox } from './outbox.ts';
+import type { MetadataStore } from '../data-folder/folder-metadata.ts';
+import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
+import type { CoreRunner } from './core-runner.ts';
+import type { Lifecycle } from './lifecycle.ts';
+
+/** What a peer has whether or not it knows its group: settings, identity, storage, and the means to drive a replica. */
+export interface RuntimeParts {
+  readonly checkedOptions: CheckedOptions;
+  readonly identity: Identity;
+  readonly lifecycle: Lifecycle;
+  readonly logger: Logger;
+  readonly metadata: MetadataStore;
+  /** Distinguishes this process from others with the same identity. */
+  readonly nonce: number;
+  readonly options: PeerOptions;
+  readonly outbox: Outbox;
+  readonly runner: CoreRunner;
+  readonly store: LogStore;
+}

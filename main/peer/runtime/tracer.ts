@@ -1,0 +1,147 @@
+/**
+ * Turns the replica's inputs and outputs into the trace events of shared/trace, for the inspector. It sees only this
+ * peer's end of each frame, has no side effects, and exists only while the peer is watched.
+ */
+import type { PeerStatus, ReplicaStatus } from '../../../shared/model.ts';
+import type { Input, Ready } from '../../../shared/protocol/ready.ts';
+import type { Replica } from '../../../shared/protocol/replica.ts';
+import type { Entry, Member, Message } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { CONTROL_RECORD_SYMBOLS, type ReportedTraceEvent } from '../../../shared/trace/events.ts';
+import {
+  traceStart,
+  HEALTH_SAMPLE_MS,
+  traceHealth,
+  tracedStatusOf,
+  traceTurn,
+} from '../../../shared/trace/instrument.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import { monotonicNow } from '../../util/clock.ts';
+
+/** Receives the trace events of one turn. */
+export type PeerTraceListener = (events: readonly ReportedTraceEvent[]) => void;
+
+/** The most committed entries in the initial snapshot; a diagram can't show more. */
+const LOG_MAX = 200;
+
+interface Watched {
+  /** A function, because the id may change until it is bound. */
+  readonly self: () => Member;
+  /** Adds the members' newest names. */
+  readonly extendStatus: (status: ReplicaStatus) => PeerStatus;
+  readonly onTrace: PeerTraceListener;
+}
+
+export class Tracer {
+  readonly #watched: Watched;
+  #members = '';
+  #replica: Replica | null = null;
+  #nextHealthAt = 0;
+
+  constructor(watched: Watched) {
+    this.#watched = watched;
+  }
+
+  /** Emits a snapshot of the current state. */
+  begin(replica: Replica): void {
+    this.#replica = replica;
+    const inspection = replica.inspect();
+    const log: Entry[] = [];
+    const first = Math.max(
+      inspection.tailFrom,
+      Math.min(inspection.commitIndex + 1, inspection.last.seq - LOG_MAX),
+    );
+    for (let seq = first; seq <= inspection.last.seq; seq++) {
+      const entry = inspection.entryAt(seq);
+      if (entry !== undefined) log.push(entry);
+    }
+    const pending: Message[] = [];
+    for (const id of inspection.pending) {
+      const message = inspection.pendingMessage(id);
+      if (message !== undefined) pending.push(message);
+    }
+    const self = this.#watched.self();
+    const [at, peer] = [monotonicNow(), self.id];
+    const status = replica.status();
+    const beginning = traceStart(
+      self,
+      { log, commitIndex: inspection.commitIndex, pending },
+      readText,
+    );
+    this.#watched.onTrace([
+      { at, peer, ...beginning },
+      ...this.#memberList(status, { at, peer }),
+      { at, peer, kind: 'stands', standing: tracedStatusOf(status) },
+    ]);
+  }
+
+  /** Traces one turn of the replica. */
+  trace(inputs: readonly Input[], ready: Ready): void {
+    const now = { at: monotonicNow(), peer: this.#watched.self().id };
+    const events = traceTurn(now, { inputs, ready }, readText);
+    const known = ready.status === null ? [] : this.#memberList(ready.status, now);
+    const all = [...known, ...events, ...this.#health(now)];
+    if (all.length > 0) this.#watched.onTrace(all);
+  }
+
+  /** The failure detector's state, throttled. */
+  #health(now: Pick<ReportedTraceEvent, 'at' | 'peer'>): readonly ReportedTraceEvent[] {
+    if (this.#replica === null || now.at < this.#nextHealthAt) return [];
+    this.#nextHealthAt = now.at + HEALTH_SAMPLE_MS;
+    return [{ ...now, ...traceHealth(this.#replica.status()) }];
+  }
+
+  /** The member list, if it has changed. */
+  #memberList(
+    status: ReplicaStatus,
+    now: Pick<ReportedTraceEvent, 'at' | 'peer'>,
+  ): readonly ReportedTraceEvent[] {
+    const { members } = this.#watched.extendStatus(status);
+    const known = members.map(({ id, key, name }) => ({ id, key, name }));
+    const text = JSON.stringify(known);
+    if (text === this.#members) return [];
+    this.#members = text;
+    return [{ ...now, kind: 'knows', members: known }];
+  }
+}
+
+/** Longer texts are truncated for the diagram, in characters. */
+const LABEL_LENGTH_MAX = 200;
+
+function readText(body: Uint8Array): string {
+  const text = labelOf(body);
+  return text.length > LABEL_LENGTH_MAX ? `${truncateToLength(text, LABEL_LENGTH_MAX)}…` : text;
+}
+
+/** A record's label in a diagram. A record without a text gets a symbol, which needs no translation. */
+function labelOf(body: Uint8Array): string {
+  const payload = payloadOf(body);
+  switch (payload.kind) {
+    case 'text':
+      return payload.text;
+    case 'edit':
+      return `✎ ${payload.text}`;
+    case 'reaction':
+      return payload.emoji;
+    case 'link-preview':
+      return `🔗 ${payload.preview.title}`;
+    case 'member-name':
+    case 'group-name':
+      return `☺ ${payload.name}`;
+    case 'deletion':
+    case 'hiding':
+      return '✕';
+    case 'pick':
+      return `${payload.isOn ? '☑' : '☐'} ${payload.option}`;
+    case 'departure':
+      return '👋';
+    case 'invite':
+    case 'revocation':
+    case 'admission':
+    case 'removal':
+    case 'features':
+      return CONTROL_RECORD_SYMBOLS[payload.kind];
+    default:
+      return '…';
+  }
+}

@@ -1,0 +1,177 @@
+/** Enforces the roster: disconnects removed members and peers whose admission failed, and ends this peer if it is one of them. */
+import type { FatalCode, PeerError, PeerId, PeerKey } from '../../../shared/model.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { RETIREMENT } from '../../../shared/record/record-types.ts';
+import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
+import { monotonicNow } from '../../util/clock.ts';
+import type { Refusal } from '../network/connections.ts';
+import { fatalError } from './refusal-handler.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { WAIT } from '../admission/admission-refusals.ts';
+import type { LearnerEnforcer } from './learner-enforcer.ts';
+import { decodeRemovalEvidence, type RemovalEvidence } from '../admission/removal-evidence.ts';
+
+export interface AccessEnforcerDeps extends Pick<
+  GroupParts,
+  'directories' | 'group' | 'lifecycle' | 'network' | 'online' | 'runner' | 'status'
+> {
+  readonly learnerEnforcer: LearnerEnforcer;
+}
+
+/**
+ * This device was admitted for another person than its device link names: the link is wrong, or a malicious member has admitted
+ * this key with its own invite.
+ */
+const NOT_LINKED: PeerError = {
+  code: 'NOT_INVITED',
+  message:
+    'The group has not admitted this peer as a device of the person in its link. Link it again, in an empty folder.',
+  fatal: true,
+};
+
+export class AccessEnforcer {
+  readonly #deps: AccessEnforcerDeps;
+  /** The departed and removed members that the replica knows of. */
+  #formerMembers: ReadonlySet<PeerKey> = new Set();
+  /** The roster or a directory has changed since the last {@link enforce}. */
+  #isDue = false;
+
+  constructor(deps: AccessEnforcerDeps) {
+    this.#deps = deps;
+  }
+
+  /** A pending record may have changed the roster or a directory. */
+  onPendingChange(message: Message): void {
+    this.#persistOwnRemoval({ message, isFinal: false }, 'back');
+    this.#onChange();
+  }
+
+  /** A committed entry may have changed the roster or a directory. */
+  onFinalChange(entry: Entry): void {
+    this.#onChange();
+    if (entry.kind !== 'message') return;
+    this.#deps.group.admissionControl?.onFinal(entry);
+    this.#enforceAdmission(entry);
+  }
+
+  #onChange(): void {
+    this.#isDue = true;
+    this.#deps.status.invalidate();
+  }
+
+  afterTurn(): void {
+    if (this.#isDue) this.enforce();
+    this.#disconnectUnconfirmed();
+  }
+
+  /**
+   * A removal takes effect on receipt, before it is final, so the removed member has no part in committing it. Removals
+   * without effect are ignored here: any peer can send any number of them.
+   */
+  applyRemovals(messages: readonly Message[]): void {
+    const { directories, group } = this.#deps;
+    // `messages` may include `voters` and `leader` entries. Their first byte is never a removal's record type.
+    let isChanged = false;
+    for (const message of messages) {
+      if (!group.roster.wouldRemove(message) || !directories.applyPending(message)) continue;
+      this.onPendingChange(message);
+      isChanged = true;
+    }
+    if (isChanged) this.enforce();
+  }
+
+  /** If a committed entry is an invalid admission, disconnects its peer, or stops this peer if it is its own. */
+  #enforceAdmission(entry: Entry): void {
+    const { group, lifecycle, online } = this.#deps;
+    if (
+      group.roster.isFinalMember(group.self) &&
+      group.roster.finalPersonOf(group.self) !== group.person
+    ) {
+      lifecycle.fail(NOT_LINKED);
+      return;
+    }
+    const isPresent = (who: PeerKey): boolean => who === group.self || online.isConnected(who);
+    const failure = group.admissionControl?.refusalForVoidAdmission(entry, isPresent) ?? null;
+    if (failure === null) return;
+    const { refusal, who } = failure;
+    if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
+    for (const [id, key] of online.connected) if (key === who) this.#disconnect(id, refusal);
+  }
+
+  /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
+  applyRemovalEvidence(bytes: Uint8Array): boolean {
+    const { directories, group } = this.#deps;
+    const { roster, self } = group;
+    const decoded = decodeRemovalEvidence(bytes);
+    if (decoded === null) return false;
+    const { isFinal, message, vouchers = [] } = decoded;
+    const newVouchers = vouchers.filter((voucher) => {
+      const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
+      const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
+      return isNew && group.isIntact(voucher) && directories.applyEvidence(voucher, 'pending');
+    });
+    const evidence = { isFinal, message, vouchers: newVouchers };
+    if (roster.wouldRemove(message)) {
+      if (directories.applyEvidence(message, 'pending')) this.#persistOwnRemoval(evidence, 'back');
+    } else if (isFinal && !roster.removed.has(self)) {
+      // If two admins have removed each other, the other one's removal was committed first.
+      if (directories.applyEvidence(message, 'final-elsewhere'))
+        this.#persistOwnRemoval(evidence, 'front');
+    }
+    if (!roster.removed.has(self)) return false;
+    this.#deps.lifecycle.stopAsRemoved();
+    return true;
+  }
+
+  /**
+   * Stores the record that removes this peer, since at the next start no member may be online to send it again. A retirement that
+   * is not final is not stored: a competing retirement may still void it, so the next start learns the outcome from the members.
+   *
+   * The next start applies the pending records in their stored order. If two admins have removed each other, the first removal voids
+   * the second, so one that is already final goes to the 'front', ahead of this peer's own. 'back' keeps the order of arrival.
+   */
+  #persistOwnRemoval(evidence: RemovalEvidence, at: 'front' | 'back'): void {
+    const { isFinal, message, vouchers = [] } = evidence;
+    const { group, runner } = this.#deps;
+    if (group.roster.removed.get(group.self)?.id !== message.id) return;
+    if (recordTypeOf(message.body) === RETIREMENT && !isFinal) return;
+    const records = [...vouchers, message];
+    for (const record of at === 'front' ? records.toReversed() : records)
+      runner.persistPending(record, at);
+  }
+
+  /** Disconnects removed members, and reports removed and departed members to the replica. */
+  enforce(): void {
+    const { directories, group, lifecycle, online, runner } = this.#deps;
+    this.#isDue = false;
+    const { removed } = group.roster;
+    if (removed.has(group.self)) {
+      lifecycle.stopAsRemoved();
+      return;
+    }
+    for (const [id, key] of online.connected) {
+      const refusal = group.admissionControl?.refusalIfRemoved(key) ?? null;
+      if (refusal !== null) this.#disconnect(id, refusal);
+    }
+    this.#deps.learnerEnforcer.enforce();
+    const former = new Set([...directories.profile.departed, ...removed.keys()]);
+    const known = this.#formerMembers;
+    if (former.size === known.size && [...former].every((key) => known.has(key))) return;
+    this.#formerMembers = former;
+    runner.queueAndSchedule({ kind: 'former', keys: former });
+  }
+
+  /** Disconnects peers that were accepted without a quorum, and whose admissions have never arrived. */
+  #disconnectUnconfirmed(): void {
+    const { group, online } = this.#deps;
+    const unconfirmed = group.admissionControl?.takeUnconfirmed(monotonicNow()) ?? [];
+    if (unconfirmed.length === 0) return;
+    for (const [id, key] of online.connected)
+      if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);
+  }
+
+  #disconnect(id: PeerId, why: Refusal): void {
+    this.#deps.network.connections?.disconnect(id, why);
+  }
+}

@@ -1,0 +1,78 @@
+/** Exchanges wall-clock times with connected peers, and warns the user of clock skew. */
+import { isInviteUsable, type PeerId, type PeerKey } from '../../../shared/model.ts';
+import type { Clocks } from '../../../shared/view/written-at.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { ClockSkew, inviteExpiredBySkew, clockSkewError } from './clock-skew.ts';
+
+/** How often joining peers are checked for having become voters. There may be many. */
+const RECOUNT_MS = 5_000;
+
+export type ClockMonitorDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'network' | 'status'>;
+
+export class ClockMonitor {
+  readonly #deps: ClockMonitorDeps;
+  readonly #skew = new ClockSkew();
+  #countedAt = 0;
+  /** The user's invites that were reported as expired by another member's clock. */
+  readonly #reportedInvites = new Set<PeerKey>();
+
+  constructor(deps: ClockMonitorDeps) {
+    this.#deps = deps;
+  }
+
+  get clocks(): Clocks {
+    return this.#skew.all(this.#deps.group.self, wallNow());
+  }
+
+  /** Sends this computer's time to one peer, or to all. */
+  sendTime(to?: PeerId): void {
+    this.#deps.network.sendEphemeral({ kind: 'clock', at: wallNow() }, to);
+  }
+
+  receiveTime(from: PeerKey, at: number): void {
+    this.#warn(this.#skew.addSample(from, at, wallNow(), !this.#deps.group.wasNeverVoter(from)));
+  }
+
+  onDisconnected(key: PeerKey): void {
+    this.#skew.forget(key);
+  }
+
+  /** Called after each turn of the replica. Sends the time again if the system clock has jumped. */
+  tick(): void {
+    if (this.#skew.hasJumped(wallNow(), monotonicNow())) this.sendTime();
+    if (monotonicNow() - this.#countedAt >= RECOUNT_MS) this.check();
+  }
+
+  /** Warns if this computer's clock looks wrong, or if skew makes one of the user's invites expire early. */
+  check(): void {
+    this.#countedAt = monotonicNow();
+    this.#warn(this.#skew.includeNewVoters(this.#deps.group.wasNeverVoter));
+  }
+
+  #warn(behindMs: number | null): void {
+    if (behindMs !== null)
+      this.#deps.lifecycle.emit({ kind: 'error', error: clockSkewError(behindMs) });
+    this.#warnOfExpiredInvites();
+  }
+
+  /** Each member judges an invite's expiry by its own clock. Each invite is reported once. */
+  #warnOfExpiredInvites(): void {
+    const fastest = this.#skew.fastest();
+    if (fastest === null) return;
+    const { group, lifecycle, status } = this.#deps;
+    const now = wallNow();
+    const { aheadMs, who } = fastest;
+    const expired = [...group.roster.invites.values()].filter(
+      (one) =>
+        group.isOwnPerson(one.maker) &&
+        isInviteUsable(one, now) &&
+        !isInviteUsable(one, now + aheadMs),
+    );
+    if (expired.every(({ key }) => this.#reportedInvites.has(key))) return;
+    const member = status.current().members.find(({ key }) => key === who);
+    if (member === undefined || member.removed === true) return;
+    for (const { key } of expired) this.#reportedInvites.add(key);
+    lifecycle.emit({ kind: 'error', error: inviteExpiredBySkew(member.name, aheadMs) });
+  }
+}

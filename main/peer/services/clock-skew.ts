@@ -1,0 +1,129 @@
+/**
+ * Detects clock skew from the times that peers send when they connect. The local clock counts as wrong only if at least
+ * two others agree. Skew makes invites expire at the wrong moment, and timestamps wrong.
+ */
+import type { PeerError, PeerKey } from '../../../shared/model.ts';
+import type { Clocks } from '../../../shared/view/written-at.ts';
+
+/** Smaller skew is not reported. */
+const SKEW_MIN_MS = 5 * 60_000;
+/** Two clocks that differ by less than this agree. */
+const AGREE_MS = 60_000;
+
+/** A member's clock that is ahead of this computer's. */
+interface FastClock {
+  readonly who: PeerKey;
+  readonly aheadMs: number;
+}
+
+export class ClockSkew {
+  /** Each peer's offset from the local clock, milliseconds. */
+  readonly #ahead = new Map<PeerKey, number>();
+  /** The peers whose offsets count as evidence. */
+  readonly #counted = new Set<PeerKey>();
+  /** Connected peers whose offsets will count once they are voters. */
+  readonly #nonVoters = new Set<PeerKey>();
+  #isReported = false;
+  /** Wall clock minus monotonic clock. */
+  #offset: number | null = null;
+
+  /**
+   * Records a peer's wall-clock time. `isTrusted` is false for a peer that was never a voter, whose time is no evidence yet.
+   * Returns how far the local clock is behind, milliseconds, if it has just been found wrong; otherwise null. That is reported
+   * once, until the clocks agree again.
+   */
+  addSample(who: PeerKey, theirs: number, localWallMs: number, isTrusted = true): number | null {
+    const ahead = theirs - localWallMs;
+    this.#ahead.set(who, ahead);
+    if (!isTrusted) {
+      this.#nonVoters.add(who);
+      return null;
+    }
+    this.#nonVoters.delete(who);
+    this.#counted.add(who);
+    const isFine = Math.abs(ahead) < SKEW_MIN_MS;
+    if (isFine) this.#isReported = false;
+    if (isFine || this.#isReported || !this.#isMajorityOffset(ahead)) return null;
+    this.#isReported = true;
+    return ahead;
+  }
+
+  /** Starts counting the offsets of peers that have become voters. Returns the same as `addSample`. */
+  includeNewVoters(wasNeverVoter: (who: PeerKey) => boolean): number | null {
+    const members = [...this.#nonVoters].filter((who) => !wasNeverVoter(who));
+    const behind = members.map((who) => this.addSample(who, this.#ahead.get(who) ?? 0, 0));
+    return behind.find((ms) => ms !== null) ?? null;
+  }
+
+  /** A peer has disconnected. A member's offset is kept, since its messages may still arrive. */
+  forget(who: PeerKey): void {
+    this.#nonVoters.delete(who);
+    if (!this.#counted.delete(who)) this.#ahead.delete(who);
+  }
+
+  /**
+   * Whether the wall clock has jumped against the monotonic clock since the last call, by an adjustment or a suspend. A jump
+   * discards all offsets.
+   */
+  hasJumped(localWallMs: number, monotonicMs: number): boolean {
+    const offset = localWallMs - monotonicMs;
+    const jump = Math.abs(offset - (this.#offset ?? offset));
+    if (this.#offset === null || jump >= AGREE_MS) this.#offset = offset;
+    if (jump < AGREE_MS) return false;
+    this.#ahead.clear();
+    this.#counted.clear();
+    this.#nonVoters.clear();
+    return true;
+  }
+
+  /**
+   * The reference time, and each known peer's offset from it. The reference is the local clock, unless a majority of the counted
+   * clocks agrees on another time.
+   */
+  all(self: PeerKey, localWallMs: number): Clocks {
+    const counted = [...this.#counted].map((who) => this.#ahead.get(who) ?? 0);
+    const referenceOffset = counted.find((ahead) => this.#isMajorityOffset(ahead)) ?? 0;
+    const ahead = [...this.#ahead, [self, 0] as const].map(([who, theirs]) => {
+      const skew = theirs - referenceOffset;
+      return [who, Math.abs(skew) < AGREE_MS ? 0 : skew] as const;
+    });
+    return { now: localWallMs + referenceOffset, ahead: Object.fromEntries(ahead) };
+  }
+
+  /** The member whose clock is furthest ahead, connected or not; null if none is noticeably ahead. */
+  fastest(): FastClock | null {
+    let fastest: FastClock | null = null;
+    for (const [who, aheadMs] of this.#ahead) {
+      if (this.#nonVoters.has(who) || aheadMs < (fastest?.aheadMs ?? SKEW_MIN_MS)) continue;
+      fastest = { who, aheadMs };
+    }
+    return fastest;
+  }
+
+  /** Whether a majority of the counted clocks, and at least two, have this offset. */
+  #isMajorityOffset(ahead: number): boolean {
+    const agreeing = [...this.#counted].filter(
+      (who) => Math.abs((this.#ahead.get(who) ?? 0) - ahead) < AGREE_MS,
+    );
+    return agreeing.length >= 2 && agreeing.length > this.#counted.size / 2;
+  }
+}
+
+/** A negative `behindMs` means that the local clock is ahead. */
+export function clockSkewError(behindMs: number): PeerError {
+  const message = `The clock of this computer is ${durationOf(behindMs)} ${behindMs > 0 ? 'behind' : 'ahead of'} those of the others. Set its date and time.`;
+  return { code: 'CLOCK', message, fatal: false };
+}
+
+/** A single member's clock is enough to trigger this warning, so it does not say whose clock is wrong. */
+export function inviteExpiredBySkew(name: string, aheadMs: number): PeerError {
+  const message =
+    `The clock of this computer is ${durationOf(aheadMs)} behind that of ${name}, by which your invite has expired already. ` +
+    'Check date and time on both computers, then make a new invite.';
+  return { code: 'CLOCK', message, fatal: false, about: name };
+}
+
+function durationOf(ms: number): string {
+  const minutes = Math.round(Math.abs(ms) / 60_000);
+  return minutes < 180 ? `${minutes} minutes` : `${Math.round(minutes / 60)} hours`;
+}

@@ -1,0 +1,209 @@
+/**
+ * Connectivity diagnostics, in both directions: probes the addresses of disconnected members, and asks a connected
+ * member to call back.
+ */
+import { network } from '#platform/network';
+import type { AddressProbeResult, Finding } from '../../../shared/diagnostics/findings.ts';
+import {
+  isActiveMember,
+  isAdmittedMember,
+  type PeerId,
+  type PeerKey,
+} from '../../../shared/model.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import {
+  type Address,
+  dhtKeyOf,
+  formatAddress,
+  hasDhtAddress,
+  isLoopbackHost,
+  isOwnAddress,
+  parseAddressList,
+} from '../../util/addresses.ts';
+import type { GroupParts } from '../group/parts.ts';
+
+/** The most members that one run probes; each address takes a few seconds. */
+const PROBED_MAX = 12;
+
+/** How long to wait for the result of a dial-back; longer than one probe. */
+const DIAL_BACK_TIMEOUT_MS = 7_000;
+
+/**
+ * The least time between two dial-backs by this peer, milliseconds. A member can advertise any address, and could so make this
+ * peer probe an unrelated host.
+ */
+const DIAL_BACK_INTERVAL_MS = 3_000;
+
+/** Probe results, the most informative first. */
+const BY_SIGNIFICANCE: readonly AddressProbeResult[] = [
+  'answers',
+  'not-running',
+  'other-program',
+  'kept-away',
+  'silent',
+  'other-network',
+  'behind-router',
+  'no-name',
+  'for-itself',
+];
+
+export interface DiagnosticsDeps extends Pick<GroupParts, 'network' | 'status'> {
+  readonly seeds: readonly string[];
+}
+
+/** A member or seed without a connection. */
+interface UnconnectedPeer {
+  /** Null if the name is not known yet. */
+  readonly who: string | null;
+  readonly address: string;
+}
+
+/**
+ * Probes another peer's advertised address. A loopback address that does not answer yields `for-itself`: that peer listens on
+ * loopback only, so its address leads every other peer to its own machine.
+ */
+export async function probeAddress(
+  place: Address,
+  listening: Address | null,
+): Promise<AddressProbeResult> {
+  // Home networks share private addresses, so the probe would reach this very peer.
+  const isThisPeer = listening !== null && isOwnAddress(place, listening, network.machineHosts());
+  const answer = isThisPeer ? 'other-network' : await network.probePort(place);
+  return isLoopbackHost(place) && answer !== 'answers' ? 'for-itself' : answer;
+}
+
+/** Groups seed addresses by their peer id. A seed without an id is a host of its own. */
+export function groupSeedsByHost(seeds: readonly string[]): readonly string[] {
+  const byComputer = new Map<string, string[]>();
+  for (const seed of seeds) {
+    const id = /^\d+(?=:.*:)/.exec(seed)?.[0] ?? seed;
+    const address = parseAddressList(seed).map(formatAddress).join();
+    byComputer.set(id, [...(byComputer.get(id) ?? []), address]);
+  }
+  return [...byComputer.values()].map((addresses) => addresses.join());
+}
+
+export class Diagnostics {
+  readonly #deps: DiagnosticsDeps;
+  #dialledBackAt = -Infinity;
+  #onDialBackResult: ((isReached: boolean) => void) | null = null;
+
+  constructor(deps: DiagnosticsDeps) {
+    this.#deps = deps;
+  }
+
+  /** Runs all probes. It takes a few seconds. */
+  async test(): Promise<readonly Finding[]> {
+    await this.#deps.network.listenBeyondLoopback();
+    const { anywhere, role } = this.#deps.status.current();
+    const missed = role === 'joining' ? this.#seeds() : this.#absent();
+    const [inward, ...outward] = await Promise.all([
+      this.#probeInbound(),
+      ...missed.slice(0, PROBED_MAX).map((each) => this.#probeOutbound(each)),
+    ]);
+    const isFar = outward.some(
+      (finding) =>
+        finding.kind === 'not-linked' &&
+        (finding.answer === 'other-network' || finding.answer === 'behind-router'),
+    );
+    return [
+      ...(missed.length === 0 && role !== 'joining' ? [this.#noneMissing()] : outward),
+      ...inward,
+      ...(anywhere === 'blocked' ? [{ kind: 'no-udp' } as const] : []),
+      ...(anywhere === 'off' && isFar ? [{ kind: 'elsewhere-off' } as const] : []),
+    ];
+  }
+
+  /** Handles dial-back requests and results; false for any other frame. */
+  handleEphemeral(who: PeerKey, frame: EphemeralFrame): boolean {
+    if (frame.kind === 'dial-back') void this.#dialBack(who);
+    else if (frame.kind === 'dial-back-result') this.#onDialBackResult?.(frame.isReached);
+    else return false;
+    return true;
+  }
+
+  #noneMissing(): Finding {
+    const { id, members } = this.#deps.status.current();
+    const isAlone = members.every((member) => member.id === id || !isAdmittedMember(member));
+    return { kind: isAlone ? 'alone' : 'all-linked' };
+  }
+
+  #seeds(): readonly UnconnectedPeer[] {
+    return groupSeedsByHost(this.#deps.seeds).map((address) => ({ who: null, address }));
+  }
+
+  #absent(): readonly UnconnectedPeer[] {
+    const { id, members, peers } = this.#deps.status.current();
+    const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
+    return members
+      .filter((member) => member.id !== id && !linked.has(member.id))
+      .filter(isActiveMember)
+      .filter(({ address }) => address !== '')
+      .map(({ address, name }) => ({ who: name, address }));
+  }
+
+  async #probeOutbound({ address, who }: UnconnectedPeer): Promise<Finding> {
+    const places = parseAddressList(address).filter((place) => dhtKeyOf(place) === null);
+    const answers = await Promise.all(
+      places.map(async (place) => ({
+        place: formatAddress(place),
+        answer: await probeAddress(place, this.#deps.network.listening),
+      })),
+    );
+    const [best] = answers.toSorted(
+      (a, b) => BY_SIGNIFICANCE.indexOf(a.answer) - BY_SIGNIFICANCE.indexOf(b.answer),
+    );
+    const isNear =
+      best !== undefined &&
+      BY_SIGNIFICANCE.indexOf(best.answer) <= BY_SIGNIFICANCE.indexOf('silent');
+    const isSought = hasDhtAddress(address) && this.#deps.status.current().anywhere === 'on';
+    if (best === undefined || (isSought && !isNear)) {
+      return { kind: 'not-found', who: who ?? address };
+    }
+    const all = answers.length > 1 && { places: answers.map(({ place }) => place) };
+    return { kind: 'not-linked', who: who ?? best.place, ...best, ...all };
+  }
+
+  async #probeInbound(): Promise<readonly Finding[]> {
+    const listening = this.#deps.network.listening;
+    if (listening === null) return [];
+    const { address, port } = listening;
+    if (parseAddressList(address).every(isLoopbackHost)) {
+      return [{ kind: 'only-here' }];
+    }
+    const { farLinks, peers } = this.#deps.status.current();
+    const far = new Set(farLinks.map(({ to }) => to));
+    // A member in another network can't call back, whatever the firewall allows.
+    const helper = peers.find(({ connected, id }) => connected && !far.has(id));
+    const isReached = helper === undefined ? null : await this.#requestDialBack(helper.id);
+    if (isReached === true) return [{ kind: 'called' }];
+    const kind = isReached === null ? 'nobody-to-call' : 'not-called';
+    return [{ kind, port, command: network.firewallCommand(port) }];
+  }
+
+  /** Null after a timeout. */
+  async #requestDialBack(helper: PeerId): Promise<boolean | null> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => resolve(null), DIAL_BACK_TIMEOUT_MS);
+      this.#onDialBackResult = (isReached) => {
+        clearTimeout(timer);
+        resolve(isReached);
+      };
+      this.#deps.network.sendEphemeral({ kind: 'dial-back' }, helper);
+    });
+  }
+
+  /** Probes a member at its advertised addresses only. */
+  async #dialBack(who: PeerKey): Promise<void> {
+    const member = this.#deps.status.current().members.find(({ key }) => key === who);
+    const now = performance.now();
+    if (member === undefined || now - this.#dialledBackAt < DIAL_BACK_INTERVAL_MS) return;
+    this.#dialledBackAt = now;
+    const places = parseAddressList(member.address).filter((place) => dhtKeyOf(place) === null);
+    const answers = await Promise.all(places.map((place) => network.probePort(place)));
+    this.#deps.network.sendEphemeral(
+      { kind: 'dial-back-result', isReached: answers.includes('answers') },
+      member.id,
+    );
+  }
+}

@@ -1,0 +1,71 @@
+/** Tracks members' claims that the group has forked without this peer, and reports a claim once shared/fork-policy.ts accepts it. */
+import type { Ready } from '../../../shared/protocol/ready.ts';
+import { type ForkOffer, reactionToFork } from '../../../shared/fork-policy.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import { monotonicNow } from '../../util/clock.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { forkIn } from '../data-folder/fork.ts';
+
+export type ForkOffersDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'status'>;
+
+export class ForkOffers {
+  readonly #deps: ForkOffersDeps;
+  readonly #disconnectedAt = new Map<PeerKey, number>();
+  /** Null while there is a quorum. */
+  #withoutQuorumSince: number | null = monotonicNow();
+  #offer: (ForkOffer & { readonly roots: Uint8Array }) | null = null;
+  /** The members whose forks have been reported. */
+  readonly #reported = new Set<PeerKey>();
+
+  constructor(deps: ForkOffersDeps) {
+    this.#deps = deps;
+  }
+
+  onDisconnected(key: PeerKey): void {
+    this.#disconnectedAt.set(key, monotonicNow());
+  }
+
+  afterTurn({ status }: Ready): void {
+    if (status !== null)
+      this.#withoutQuorumSince = status.established
+        ? null
+        : (this.#withoutQuorumSince ?? monotonicNow());
+    this.#emitIfDue();
+  }
+
+  /** Handles the evidence in a GONE_ON refusal, by which a member says that the group has forked. */
+  receive(evidence: Uint8Array): void {
+    const { known } = this.#deps.group;
+    if (known === null) return;
+    const fork = forkIn(known, evidence)?.roots.fork;
+    if (!fork || !known.forkEvidence.isByMember(fork.by, evidence)) return;
+    const { by, from } = fork;
+    if (this.#reported.has(by)) return;
+    const heardAt = monotonicNow();
+    const since = this.#offer?.by === by ? this.#offer.since : heardAt;
+    this.#offer = { by, from, roots: evidence, since, heardAt };
+    this.#emitIfDue();
+  }
+
+  /** Emits `fork-offered` at most once for each member's fork. */
+  #emitIfDue(): void {
+    if (this.#offer === null) return;
+    const { by, roots } = this.#offer;
+    const reaction = reactionToFork(this.#offer, {
+      now: monotonicNow(),
+      withoutQuorumSince: this.#withoutQuorumSince,
+      partedAt: this.#disconnectedAt.get(by) ?? null,
+      status: () => this.#deps.status.current(),
+    });
+    if (reaction === 'wait') return;
+    this.#offer = null;
+    if (reaction === 'forget') return;
+    this.#reported.add(by);
+    this.#deps.lifecycle.emit({
+      kind: 'fork-offered',
+      by,
+      followsAutomatically: reaction === 'come-along',
+      roots,
+    });
+  }
+}

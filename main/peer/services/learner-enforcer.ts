@@ -1,0 +1,57 @@
+/** Acts on the records about learners: tells the replica, corrects this peer's own record, and enforces an admin's ban. */
+import type { Learner } from '../../../shared/protocol/ready.ts';
+import { encodeLearner } from '../../../shared/record/learner.ts';
+import { LEARNER } from '../../../shared/record/record-types.ts';
+import type { GroupParts } from '../group/parts.ts';
+
+export interface LearnerEnforcerDeps extends Pick<
+  GroupParts,
+  'authoriser' | 'group' | 'network' | 'online' | 'outbox' | 'runner'
+> {
+  /** `PeerOptions.learner`. */
+  readonly isLearner: boolean;
+}
+
+export class LearnerEnforcer {
+  readonly #deps: LearnerEnforcerDeps;
+  /** The learners that the replica knows of. */
+  #reported: readonly Learner[] = [];
+  #hasRecordedSelf = false;
+
+  constructor(deps: LearnerEnforcerDeps) {
+    this.#deps = deps;
+  }
+
+  /** Call it whenever the roster or the records about learners may have changed. */
+  enforce(): void {
+    this.#reportToReplica();
+    this.#correctOwnRecord();
+    const { authoriser, network, online } = this.#deps;
+    for (const [id, key] of online.connected) {
+      const refusal = online.hasAnnouncedLearner(key) ? authoriser.refusalForLearner(key) : null;
+      if (refusal !== null) network.connections?.disconnect(id, refusal);
+    }
+  }
+
+  #reportToReplica(): void {
+    const learners = [...this.#deps.group.learners.all.values()];
+    const isReported = ({ isFinal, member }: Learner, i: number): boolean =>
+      this.#reported[i]?.member === member && this.#reported[i].isFinal === isFinal;
+    if (learners.length === this.#reported.length && learners.every(isReported)) return;
+    this.#reported = learners;
+    this.#deps.runner.queueAndSchedule({ kind: 'learners', learners });
+  }
+
+  /**
+   * Writes this peer's learner record if the log's is wrong or missing: for a founder, or after admission by an older or
+   * dishonest app.
+   */
+  #correctOwnRecord(): void {
+    const { group, isLearner, network, outbox } = this.#deps;
+    if (this.#hasRecordedSelf || !group.roster.isMember(group.self)) return;
+    const { member } = network;
+    if (group.learners.memberOf(group.self)?.id === (isLearner ? member.id : undefined)) return;
+    this.#hasRecordedSelf = true;
+    void outbox.trySendAutomatic(LEARNER, encodeLearner({ member, isLearner }));
+  }
+}

@@ -1,0 +1,24 @@
+/** The third of a peer's layers, above group/. */
+import type { FileSharing } from '../files/file-sharing.ts';
+import type { GroupParts } from '../group/parts.ts';
+import type { AccessEnforcer } from './access-enforcer.ts';
+import type { ForkOffers } from './fork-offers.ts';
+import type { RecentExchange } from './recent-exchange.ts';
+import type { RecentSource } from './recent-source.ts';
+import type { ClockMonitor } from './clock-monitor.ts';
+import type { Diagnostics } from './diagnostics.ts';
+import type { ReadReceipts } from './read-receipts.ts';
+import type { RefusalHandler } from './refusal-handler.ts';
+
+/** Adds access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
+export interface ServiceParts extends GroupParts {
+  readonly access: AccessEnforcer;
+  readonly clockMonitor: ClockMonitor;
+  readonly diagnostics: Diagnostics;
+  readonly files: FileSharing;
+  readonly forkOffers: ForkOffers;
+  readonly readReceipts: ReadReceipts;
+  readonly recent: RecentExchange;
+  readonly recentSource: RecentSource;
+  readonly refusalHandler: RefusalHandler;
+}

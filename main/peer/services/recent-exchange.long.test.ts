@@ -1,0 +1,104 @@
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
+import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
+import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
+import { decodeRecentFrame, encodeRecentFrame } from './recent-frames.ts';
+import { LAG_THRESHOLD, RecentExchange } from './recent-exchange.ts';
+
+test('a newcomer reads the newest messages, with names, topics and hidings, before half of the history', async () => {
+  const { peer: ada } = await startPeer(1, { name: 'Ada', groupName: 'Choir' });
+  const topic = { name: 'Trip' };
+  await finalAt(ada, ada.info.renameGroup({ name: 'Our choir' }));
+  valueOf(await ada.topics.openTopic(topic));
+  for (let i = 0; i < LAG_THRESHOLD + 400; i++)
+    ada.messages.enqueueText({ text: i < LAG_THRESHOLD ? 'x'.repeat(4_000) : 'y' }, () => {});
+  const newest = valueOf(await ada.messages.sendText({ text: 'The newest' }));
+  await finalAt(ada, ada.messages.hideMessage({ message: newest, isHidden: true }));
+  const isNewest = ({ message }) => message?.id === newest;
+  const seen = { finals: 0, status: null };
+  let ben = null;
+  const onEvent = ({ entries, kind }) => {
+    if (kind !== 'final') return;
+    if (ben?.events.some(isNewest) !== true) seen.finals += entries.length;
+    else seen.status ??= ben.peer.status();
+  };
+  ben = await startPeer(2, { invite: await linkOf(ada), onEvent });
+  await until(() => expect(ben.peer.status().commit).toBeGreaterThan(LAG_THRESHOLD + 400));
+  expect(seen.finals).toBeLessThan(LAG_THRESHOLD / 2);
+  const detached = ben.events
+    .filter(({ message }) => message?.isDetached)
+    .map(({ message }) => message.payload);
+  expect(detached.length).toBeLessThan(400);
+  expect(detached.findIndex(({ kind }) => kind === 'hiding')).toBeGreaterThan(-1);
+  expect(detached.at(-1)).toEqual({ kind: 'text', text: 'The newest' });
+  expect(seen.status).toMatchObject({ groupName: 'Our choir', topics: [topic] });
+  await until(() => expect(ben.peer.history.pending()).toEqual([]));
+});
+
+describe('the limits of the exchange', () => {
+  function connect({ features = OWN_FEATURES, isMember = true, isIntact = true } = {}) {
+    const [sent, select, addUnlessLogged] = [[], vi.fn(async () => []), vi.fn(async () => {})];
+    const exchange = new RecentExchange({
+      runner: { commitIndex: 10 },
+      detached: { addUnlessLogged },
+      group: {
+        roster: { isMember: () => isMember },
+        isIntact: () => isIntact,
+        hasValidSignature: () => true,
+      },
+      network: {
+        connections: {
+          queuedBytes: () => 0,
+          sendFrame: (_to, _feature, bytes) => sent.push(decodeRecentFrame(bytes)),
+        },
+      },
+      source: { select },
+    });
+    exchange.onConnected({ id: 2, key: keyOf(2) }, features);
+    const take = (frame) => exchange.handleFrame(2, encodeRecentFrame(frame));
+    return { addUnlessLogged, exchange, select, sent, take };
+  }
+  const REPLY = { kind: 'reply', commit: 9_000, messages: [messageOf(1, 2)] };
+
+  test('only a peer that is far behind asks, once, and never an older app', () => {
+    const [newer, older] = [
+      connect(),
+      connect({ features: OWN_FEATURES & ~(1 << FEATURE.recent) }),
+    ];
+    newer.exchange.trackCommit(2, 10 + LAG_THRESHOLD);
+    expect(newer.sent).toEqual([]);
+    for (const { exchange } of [newer, older, newer]) exchange.trackCommit(2, 9_000);
+    expect([newer.sent, older.sent]).toEqual([[{ kind: 'request', after: 10 }], []]);
+  });
+
+  test('the first request has a head start over a catch-up, which ends also without an answer', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { exchange } = connect();
+    expect(exchange.headStart()).toBeNull();
+    exchange.trackCommit(2, 9_000);
+    const ended = vi.fn();
+    void exchange.headStart().then(ended);
+    await vi.advanceTimersByTimeAsync(2_000);
+    expect(ended).not.toHaveBeenCalled();
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(ended).toHaveBeenCalled();
+    exchange.trackCommit(2, 19_000);
+    expect(exchange.headStart()).toBeNull();
+  });
+
+  test('a burst of requests gets two answers, and none if they are not a member’s', () => {
+    const [member, other] = [connect(), connect({ isMember: false })];
+    for (let i = 0; i < 20; i++)
+      for (const { take } of [member, other]) take({ kind: 'request', after: 0 });
+    expect([member, other].map(({ select }) => select.mock.calls.length)).toEqual([2, 0]);
+  });
+
+  test('an unsolicited reply is ignored, and a damaged one ends the connection', () => {
+    const { addUnlessLogged, exchange, take } = connect({ isIntact: false });
+    expect(take(REPLY)).toBe(true);
+    exchange.trackCommit(2, 9_000);
+    expect([take(REPLY), exchange.handleFrame(2, new Uint8Array([7]))]).toEqual([false, false]);
+    expect(addUnlessLogged).not.toHaveBeenCalled();
+  });
+});

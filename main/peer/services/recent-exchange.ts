@@ -1,0 +1,132 @@
+/**
+ * Recent messages first: a peer that is far behind asks a member for the newest messages, and keeps them as detached ones while
+ * its history loads. The request goes out before the catch-up's first FETCH, so the answer does not queue behind the history.
+ */
+import { FEATURE, type Features, hasFeature } from '../../../shared/features.ts';
+import type { PeerId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
+import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { monotonicNow, sleep } from '../../util/clock.ts';
+import { FRAME_BYTES_MAX } from '../network/limits.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
+import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
+
+/** A peer that lacks more entries than this requests the recent messages. */
+export const LAG_THRESHOLD = 2_000;
+/** Delay before the request is repeated, if there are newer messages or no answer has come; milliseconds. */
+const ASK_AGAIN_MS = 2_500;
+/** The time from the first request in which a phone can fetch, verify and draw the answer; milliseconds. */
+const HEAD_START_MS = 2_500;
+/** Rate limit on the answers to one member. Further requests are ignored. */
+const ANSWERS = { rate: 0.5, capacity: 2 };
+/** Backpressure: a member's requests are ignored while more than this is queued for it. */
+const QUEUED_BYTES_MAX = 2 * ANSWER_BYTES_MAX;
+const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
+
+export interface RecentExchangeDeps extends Pick<
+  GroupParts,
+  'detached' | 'group' | 'network' | 'runner'
+> {
+  readonly source: Pick<RecentSource, 'select'>;
+}
+
+interface Partner {
+  readonly key: PeerKey;
+  /** The bytes of replies that this partner may still send. Unsolicited replies are dropped before any signature check. */
+  expectedBytes: number;
+}
+
+export class RecentExchange {
+  readonly #deps: RecentExchangeDeps;
+  /** The connected peers that have the feature. */
+  readonly #partners = new Map<PeerId, Partner>();
+  /** By key, so that reconnecting does not refill a bucket. */
+  readonly #answerBuckets = new Map<PeerKey, TokenBucket>();
+  /** The local commit index plus {@link LAG_THRESHOLD}, as last computed. A remote commit index up to this triggers no request. */
+  #lagLimit: Seq = LAG_THRESHOLD;
+  #answeredTo: Seq = 0;
+  #askedAt = -Infinity;
+  #firstAskedAt: number | null = null;
+
+  constructor(deps: RecentExchangeDeps) {
+    this.#deps = deps;
+  }
+
+  onConnected({ id, key }: ConnectedPeer, features: Features): void {
+    if (hasFeature(features, FEATURE.recent)) this.#partners.set(id, { key, expectedBytes: 0 });
+    else this.#partners.delete(id);
+  }
+
+  onDisconnected(id: PeerId): void {
+    this.#partners.delete(id);
+  }
+
+  /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
+  trackCommit(from: PeerId, theirs: Seq): void {
+    if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
+    const commit = this.#deps.runner.commitIndex;
+    const partner = this.#partners.get(from);
+    const now = monotonicNow();
+    this.#lagLimit = commit + LAG_THRESHOLD;
+    if (theirs <= this.#lagLimit || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
+      return;
+    this.#askedAt = now;
+    this.#firstAskedAt ??= now;
+    partner.expectedBytes = ANSWER_BYTES_MAX;
+    this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredTo) });
+  }
+
+  /** Resolves when a catch-up would no longer compete with the first answer for the thread; null if it would not now. */
+  headStart(): Promise<void> | null {
+    const leftMs = (this.#firstAskedAt ?? -Infinity) + HEAD_START_MS - monotonicNow();
+    return leftMs <= 0 ? null : sleep(leftMs);
+  }
+
+  /** False for a malformed frame, which closes the connection. */
+  readonly handleFrame = (from: PeerId, content: Uint8Array): boolean => {
+    const [frame, partner] = [decodeRecentFrame(content), this.#partners.get(from)];
+    if (frame === null || partner === undefined) return frame !== null;
+    if (frame.kind === 'request') {
+      void this.#answer(from, partner.key, frame.after);
+      return true;
+    }
+    for (const { body } of frame.messages) partner.expectedBytes -= framedBytes(body);
+    if (partner.expectedBytes < 0) return true;
+    const { detached, group } = this.#deps;
+    if (!frame.messages.every((message) => group.isIntact(message))) return false;
+    this.#answeredTo = frame.commit;
+    // A log may hold records with invalid signatures, so these are no fault of the sender.
+    void detached.addUnlessLogged(frame.messages.filter(group.hasValidSignature));
+    return true;
+  };
+
+  async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
+    const { group, network, source } = this.#deps;
+    if (!group.roster.isMember(key)) return;
+    const answers = this.#answerBuckets.get(key) ?? new TokenBucket(ANSWERS, monotonicNow());
+    this.#answerBuckets.set(key, answers);
+    const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
+    if (isCongested || !answers.tryTake(1, monotonicNow())) return;
+    const commit = this.#deps.runner.commitIndex;
+    const selected = await source.select(after, commit);
+    if (this.#partners.get(to)?.key !== key) return;
+    for (const messages of batchesOf(selected)) this.#send(to, { kind: 'reply', commit, messages });
+  }
+
+  #send(to: PeerId, frame: RecentFrame): void {
+    this.#deps.network.connections?.sendFrame(to, FEATURE.recent, encodeRecentFrame(frame));
+  }
+}
+
+function* batchesOf(messages: readonly Message[]): Generator<readonly Message[]> {
+  let [from, bytes] = [0, 0];
+  for (const [at, { body }] of messages.entries()) {
+    bytes += framedBytes(body);
+    if (bytes < REPLY_BYTES_MAX && at < messages.length - 1) continue;
+    yield messages.slice(from, at + 1);
+    [from, bytes] = [at + 1, 0];
+  }
+}

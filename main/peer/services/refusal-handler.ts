@@ -1,0 +1,237 @@
+/**
+ * Interprets refused connections: whether a refusal is fatal for this peer, and what is reported. A refusal is trusted
+ * only from a proven member, or with a reason that this peer can verify. Any other refusal just means trying the next
+ * address, and its text is never shown.
+ */
+import {
+  type FatalCode,
+  meansInvalidInvite,
+  type PeerError,
+  type PeerKey,
+} from '../../../shared/model.ts';
+import type { KnownPeer } from '../../../shared/protocol/ready.ts';
+import { monotonicNow, wallNow } from '../../util/clock.ts';
+import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
+import { isBrowserBanRefusal } from '../admission/admission-refusals.ts';
+import type { InviteCredentials } from '../admission/invite-credentials.ts';
+import type { GroupParts } from '../group/parts.ts';
+
+/** The most peers for which a version mismatch is reported. */
+const VERSION_REPORTS_MAX = 10;
+
+const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
+  ID_TAKEN: 'This id belongs to someone else in the group. Join with another id.',
+  ID_IN_USE:
+    'The same identity is up elsewhere: this data folder is a copy. Close the other one, or join ' +
+    'afresh in an empty folder with a new id.',
+  NOT_INVITED:
+    'This peer has no invite to that group, or another group answers there. Join with an invite link of a member.',
+  INVITE_EXPIRED:
+    'The time of this invite is over. Ask a member for a new one. If it is new already, a clock is wrong: ' +
+    'check date and time on the computer that made it, and on this one.',
+  INVITE_REVOKED: 'This invite was taken back. Ask a member for a new one.',
+  INVITE_USED: 'Somebody else has used this invite. Ask a member for a new one.',
+};
+
+/**
+ * Refusal codes about which a single member may be wrong, because its log is behind or its clock is off. The joining peer tries
+ * other members first.
+ */
+const INCONCLUSIVE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
+
+/** An {@link INCONCLUSIVE} refusal becomes fatal once every member that answers has refused this peer for this long. */
+const UNANIMOUS_MS = 60_000;
+
+const OLD_COPY: PeerError = {
+  code: 'ROLLED_BACK',
+  message:
+    'This data folder is an old copy: the group has seen a newer one. This peer goes on with it under ' +
+    'another id.',
+  fatal: false,
+};
+
+export const BROWSERS_FORBIDDEN: PeerError = {
+  code: 'BROWSERS_FORBIDDEN',
+  message: 'An admin has forbidden browsers in this group. Join with the app, or ask an admin.',
+  fatal: false,
+};
+
+export type BindingState =
+  /** In no voter set that this peer knows. */
+  | 'joining'
+  /** In an uncommitted voter set, or a recorded learner. */
+  | 'unbound'
+  /** A committed voter set has bound its id to its key. */
+  | 'bound';
+
+/**
+ * Whether a refusal by `key` may be fatal for `self`: `key` has been a voter, or is a copy of this peer. A peer that
+ * knows no other voter trusts every member, since its data may predate them all.
+ */
+export function isTrustedToRefuse(
+  key: PeerKey | null,
+  self: PeerKey,
+  known: ReadonlyMap<PeerKey, KnownPeer>,
+): boolean {
+  if (key === null) return false;
+  if (key === self || known.get(key)?.bound === true) return true;
+  return ![...known.values()].some(({ member, bound }) => bound && member.key !== self);
+}
+
+export interface RefusalContext {
+  /** The refusing peer is trusted: see {@link isTrustedToRefuse}. */
+  readonly isTrusted: boolean;
+  /** This peer has verified that its invite is invalid. */
+  readonly isInviteInvalid: boolean;
+  /** Every member that answers has been refusing it for a while. */
+  readonly isUnanimous: boolean;
+}
+
+/** The fatal error that follows from a refusal; null if the peer carries on. */
+export function fatalErrorFor(
+  refused: ConnectionRefused,
+  stage: BindingState,
+  { isUnanimous, isTrusted, isInviteInvalid }: RefusalContext,
+): PeerError | null {
+  const { code, by, proven, seed } = refused;
+  const joining = stage === 'joining';
+  const isCredible = by === 'them' && proven && (isTrusted || (joining && seed));
+  if (code === 'ID_IN_USE' && isCredible) return fatalError(code);
+  if (code === 'ROLLED_BACK' && isCredible) return OLD_COPY;
+  // While the id is unbound, a voter set may still give it to this peer.
+  const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
+  if (losesId && isCredible) return fatalError('ID_TAKEN');
+  // A joining peer has no log against which to check a refusal, so it must believe the members that it dials.
+  const isConclusive = isCredible && (isUnanimous || !INCONCLUSIVE.has(code));
+  if (joining && meansInvalidInvite(code) && (isInviteInvalid || isConclusive))
+    return fatalError(code as FatalCode);
+  const mismatch = joining && seed ? versionError(refused) : null;
+  return mismatch === null ? null : { ...mismatch, fatal: true };
+}
+
+/** The error that says which of two apps needs an update; null for other refusals. */
+export function versionError({
+  code,
+  by,
+  peer,
+  name,
+  proven,
+}: ConnectionRefused): PeerError | null {
+  if (!proven || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
+  const isOurs = (code === 'TOO_OLD') === (by === 'them');
+  const who = name === '' ? `peer ${peer ?? 'there'}` : name;
+  const message = isOurs
+    ? `This Lockstep is too old to talk with ${who}. Update it.`
+    : `The Lockstep of ${who} is too old to talk with this one. It needs an update.`;
+  return {
+    code: 'VERSION',
+    message,
+    fatal: false,
+    about: who,
+    outdated: isOurs ? 'this' : 'other',
+  };
+}
+
+/** `detail` must be a local text: what the other side sends is never shown. */
+export function fatalError(code: FatalCode, detail: string | null = null): PeerError {
+  const text = MESSAGES[code as RefusalCode] ?? null;
+  const message = text !== null && detail !== null ? `${text} (${detail})` : (text ?? detail);
+  return { code, message: message ?? code, fatal: true };
+}
+
+export interface RefusalHandlerDeps extends Pick<
+  GroupParts,
+  'checkedOptions' | 'group' | 'lifecycle' | 'runner' | 'status'
+> {
+  readonly invite: InviteCredentials;
+}
+
+export class RefusalHandler {
+  readonly #deps: RefusalHandlerDeps;
+  /** Seeds at which another group answers. */
+  readonly #wrongSeeds = new Set<string>();
+  readonly #reportedVersions = new Set<string>();
+  /** Since when every member that answers has refused this joining peer; null if none has, or one said WAIT. */
+  #refusedSince: number | null = null;
+  #hasReportedBan = false;
+
+  constructor(deps: RefusalHandlerDeps) {
+    this.#deps = deps;
+  }
+
+  handle(refused: ConnectionRefused): void {
+    if (isBrowserBanRefusal(refused)) {
+      if (refused.by === 'them') this.#reportBan();
+      return;
+    }
+    if (refused.code === 'WAIT') this.#refusedSince = null;
+    else if (refused.proven) this.#refusedSince ??= monotonicNow();
+    const error = this.#isEverySeedWrong(refused)
+      ? fatalError('NOT_INVITED')
+      : this.#fatalErrorFor(refused);
+    const mismatch = versionError(refused);
+    if (error?.code === 'ROLLED_BACK') this.#deps.lifecycle.rolledBack(error, refused.promised);
+    else if (error !== null) this.#deps.lifecycle.fail(error);
+    else if (mismatch !== null) this.#reportVersion(mismatch);
+    else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.proven) {
+      if (refused.peer !== null)
+        this.#deps.runner.queueAndSchedule({ kind: 'refused-as-diverged', by: refused.peer });
+    }
+  }
+
+  #reportBan(): void {
+    if (this.#hasReportedBan) return;
+    this.#hasReportedBan = true;
+    this.#deps.lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });
+  }
+
+  #fatalErrorFor(refused: ConnectionRefused): PeerError | null {
+    const { group, invite, runner } = this.#deps;
+    const isTrusted = isTrustedToRefuse(refused.key, group.self, runner.knownPeers);
+    const isInviteInvalid = invite.isInvalid(refused, wallNow());
+    const since = this.#refusedSince ?? Infinity;
+    const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;
+    const error = fatalErrorFor(refused, this.#bindingState(), {
+      isTrusted,
+      isInviteInvalid,
+      isUnanimous,
+    });
+    const until = this.#deps.checkedOptions.invite?.ticket.invite.until;
+    if (error?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return error;
+    // The expiry date helps the user to notice a wrong clock.
+    const about = new Date(until).toISOString();
+    return { ...fatalError(error.code, `it ended at ${about}`), about };
+  }
+
+  /**
+   * Whether every typed seed has refused this peer, which means that the addresses or the code are wrong. A peer with
+   * an invite link keeps trying instead: private addresses repeat across networks, and the inviter may come back.
+   */
+  #isEverySeedWrong({ address, code, proven, seed }: ConnectionRefused): boolean {
+    const { checkedOptions, group } = this.#deps;
+    const { invite, seeds } = checkedOptions;
+    if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group.known !== null) {
+      return false;
+    }
+    this.#wrongSeeds.add(address);
+    return this.#wrongSeeds.size >= seeds.length;
+  }
+
+  #bindingState(): BindingState {
+    if (this.#deps.group.isBound) return 'bound';
+    const { key, members } = this.#deps.status.current();
+    if (this.#deps.group.learners.isFinal(key)) return 'unbound';
+    return members.find((member) => member.key === key)?.voter === true ? 'unbound' : 'joining';
+  }
+
+  /** Bounded, since any holder of an invite can connect under any number of names. */
+  #reportVersion(error: PeerError): void {
+    if (
+      this.#reportedVersions.has(error.message) ||
+      this.#reportedVersions.size === VERSION_REPORTS_MAX
+    )
+      return;
+    this.#reportedVersions.add(error.message);
+    this.#deps.lifecycle.emit({ kind: 'error', error });
+  }
+}

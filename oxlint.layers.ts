@@ -1,0 +1,77 @@
+/**
+ * The layers of `main/`, as a configuration for the linter. It is separate from .oxlintrc.json, where it would replace the other
+ * options of `no-restricted-imports`.
+ */
+import type { OxlintConfig, OxlintOverride } from 'oxlint';
+
+/** For each folder, its entries from the bottom up. An entry may import only from earlier lines, types included. */
+export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  'main/': [
+    ['util/'],
+    ['peer/'],
+    ['groups/', 'platform/'],
+    ['export/', 'lab/', 'link-preview/'],
+    ['app/', 'cli/'],
+  ],
+  'main/peer/': [
+    ['keys/', 'command-errors.ts', 'idle-status.ts', 'peer-event.ts'],
+    ['record/'],
+    ['network/', 'storage/'],
+    ['admission/', 'files/'],
+    ['peer-options.ts'],
+    ['data-folder/'],
+    ['runtime/'],
+    ['group/'],
+    ['services/'],
+    ['commands/', 'group-info/'],
+    ['mailbox/'],
+    ['notes/', 'push/', 'view/'],
+    ['assembly/'],
+  ],
+  'main/groups/': [
+    ['error-text.ts', 'group-folders.ts', 'group-title.ts', 'notifier.ts', 'discovery.ts'],
+    ['conversation/', 'peer-handle/', 'settings/'],
+    ['open-group/'],
+    ['attempt/'],
+    ['session-context.ts'],
+    ['drafts/', 'mailbox/', 'presence/'],
+    ['opening/', 'reading/'],
+    ['session/'],
+    ['group-manager.ts'],
+    ['overview/', 'user/', 'forward-file.ts'],
+    ['devices/'],
+    ['direct/', 'recovery/'],
+    ['user-state.ts'],
+    ['window/'],
+  ],
+};
+
+/** The imports that the files at `path` must not have: in each folder that contains it, the entries on its own line and on later ones. */
+function forbiddenFor(path: string): string[] {
+  return Object.entries(LAYERS).flatMap(([folder, layers]) => {
+    const isOwn = (entry: string): boolean => path.startsWith(folder + entry);
+    const own = layers.findIndex((layer) => layer.some(isOwn));
+    return own < 0 ? [] : layers.slice(own).flatMap((layer) => layer.filter((one) => !isOwn(one)));
+  });
+}
+
+function overrideFor(path: string): OxlintOverride {
+  const regex = `^[./]+(${forbiddenFor(path).join('|')})`;
+  const message = 'This import points up or sideways: see oxlint.layers.ts.';
+  return {
+    files: [path.endsWith('/') ? `${path}**` : path],
+    rules: { 'no-restricted-imports': ['error', { patterns: [{ regex, message }] }] },
+  };
+}
+
+const config: OxlintConfig = {
+  plugins: [],
+  ignorePatterns: ['**/*.test.ts', '**/*.acceptance.ts', '**/testing/**'],
+  categories: { correctness: 'off' },
+  // The last match counts, so a subfolder's entry follows its parent's.
+  overrides: Object.entries(LAYERS).flatMap(([folder, layers]) =>
+    layers.flat().map((entry) => overrideFor(folder + entry)),
+  ),
+};
+
+export default config;
