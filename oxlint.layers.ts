@@ -41,7 +41,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['overview/', 'user/', 'forward-file.ts'],
     ['devices/'],
     ['direct/', 'recovery/'],
-    ['user-state.ts'],
+    ['user-services.ts'],
     ['window/'],
   ],
 };
@@ -56,7 +56,10 @@ function forbiddenFor(path: string): string[] {
 }
 
 function overrideFor(path: string): OxlintOverride {
-  const regex = `^[./]+(${forbiddenFor(path).join('|')})`;
+  // In the peer, `platform/` is its own folder of interfaces. The compiler keeps out Node's implementations.
+  const isForbidden = (entry: string): boolean =>
+    entry !== 'platform/' || !path.startsWith('main/peer/');
+  const regex = `^[./]+(${forbiddenFor(path).filter(isForbidden).join('|')})`;
   const message = 'This import points up or sideways: see oxlint.layers.ts.';
   return {
     files: [path.endsWith('/') ? `${path}**` : path],

@@ -12,7 +12,7 @@ import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter } from '../main/peer/record/record-writer.ts';
 import { assert, must } from '../shared/assert.ts';
 import { encodeLetter, recipientOf } from '../shared/mailbox/letter.ts';
-import { headsOf, type Planned, selectMail } from '../shared/mailbox/plan.ts';
+import { ackRangesOf, type Planned, selectMail } from '../shared/mailbox/select-records.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { TEXT } from '../shared/record/record-types.ts';
 
@@ -45,11 +45,11 @@ function post(member: (typeof members)[number], now: number): void {
     item,
     urgency: index < heldByAll ? 'held' : posted.has(item.id) ? 'repeat' : 'due',
   }));
-  const heads = headsOf(pending, [], false);
+  const heads = ackRangesOf(pending, [], false);
   member.reader.holds = pending.length;
   const promised = { number: 1, leader: 1 };
   const blank = {
-    group: GROUP,
+    groupId: GROUP,
     sender: member.sender,
     sentAt: now,
     recipients: members.map(({ sender }) => recipientOf(sender.key)),

@@ -56,7 +56,7 @@ function open(views: ViewClient, store: LogStore): Opened {
   const view = views.open({
     folder,
     origin: GROUP_ID,
-    self: '00'.repeat(32),
+    selfPerson: '00'.repeat(32),
     wasTruncated: false,
     read: async (from) => ({
       packed: await store.readPacked({ from, to: last, bytesMax: READ_BYTES }),

@@ -76,7 +76,7 @@ const deletedEdits: Case = (size) => {
   const log = story([1], text, ...changes.flat());
   let applied = 0;
   const projector = new Projector(
-    { folder: mkdtempSync(join(root, 'group-')), origin: GROUP, self: identity.publicKey },
+    { folder: mkdtempSync(join(root, 'group-')), origin: GROUP, selfPerson: identity.publicKey },
     {
       requestEntries: (from) => {
         const packed = packEntries(log.slice(from - 1));

@@ -23,7 +23,7 @@ import { mailboxOptionsOf } from './cli/mailbox-options.ts';
 import { parseCommandLine, USAGE, wantsJson } from './cli/options.ts';
 import { servePages } from './cli/pages.ts';
 import { BufferedStdout } from './cli/output.ts';
-import { EXIT_BAD_OPTION, HeadlessSession } from './cli/session.ts';
+import { EXIT_BAD_OPTION, HeadlessPeer } from './cli/headless-peer.ts';
 import { TerminalInterface } from './cli/terminal/terminal-interface.ts';
 import type { PageHost } from './platform/pages/page-host.ts';
 import type { Peer } from './peer/assembly/peer.ts';
@@ -59,7 +59,7 @@ async function main(argv: readonly string[]): Promise<number> {
   if (!pages.ok) return refuse(argv, pages.error);
   process.on('uncaughtException', (error) => {
     if (isHangUp(error)) {
-      session.quit();
+      headless.quit();
       return;
     }
     createLogger({ level: 'error' }).error('bug', { why: error.stack ?? error.message });
@@ -68,17 +68,17 @@ async function main(argv: readonly string[]): Promise<number> {
   let signals = 0;
   const stop = (number: number): void => {
     signals += 1;
-    if (signals === 1) session.quit();
-    else endNow(session, number);
+    if (signals === 1) headless.quit();
+    else endNow(headless, number);
   };
   const terminal = atTerminal ? new TerminalInput(() => stop(SIGNALS.SIGINT)) : null;
   const output = new BufferedStdout(process.stdout, ({ code }) =>
-    session.outputGone(isReaderGone(code)),
+    headless.outputGone(isReaderGone(code)),
   );
   const stunServers = stunServersOf(process.env['LOCKSTEP_STUN'], DEFAULT_STUN_SERVERS);
   const nearby = options.findsNearby ? openMdnsDiscovery(logger) : null;
   let commands: Server | null = null;
-  const session = new HeadlessSession({
+  const headless = new HeadlessPeer({
     options,
     output,
     input: terminal ?? parentInput() ?? pipeInput(),
@@ -101,9 +101,9 @@ async function main(argv: readonly string[]): Promise<number> {
     else terminal.print(line);
   };
   const shown = options.json
-    ? new JsonInterface(output, session, options.verify)
-    : new TerminalInterface(options.quiet ? withoutConversation(print) : print, session);
-  const code = await session.run(shown);
+    ? new JsonInterface(output, headless, options.verify)
+    : new TerminalInterface(options.quiet ? withoutConversation(print) : print, headless);
+  const code = await headless.run(shown);
   (commands as Server | null)?.close();
   nearby?.close();
   return code;
@@ -170,9 +170,9 @@ function isReaderGone(code: string | undefined): boolean {
  * Exits on a second signal. `process.exit` waits for the storage worker, which may be blocked on a hung disk, so the
  * process falls back on SIGKILL.
  */
-function endNow(session: HeadlessSession, signal: number): void {
+function endNow(headless: HeadlessPeer, signal: number): void {
   setTimeout(() => process.kill(process.pid, 'SIGKILL'), DISK_MS);
-  void session.abandon().then(() => process.exit(128 + signal));
+  void headless.abandon().then(() => process.exit(128 + signal));
 }
 
 /** The terminal was closed, so readline cannot restore its mode. Equivalent to SIGHUP. */

@@ -83,7 +83,7 @@ import { Notifier } from './groups/notifier.ts';
 import { NewerSettingsError } from './groups/settings/settings-file.ts';
 import { openSettingsStore, type SettingsStore } from './groups/settings/settings-store.ts';
 import { SuspendablePeers } from './groups/peer-handle/suspendable-peer.ts';
-import { WindowSession } from './groups/window/window-session.ts';
+import { WindowController } from './groups/window/window-controller.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
@@ -95,7 +95,7 @@ import { createLogger } from './platform/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { PageHost } from './platform/pages/page-host.ts';
 import { endSpareWorkers } from './platform/workers/worker-thread.ts';
-import { UserState } from './groups/user-state.ts';
+import { UserServices } from './groups/user-services.ts';
 import { computerName } from './platform/computer-name.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -229,7 +229,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
   const services = openGroups(line, store, views, { isFocused, emit, toFront });
-  const { manager, discovery, pages, quota, windowSession } = services;
+  const { manager, discovery, pages, quota, controller } = services;
   const tray = openTray(store, toFront);
   const sleepBlocker = keepAwake(store);
   const run = (command: UiCommand): void => {
@@ -256,7 +256,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   const system = createSystemHandlers({
     inspectors,
     manager,
-    windowSession,
+    controller,
     store,
     pages,
     quota,
@@ -276,10 +276,10 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   // For `lockstep backup`.
   const controlSocket = serveControlSocket(root, null, logger);
   app.once('will-quit', () => controlSocket.close());
-  serveRequests({ groups: manager, user: services.user, windowSession, system }, logger);
+  serveRequests({ groups: manager, user: services.user, controller, system }, logger);
   hideOrQuitOnClose(window, { ...services, store, tray });
-  followLinks(window, windowSession);
-  if (hidden) windowSession.setVisible(window.isVisible());
+  followLinks(window, controller);
+  if (hidden) controller.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
   if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
 }
@@ -300,13 +300,13 @@ function openGroups(
 ) {
   const notifications = new Notifications((group, message) => {
     window.toFront();
-    if (message === null) windowSession.selectGroup({ group });
-    else void windowSession.showMessage(group, message);
+    if (message === null) controller.selectGroup({ group });
+    else void controller.showMessage(group, message);
   }, logger);
   const notifier = new Notifier({
     settings: () => store.settings(),
     isFocused: window.isFocused,
-    isSelected: (group) => windowSession.selected === group,
+    isSelected: (group) => controller.selected === group,
     show: (announcement) => notifications.show(announcement),
     hide: (group) => notifications.hide(group),
   });
@@ -319,7 +319,7 @@ function openGroups(
       (await manager.get(group)?.openGroup?.invites.makeSingleUseLink()) ?? null,
     asked: (group, name) =>
       notifier.onInviteRequest(group, manager.get(group)?.card().name ?? '', name),
-    invited: (link, name) => void windowSession.startScreen.joinWithName(link, name),
+    invited: (link, name) => void controller.startScreen.joinWithName(link, name),
     changed: () => manager.changed(),
   });
   const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
@@ -332,14 +332,14 @@ function openGroups(
   const common = { openPeerHandle, store, logger, notifier, site };
   const manager = new GroupManager({ ...common, views, forgetInvite, relayProvider });
   manager.subscribe(pages);
-  const user = new UserState({
+  const user = new UserServices({
     ...common,
     manager,
     pages,
     kind: 'computer',
     defaultName: computerName(),
     capabilities: DESKTOP_CAPABILITIES,
-    window: () => windowSession,
+    window: () => controller,
   });
   manager.subscribe(user);
   const sleeper = user.devices.withReadMarkFlush(suspendable);
@@ -348,7 +348,7 @@ function openGroups(
   powerMonitor.on('resume', () => manager.changed());
   powerMonitor.on('resume', () => relayProvider?.recheck());
   const updates = openUpdates(() => manager.changed());
-  const windowSession: WindowSession = new WindowSession({
+  const controller: WindowController = new WindowController({
     user,
     manager,
     store,
@@ -368,8 +368,8 @@ function openGroups(
   });
   discovery.applySettings();
   const readClipboard = async (): Promise<string> => clipboard.readText();
-  const firstStep = runStartupAction({ manager, windowSession, store, readClipboard }, line);
-  windowSession.wait(withTimeout(firstStep, FIRST_GROUP_TIMEOUT_MS));
+  const firstStep = runStartupAction({ manager, controller, store, readClipboard }, line);
+  controller.wait(withTimeout(firstStep, FIRST_GROUP_TIMEOUT_MS));
   return {
     manager,
     discovery,
@@ -379,7 +379,7 @@ function openGroups(
     quota,
     updates,
     user,
-    windowSession,
+    controller,
     views,
   };
 }

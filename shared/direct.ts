@@ -2,8 +2,8 @@
 import { FEATURE, hasFeature } from './features.ts';
 import type { Capabilities } from './ipc/capabilities.ts';
 import {
-  isActiveMember,
-  isAdmittedMember,
+  isCurrentMember,
+  isMember,
   type MemberDevice,
   type PeerStatus,
   type PersonKey,
@@ -15,14 +15,14 @@ export function partnerOf(
   chat: Pick<PeerStatus, 'key' | 'members' | 'person'>,
 ): MemberDevice | null {
   const self = personKeyOf(chat);
-  return personsOf(chat.members).find((one) => one.key !== self && isAdmittedMember(one)) ?? null;
+  return personsOf(chat.members).find((one) => one.key !== self && isMember(one)) ?? null;
 }
 
 export function currentDevicesOf(
   person: PersonKey,
   { members }: Pick<PeerStatus, 'members'>,
 ): readonly MemberDevice[] {
-  return devicesOf(person, members).filter(isActiveMember);
+  return devicesOf(person, members).filter(isCurrentMember);
 }
 
 /**

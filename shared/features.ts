@@ -2,7 +2,7 @@
  * Feature flags for capabilities added since the first release. Each feature has a fixed bit number. A peer advertises
  * its bits in the HELLO of each connection, and in a log record so that they are known while it is offline.
  */
-import { isActiveMember, type MemberDevice } from './model.ts';
+import { isCurrentMember, type MemberDevice } from './model.ts';
 
 /** A bit set of the features that an app supports. */
 export type Features = number;
@@ -91,6 +91,6 @@ export function membersWithout(
   members: readonly MemberDevice[],
 ): readonly MemberDevice[] {
   return members.filter(
-    (member) => isActiveMember(member) && !hasFeature(member.features ?? 0, feature),
+    (member) => isCurrentMember(member) && !hasFeature(member.features ?? 0, feature),
   );
 }

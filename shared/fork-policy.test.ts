@@ -1,6 +1,6 @@
 /** Whether a peer follows an announced fork. */
 import { expect, test } from 'vitest';
-import { type ForkOffer, reactionToFork, type ForkObservations } from './fork-policy.ts';
+import { type ForkAnnouncement, reactionToFork, type ForkObservations } from './fork-policy.ts';
 import { keyOf } from './protocol/testing/entries.ts';
 
 const NOW = 1_000_000;
@@ -32,9 +32,9 @@ function lonely(
   };
 }
 
-const offer: ForkOffer = { by: keyOf(1), from: 10, since: 0, heardAt: NOW };
+const offer: ForkAnnouncement = { by: keyOf(1), from: 10, since: 0, heardAt: NOW };
 
-test.each<[string, ForkOffer, ForkObservations, string]>([
+test.each<[string, ForkAnnouncement, ForkObservations, string]>([
   ['it was with them, and nobody else is here', offer, lonely(), 'come-along'],
   ['there is a quorum', offer, lonely({ withoutQuorumSince: null }), 'ask'],
   [

@@ -19,7 +19,7 @@ const RECENTLY_CONNECTED_MS = 60_000;
 const OFFER_EXPIRY_MS = 60_000;
 
 /** A fork, as announced by one of its members. */
-export interface ForkOffer {
+export interface ForkAnnouncement {
   /** The member that created the fork. */
   readonly by: PeerKey;
   /** The seq at which the fork begins. */
@@ -46,7 +46,7 @@ export interface ForkObservations {
  */
 export type ForkReaction = 'wait' | 'forget' | 'ask' | 'come-along';
 
-export function reactionToFork(offer: ForkOffer, observed: ForkObservations): ForkReaction {
+export function reactionToFork(offer: ForkAnnouncement, observed: ForkObservations): ForkReaction {
   const { now, withoutQuorumSince } = observed;
   if (now - offer.heardAt > OFFER_EXPIRY_MS) return 'forget';
   if (now - (withoutQuorumSince ?? offer.since) < MISSING_MS) return 'wait';
@@ -57,7 +57,10 @@ export function reactionToFork(offer: ForkOffer, observed: ForkObservations): Fo
  * True if this peer was connected to the forking voter, the two together are no quorum, and no local final entry would
  * change.
  */
-function comesAlong({ by, from }: ForkOffer, { now, partedAt, status }: ForkObservations): boolean {
+function comesAlong(
+  { by, from }: ForkAnnouncement,
+  { now, partedAt, status }: ForkObservations,
+): boolean {
   const { commit, id, lists, members, peers } = status();
   const forker = members.find(({ key, voter }) => voter && key === by);
   const wasConnected = partedAt !== null && now - partedAt < RECENTLY_CONNECTED_MS;

@@ -200,19 +200,19 @@ export interface MemberDevice extends MemberView {
   readonly admitted?: Seq;
 }
 
-/** Whether the member was admitted and has not been removed. */
-export function isAdmittedMember({ removed, uninvited }: MemberDevice): boolean {
+/** Whether the device was admitted and has not been removed, like `Roster.isMember`. It may have left. */
+export function isMember({ removed, uninvited }: MemberDevice): boolean {
   return removed !== true && uninvited !== true;
 }
 
-/** Whether the member has neither left permanently nor been removed. */
-export function isCurrentMember({ departed, removed }: MemberDevice): boolean {
-  return departed !== true && removed !== true;
+/** Whether the member has left permanently, or was removed. */
+export function isFormerMember({ departed, removed }: MemberDevice): boolean {
+  return departed === true || removed === true;
 }
 
 /** Whether the member was admitted, and has neither left nor been removed. */
-export function isActiveMember(member: MemberDevice): boolean {
-  return isAdmittedMember(member) && isCurrentMember(member);
+export function isCurrentMember(member: MemberDevice): boolean {
+  return isMember(member) && !isFormerMember(member);
 }
 
 /** Whether a peer is connected, and the failure detector does not suspect it. */

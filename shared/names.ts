@@ -4,7 +4,7 @@
 import { skeletonOf } from './confusables.ts';
 import {
   APP_FOUNDER_ID,
-  isCurrentMember,
+  isFormerMember,
   type MemberDevice,
   type MemberView,
   type Mention,
@@ -139,7 +139,7 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
   const cached = namesakesCache.get(members);
   if (cached !== undefined) return cached;
   const bySkeleton = new Map<string, PersonKey[]>();
-  for (const member of personsOf(members).filter(isCurrentMember)) {
+  for (const member of personsOf(members).filter((member) => !isFormerMember(member))) {
     const skeleton = skeletonOf(plainName(member));
     bySkeleton.set(skeleton, [...(bySkeleton.get(skeleton) ?? []), member.key]);
   }
@@ -160,7 +160,7 @@ export function seniorNamesakeOf(
       one.removed !== true &&
       skeletonOf(plainName(one)) === skeletonOf(name),
   );
-  if (namesake === null || others.length > 0 || !isCurrentMember(namesake)) return null;
+  if (namesake === null || others.length > 0 || isFormerMember(namesake)) return null;
   return windowNamesOf(members).get(who.key) === name ? null : namesake;
 }
 

@@ -1,6 +1,6 @@
 /** Groups a member list, which has one entry per device, by person. The UI counts persons; votes, ids and replicas count devices. */
 import {
-  isCurrentMember,
+  isFormerMember,
   type MemberDevice,
   type PeerStatus,
   type PeerId,
@@ -66,7 +66,7 @@ export function personsOf(members: readonly MemberDevice[]): readonly MemberDevi
 function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberDevice {
   const first = devices.find((device) => device.key === key);
   if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
-  const current = devices.filter(isCurrentMember);
+  const current = devices.filter((member) => !isFormerMember(member));
   const shown =
     current.find(({ learner }) => learner !== true) ??
     current[0] ??

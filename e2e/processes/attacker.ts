@@ -263,7 +263,7 @@ interface Said {
 
 function signed(by: Identity, { author, group, text, type }: Said): Message {
   const [after, sentAt] = [null, Date.now()];
-  const saying = { group: Buffer.from(group, 'hex'), author, after, sentAt };
+  const saying = { origin: Buffer.from(group, 'hex'), author, after, sentAt };
   const draft = { type, salt: secureRandomBytes(SALT_BYTES), content: Buffer.from(text) };
   const digest = digestOfUnsigned(sha256, saying, draft);
   const signature = by.sign(recordSignedBytes(digest));

@@ -43,10 +43,10 @@ function anyId(n: number): string {
 }
 
 /** A text that claims to be an author's first, with a valid id and an invalid signature. */
-function spam(group: Uint8Array, author: string, n: number): Message {
+function spam(origin: Uint8Array, author: string, n: number): Message {
   const sentAt = Date.now();
   const draft = { type: TEXT, salt: new Uint8Array(SALT_BYTES), content: Buffer.from(`spam ${n}`) };
-  const digest = digestOfUnsigned(sha256, { group, author, after: null, sentAt }, draft);
+  const digest = digestOfUnsigned(sha256, { origin, author, after: null, sentAt }, draft);
   const proof = {
     leafIndex: 0,
     path: new Uint8Array(0),

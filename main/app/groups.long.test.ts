@@ -1,4 +1,4 @@
-/** The group manager and window session together, on fake peers that the test scripts. */
+/** The group manager and window controller together, on fake peers that the test scripts. */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,7 +26,7 @@ import type { GroupSettings } from '../groups/settings/settings-schema.ts';
 import { openSettingsStore, type SettingsStore } from '../groups/settings/settings-store.ts';
 import { entryAt, FakePeer, ready, statusAt } from '../groups/testing/fake-peer.ts';
 import { createGroupFixture, openSession } from '../groups/testing/group-fixture.ts';
-import type { WindowSession } from '../groups/window/window-session.ts';
+import type { WindowController } from '../groups/window/window-controller.ts';
 import { formatInvite } from '../peer/keys/invite.ts';
 import { founder, ticketBy } from '../peer/keys/testing/groups.ts';
 import { createLogger } from '../platform/logger.ts';
@@ -66,7 +66,7 @@ let corrections: Correction[];
 let entered: string[];
 let manager: GroupManager;
 let user;
-let windowSession: WindowSession;
+let controller: WindowController;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-home-'));
@@ -89,7 +89,7 @@ afterEach(async () => {
 
 /** Starts an app on the stored settings. */
 function begin(): void {
-  ({ manager, user, windowSession } = createGroupFixture(fakePeer.open, store, {
+  ({ manager, user, controller } = createGroupFixture(fakePeer.open, store, {
     forgetInvite: (group) => Promise.resolve(void forgotten.push(group)),
     send: (event) => void sent.push(event),
     notifier: {
@@ -106,7 +106,7 @@ function begin(): void {
 /** Runs the startup action with these arguments. */
 function showFirst(...words: readonly string[]): Promise<void> {
   const readClipboard = (): Promise<string> => Promise.resolve('');
-  return runStartupAction({ manager, windowSession, store, readClipboard }, readCommandLine(words));
+  return runStartupAction({ manager, controller, store, readClipboard }, readCommandLine(words));
 }
 
 /** Starts an app with these stored groups. */
@@ -126,12 +126,12 @@ function gate(): { readonly open: () => void; readonly passed: Promise<void> } {
 
 /** The selected group's phase, or the start screen. */
 function shown(): object {
-  const { selected, start } = windowSession.view();
+  const { selected, start } = controller.view();
   return selected === null ? { kind: 'start', ...start } : (manager.get(selected)?.phase ?? {});
 }
 
 function selected(): GroupRef {
-  return windowSession.view().selected ?? 'none';
+  return controller.view().selected ?? 'none';
 }
 
 function phases(): string[] {
@@ -144,7 +144,7 @@ async function untilShown(part: object): Promise<void> {
 
 async function openGroup(): Promise<GroupRef> {
   const before = fakePeer.opened.length;
-  const started = windowSession.startScreen.startGroup(beginning);
+  const started = controller.startScreen.startGroup(beginning);
   await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(before + 1));
   fakePeer.emit(ready);
   expect(await started).toEqual(ok(null));
@@ -160,24 +160,24 @@ describe('starting', () => {
     expect(store.groups()).toMatchObject([{ ...ada, group, ref }]);
     expect(fakePeer.options).toMatchObject({ data: store.folderOf(ref), groupName: 'Lab' });
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
-    expect(windowSession.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
+    expect(controller.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
   });
 
   test('a group that fails to start leaves no folder, and the error names the field', async () => {
     fakePeer.refusal = 'PORT_IN_USE';
-    const refused = await windowSession.startScreen.startGroup(beginning);
+    const refused = await controller.startScreen.startGroup(beginning);
     expect(refused).toMatchObject({ error: { field: 'port' } });
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
-    expect(windowSession.view().groups).toEqual([]);
+    expect(controller.view().groups).toEqual([]);
     fakePeer.refusal = null;
     await openGroup();
   });
 
   test('a proposed port that is in use is replaced silently', async () => {
-    const { port } = windowSession.view().start.proposed;
+    const { port } = controller.view().start.proposed;
     fakePeer.startupEvents = [ready];
     fakePeer.portInUse = port;
-    expect(await windowSession.startScreen.startGroup({ ...beginning, port })).toEqual(ok(null));
+    expect(await controller.startScreen.startGroup({ ...beginning, port })).toEqual(ok(null));
     expect(fakePeer.opened.map((options) => options.port)).toEqual([port, 0]);
     expect(shown()).toMatchObject({ kind: 'open' });
   });
@@ -188,7 +188,7 @@ describe('starting', () => {
       const starting = gate();
       fakePeer.started = starting.passed;
       fakePeer.refusal = refusal;
-      const joining = windowSession.startScreen.joinGroup(form);
+      const joining = controller.startScreen.joinGroup(form);
       await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(1));
       const leaving = manager.shutDown();
       starting.open();
@@ -196,7 +196,7 @@ describe('starting', () => {
       expect(phases()).toEqual([]);
       expect(fakePeer.closed).toBe(refusal === null ? 1 : 0);
       expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
-      expect(await windowSession.startScreen.startGroup(beginning)).toMatchObject({
+      expect(await controller.startScreen.startGroup(beginning)).toMatchObject({
         error: { code: 'NOT_READY' },
       });
       expect(fakePeer.opened).toHaveLength(1);
@@ -243,21 +243,21 @@ describe('stored groups', () => {
     fakePeer.startupEvents = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('damaged')?.phase.kind).toBe('ended'));
-    expect(windowSession.view()).toMatchObject({
+    expect(controller.view()).toMatchObject({
       selected: 'known',
       groups: [
         { ref: 'known', state: 'open', trouble: null },
         { ref: 'damaged', state: 'ended', trouble: 'Its data is damaged' },
       ],
     });
-    windowSession.select('damaged');
+    controller.select('damaged');
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
     fakePeer.refusals.clear();
     fakePeer.startupEvents = [{ ...ready, group: 'bb' }];
     await manager.get('damaged')?.opener.reopen();
     expect(shown()).toMatchObject({ kind: 'open' });
-    await windowSession.leaveGroup({ group: 'damaged' });
-    expect(windowSession.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
+    await controller.leaveGroup({ group: 'damaged' });
+    expect(controller.view()).toMatchObject({ selected: 'known', groups: [{ ref: 'known' }] });
     expect(existsSync(store.folderOf('damaged'))).toBe(false);
     expect(store.group('damaged')).toBeNull();
     expect(forgotten).toEqual(['bb']);
@@ -286,10 +286,10 @@ describe('stored groups', () => {
     fakePeer.startupEvents = [ready];
     await showFirst();
     await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
-    await windowSession.getSnapshot({ group: 'known' });
+    await controller.getSnapshot({ group: 'known' });
     sent.length = 0;
     fakePeer.finalise([entryAt(1, { author: keyOf(2), sentAt: Date.now() + 1 })], 'other');
-    await vi.waitFor(() => expect(windowSession.view().groups[0]).toMatchObject({ unread: 1 }));
+    await vi.waitFor(() => expect(controller.view().groups[0]).toMatchObject({ unread: 1 }));
     await vi.waitFor(() =>
       expect(sent.at(-1)).toMatchObject({
         payload: {
@@ -298,17 +298,17 @@ describe('stored groups', () => {
       }),
     );
     expect(new Set(sent.map(({ kind }) => kind))).toEqual(new Set(['app-changed']));
-    windowSession.select('other');
-    expect(await windowSession.getSnapshot({ group: 'other' })).toMatchObject({
+    controller.select('other');
+    expect(await controller.getSnapshot({ group: 'other' })).toMatchObject({
       conversation: { rows: [{ text: 'text 1' }] },
       unread: { count: 1, first: 1, isFirstVisit: true },
     });
     expect(fakePeer.closed).toBe(0);
     manager.get('other')?.readTracker.state.markRead({ seq: 1 });
-    expect(await windowSession.getSnapshot({ group: 'other' })).toMatchObject({
+    expect(await controller.getSnapshot({ group: 'other' })).toMatchObject({
       unread: { count: 0, first: null },
     });
-    expect(windowSession.view().groups[0]).toMatchObject({ unread: 0 });
+    expect(controller.view().groups[0]).toMatchObject({ unread: 0 });
   });
 });
 
@@ -320,7 +320,7 @@ test('two windows can select different groups', async () => {
   const heard: RendererEvent[] = [];
   const second = openSession(manager, store, { user, send: (event) => void heard.push(event) });
   second.select('other');
-  expect([windowSession.selected, second.selected]).toEqual(['known', 'other']);
+  expect([controller.selected, second.selected]).toEqual(['known', 'other']);
   fakePeer.finalise([entryAt(1)], 'other');
   const isAboutRows = ({ kind }: RendererEvent): boolean => kind === 'rows-changed';
   await vi.waitFor(() => expect(heard.filter(isAboutRows)).toMatchObject([{ group: 'other' }]));
@@ -388,11 +388,11 @@ describe('a clock skew warning', () => {
   });
 
   test('is shown after admission even if it was raised while joining', async () => {
-    await windowSession.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(form);
     fakePeer.emit({ kind: 'error', error });
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
-    expect(await windowSession.getSnapshot({ group: selected() })).toMatchObject({ notice: words });
+    expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ notice: words });
   });
 });
 
@@ -415,7 +415,7 @@ describe('joining', () => {
   const noAnswer = { code: 'UNREACHABLE', message: 'for the log', fatal: false } as const;
 
   test('reports an unreachable address, keeps retrying, and opens when it answers', async () => {
-    expect(await windowSession.startScreen.joinGroup(form)).toEqual(ok(null));
+    expect(await controller.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toEqual({ kind: 'joining', target: form.seed, notice: null });
     const error = { ...noAnswer, about: 'home:6001' };
     fakePeer.emit({ kind: 'error', error });
@@ -427,7 +427,7 @@ describe('joining', () => {
     await untilShown({ kind: 'open' });
     // From now on the member list shows who is offline.
     fakePeer.emit({ kind: 'error', error });
-    expect(await windowSession.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
+    expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
     expect(sent.filter(({ kind }) => kind === 'error-reported')).toEqual([]);
   });
 
@@ -435,7 +435,7 @@ describe('joining', () => {
     'needs no further click after a nearby member accepts the join request: %s',
     async (seed) => {
       const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
-      await windowSession.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
+      await controller.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
       expect(fakePeer.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
     },
@@ -445,15 +445,15 @@ describe('joining', () => {
     const group = new Uint8Array(16).fill(1);
     const to = { group, name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
-    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite });
+    await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     const card = { name: 'Old friends', group: '01'.repeat(16), trouble: null };
-    expect(windowSession.view().groups).toMatchObject([card]);
+    expect(controller.view().groups).toMatchObject([card]);
   });
 
   test('shows the inviter, and notifies on admission', async () => {
     const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
     const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
-    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite });
+    await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     const invited = { by: 'Ben', to: 'Old friends' };
     expect(shown()).toMatchObject({ kind: 'joining', notice: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
@@ -470,7 +470,7 @@ describe('joining', () => {
     await untilShown({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
     fakePeer.emit({ kind: 'closed' });
-    windowSession.select(selected());
+    controller.select(selected());
     await manager.get(selected())?.opener.reopen();
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
@@ -483,19 +483,19 @@ describe('joining', () => {
     const [self] = statusAt(0).members;
     const ben = { ...self, id: 1, key: keyOf(1), name: 'Ben' };
     fakePeer.status = (commit) => ({ ...statusAt(commit), groupName: '', members: [ben, self] });
-    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite });
+    await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     expect(entered).toEqual(['Old friends']);
-    expect(windowSession.view().groups).toMatchObject([{ name: 'Old friends' }]);
+    expect(controller.view().groups).toMatchObject([{ name: 'Old friends' }]);
     fakePeer.emit({ kind: 'status', status: { ...fakePeer.status(9), groupName: 'New friends' } });
-    expect(windowSession.view().groups).toMatchObject([{ name: 'New friends' }]);
+    expect(controller.view().groups).toMatchObject([{ name: 'New friends' }]);
   });
 
   test('also reports addresses that were unreachable while the peer was starting', async () => {
     const error = { ...noAnswer, about: 'home:6001' };
     fakePeer.startupEvents = [{ kind: 'error', error }];
-    expect(await windowSession.startScreen.joinGroup(form)).toEqual(ok(null));
+    expect(await controller.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toMatchObject({
       kind: 'joining',
       notice: 'home:6001 does not answer; still trying.',
@@ -503,7 +503,7 @@ describe('joining', () => {
   });
 
   test('reports the most promising of several unreachable addresses', async () => {
-    await windowSession.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(form);
     const lead = (about: string, joinFailure: JoinFailureCause): void =>
       fakePeer.emit({ kind: 'error', error: { ...noAnswer, about, joinFailure } });
     lead('10.0.0.2:6001', 'itself');
@@ -520,7 +520,7 @@ describe('joining', () => {
   test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
     const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
-    await windowSession.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
+    await controller.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'itself' } as const;
     fakePeer.emit({ kind: 'error', error });
     expect(shown()).toMatchObject({ kind: 'joining', notice: null });
@@ -530,23 +530,23 @@ describe('joining', () => {
     fakePeer.startupEvents = (['NOT_INVITED', 'DISK', 'ID_TAKEN'] as const).map((code) => {
       return { kind: 'error', error: { code, message: 'words', fatal: true } };
     });
-    expect(await windowSession.startScreen.joinGroup(form)).toMatchObject({
+    expect(await controller.startScreen.joinGroup(form)).toMatchObject({
       error: { code: 'NOT_INVITED' },
     });
-    expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
+    expect(controller.view()).toMatchObject({ selected: null, groups: [] });
     expect(fakePeer.closed).toBe(1);
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
   });
 
   test('a cancelled join leaves nothing behind and its later events are ignored', async () => {
-    await windowSession.startScreen.joinGroup(form);
-    await windowSession.startScreen.cancelJoin({ group: selected() });
+    await controller.startScreen.joinGroup(form);
+    await controller.startScreen.cancelJoin({ group: selected() });
     await untilShown({ kind: 'start', error: null, proposed: ada });
     expect(fakePeer.closed).toBe(1);
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
     fakePeer.emit(ready);
     fakePeer.fail('NOT_INVITED');
-    expect(windowSession.view()).toMatchObject({
+    expect(controller.view()).toMatchObject({
       selected: null,
       groups: [],
       start: { error: null },
@@ -562,7 +562,7 @@ describe('joining', () => {
   }
 
   test('resumes at the next start, and its record is removed once the group opens', async () => {
-    await windowSession.startScreen.joinGroup({ ...form, id: null, code: 'K7QF' });
+    await controller.startScreen.joinGroup({ ...form, id: null, code: 'K7QF' });
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
     const { host, name } = ada;
@@ -579,22 +579,22 @@ describe('joining', () => {
     await untilShown({ kind: 'open' });
     expect(openSettingsStore(root, logger).joins()).toEqual([]);
     await restart();
-    expect(windowSession.view().groups).toHaveLength(1);
+    expect(controller.view().groups).toHaveLength(1);
   });
 
   test('resumes even if its port is in use by then', async () => {
-    await windowSession.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(form);
     fakePeer.portInUse = form.port;
     await restart();
     await untilShown({ kind: 'joining', target: form.seed });
   });
 
   test.each(['cancelled', 'refused'])('does not resume after it was %s', async (how) => {
-    await windowSession.startScreen.joinGroup(form);
-    if (how === 'cancelled') await windowSession.startScreen.cancelJoin({ group: selected() });
+    await controller.startScreen.joinGroup(form);
+    if (how === 'cancelled') await controller.startScreen.cancelJoin({ group: selected() });
     else fakePeer.fail('INVITE_USED');
     await restart();
-    expect(windowSession.view()).toMatchObject({ selected: null, groups: [] });
+    expect(controller.view()).toMatchObject({ selected: null, groups: [] });
     for (const file of readdirSync(root, { withFileTypes: true })) {
       if (file.isFile())
         expect(readFileSync(join(root, file.name), 'utf8')).not.toContain(form.seed);
@@ -616,18 +616,18 @@ describe('joining', () => {
     }
 
     test('keeps them over a restart, and sends each once when the group answers', async () => {
-      await windowSession.startScreen.joinGroup(invited);
+      await controller.startScreen.joinGroup(invited);
       for (const text of ['Hello', 'Oops', 'I am Tess'])
-        windowSession.composer.queueEarlyMessage({ group: selected(), text });
-      windowSession.composer.deleteEarlyMessage({ group: selected(), index: 1 });
+        controller.composer.queueEarlyMessage({ group: selected(), text });
+      controller.composer.deleteEarlyMessage({ group: selected(), index: 1 });
       await restart();
       await untilShown({ kind: 'joining' });
-      expect(windowSession.view().groups).toMatchObject([
+      expect(controller.view().groups).toMatchObject([
         { early: [{ text: 'Hello' }, { text: 'I am Tess' }] },
       ]);
       fakePeer.emit(ready);
       await untilShown({ kind: 'open' });
-      windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Just now' });
+      controller.composer.queueEarlyMessage({ group: selected(), text: 'Just now' });
       await vi.waitFor(() =>
         expect(fakePeer.sentTexts).toEqual(['Hello', 'I am Tess', 'Just now']),
       );
@@ -635,20 +635,20 @@ describe('joining', () => {
     });
 
     test('sends them with the next invite if the first is refused', async () => {
-      await windowSession.startScreen.joinGroup(invited);
-      windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
+      await controller.startScreen.joinGroup(invited);
+      controller.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
       fakePeer.fail('INVITE_EXPIRED');
       await untilShown({ kind: 'start' });
       fakePeer.startupEvents = [ready];
-      await windowSession.startScreen.joinGroup(invited);
+      await controller.startScreen.joinGroup(invited);
       await vi.waitFor(() => expect(fakePeer.sentTexts).toEqual(['Hello']));
     });
 
     test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
-      await windowSession.startScreen.joinGroup(asked);
-      windowSession.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
-      windowSession.composer.saveDraft({ group: selected(), text: 'Hello again' });
-      await windowSession.startScreen.cancelJoin({ group: selected() });
+      await controller.startScreen.joinGroup(asked);
+      controller.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
+      controller.composer.saveDraft({ group: selected(), text: 'Hello again' });
+      await controller.startScreen.cancelJoin({ group: selected() });
       expect(filesWith('Hello')).toEqual([]);
     });
   });
@@ -659,15 +659,15 @@ describe('joining', () => {
       formatInvite({ ...to, seeds: [seed], ticket: ticketBy(founder) }),
     );
     for (const invite of [old, newer])
-      await windowSession.startScreen.joinGroup({ ...form, seed: '', invite: invite ?? '' });
-    expect(windowSession.view().groups).toHaveLength(1);
+      await controller.startScreen.joinGroup({ ...form, seed: '', invite: invite ?? '' });
+    expect(controller.view().groups).toHaveLength(1);
     expect(store.joins()).toMatchObject([{ invite: newer }]);
   });
 
   test('the founder gets the leading id; a joining peer gets a lower one and retries on a collision', async () => {
-    await windowSession.startScreen.startGroup({ ...beginning, id: null });
+    await controller.startScreen.startGroup({ ...beginning, id: null });
     const founder = fakePeer.options?.id ?? 0;
-    await windowSession.startScreen.joinGroup({ ...form, id: null });
+    await controller.startScreen.joinGroup({ ...form, id: null });
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     const { id, data } = fakePeer.options ?? { id: 0, data: '' };
@@ -681,7 +681,7 @@ describe('joining', () => {
   });
 
   test('a rolled-back data folder is reopened under its new id', async () => {
-    await windowSession.startScreen.startGroup(beginning);
+    await controller.startScreen.startGroup(beginning);
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     fakePeer.startupEvents = [{ ...ready, id: 8 }];
@@ -699,8 +699,8 @@ describe('joining', () => {
     const group = 'aa'.repeat(16);
     know({ group });
     fakePeer.startupEvents = [{ ...ready, group }];
-    windowSession.select(null);
-    await windowSession.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    controller.select(null);
+    await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect([selected(), manager.findByInvite(link)?.ref]).toEqual(['known', 'known']);
     // No member was connected, and the link's addresses may be newer.
     expect(fakePeer.options).toMatchObject({ id: 7, seeds: ['h:1'], invite: null });
@@ -712,9 +712,9 @@ describe('joining', () => {
     expect(manager.findByInvite(link)?.ref).toBe('known');
     fakePeer.fail('CORRUPT');
     expect(manager.findByInvite(link)).toBeNull();
-    await windowSession.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
+    await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });
     expect(fakePeer.options).toMatchObject({ id: 9, invite: link });
-    expect(windowSession.view().groups).toHaveLength(2);
+    expect(controller.view().groups).toHaveLength(2);
   });
 
   test.each([
@@ -722,7 +722,7 @@ describe('joining', () => {
     ['ID_TAKEN', 'id'],
     ['VERSION', 'seed'],
   ] as const)('%s returns to the form, at the field %s', async (code, field) => {
-    await windowSession.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(form);
     fakePeer.fail(code);
     await untilShown({ kind: 'start', error: { code, field }, proposed: ada });
     expect(existsSync(fakePeer.options?.data ?? '')).toBe(false);
@@ -731,26 +731,26 @@ describe('joining', () => {
 
   test('a failure while another group is selected shows on the card, and then in the form', async () => {
     const ref = await openGroup();
-    await windowSession.startScreen.joinGroup(form);
+    await controller.startScreen.joinGroup(form);
     const failing = selected();
-    windowSession.select(ref);
+    controller.select(ref);
     fakePeer.fail('NOT_INVITED');
     const trouble = expect.stringContaining('has not been in that group');
     await vi.waitFor(() =>
-      expect(windowSession.view().groups).toContainEqual(
+      expect(controller.view().groups).toContainEqual(
         expect.objectContaining({ ref: failing, trouble }),
       ),
     );
     expect(selected()).toBe(ref);
-    windowSession.select(failing);
+    controller.select(failing);
     expect(shown()).toMatchObject({ kind: 'start', error: { code: 'NOT_INVITED' } });
-    expect(windowSession.view().groups).toHaveLength(1);
+    expect(controller.view().groups).toHaveLength(1);
   });
 });
 
 describe('an open group', () => {
   test('is the only peer that can admit invitees until another member is online', async () => {
-    const started = windowSession.startScreen.startGroup(beginning);
+    const started = controller.startScreen.startGroup(beginning);
     await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(1));
     fakePeer.emit({ ...ready, host: '0.0.0.0' });
     await started;
@@ -765,13 +765,13 @@ describe('an open group', () => {
 
   test('shows what was on disk, then what came since, without a gap or a repetition', async () => {
     fakePeer.finalEntries = Array.from({ length: 300 }, (_, index) => entryAt(index + 1));
-    const started = windowSession.startScreen.startGroup(beginning);
+    const started = controller.startScreen.startGroup(beginning);
     await vi.waitFor(() => expect(fakePeer.options).not.toBeNull());
     fakePeer.emit({ ...ready, commit: 300 });
     fakePeer.finalise([entryAt(301)]);
     await started;
     fakePeer.finalise([entryAt(302)]);
-    const last = async () => (await windowSession.getSnapshot({ group: selected() }))?.conversation;
+    const last = async () => (await controller.getSnapshot({ group: selected() }))?.conversation;
     await vi.waitFor(async () => expect(await last()).toMatchObject({ rowCount: 302 }));
     const rows = (await last())?.rows ?? [];
     expect(rows.map((each) => each.seq)).toEqual(
@@ -784,19 +784,19 @@ describe('an open group', () => {
 
   test('a message is reported as accepted, and stays pending until its row exists', async () => {
     const ref = await openGroup();
-    await windowSession.getSnapshot({ group: ref });
+    await controller.getSnapshot({ group: ref });
     sent.length = 0;
     const { id, author, sentAt } = entryAt(2);
     const payload = { kind: 'text', text: 'text 2' } as const;
     const waiting = { id, author, payload, sentAt, provisionalSeq: null };
     fakePeer.finalise([entryAt(1)]);
     fakePeer.emit({ kind: 'accepted', message: waiting });
-    expect((await windowSession.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
+    expect((await controller.getSnapshot({ group: ref }))?.pending).toEqual([waiting]);
     fakePeer.finalise([entryAt(2)]);
     expect(manager.get(ref)?.snapshot().pending).toEqual([waiting]);
     fakePeer.finalise([entryAt(3)]);
     await vi.waitFor(async () => {
-      expect(await windowSession.getSnapshot({ group: ref })).toMatchObject({
+      expect(await controller.getSnapshot({ group: ref })).toMatchObject({
         pending: [],
         conversation: { rowCount: 3 },
       });
@@ -814,7 +814,7 @@ describe('an open group', () => {
     fakePeer.startupEvents = [{ ...ready, commit: 1 }];
     await showFirst();
     const group = manager.get('known');
-    const unread = () => windowSession.view().groups[0]?.unread;
+    const unread = () => controller.view().groups[0]?.unread;
     const ben = {
       author: keyOf(2),
       payload: { kind: 'text', text: 'hi' },
@@ -913,15 +913,15 @@ describe('an open group', () => {
       settle = resolve;
     });
     const ref = await openGroup();
-    const sending = windowSession.composer.sendText({
+    const sending = controller.composer.sendText({
       group: ref,
       text: 'hello',
       replyTo: null,
     });
-    windowSession.composer.saveDraft({ group: ref, text: '' });
+    controller.composer.saveDraft({ group: ref, text: '' });
     store.flush();
     expect(openSettingsStore(root, logger).draft(ref)).toBe('hello');
-    expect((await windowSession.getSnapshot({ group: ref }))?.draft).toBe('');
+    expect((await controller.getSnapshot({ group: ref }))?.draft).toBe('');
     settle(ok('01900000-0000-7000-8000-000000000009'));
     await sending;
     store.flush();
@@ -1000,7 +1000,7 @@ describe('an open group', () => {
   test('polls its status while it is selected, since latencies have no event', async () => {
     const ref = await openGroup();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    windowSession.select(ref);
+    controller.select(ref);
     const polled = vi.spyOn(manager.get(ref), 'pollStatus');
     const isPolling = (): boolean => {
       polled.mockClear();
@@ -1008,20 +1008,20 @@ describe('an open group', () => {
       return polled.mock.calls.length > 0;
     };
     const told = () => sent.filter(({ kind }) => kind === 'status-changed');
-    await windowSession.getSnapshot({ group: ref });
+    await controller.getSnapshot({ group: ref });
     sent.length = 0;
     expect(isPolling()).toBe(true);
-    await windowSession.getSnapshot({ group: ref });
+    await controller.getSnapshot({ group: ref });
     expect(told()).toEqual([]);
     fakePeer.finalEntries = [entryAt(1)];
     expect(isPolling()).toBe(true);
-    expect((await windowSession.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
+    expect((await controller.getSnapshot({ group: ref }))?.status).toEqual(statusAt(1));
     expect(told()).toEqual([{ kind: 'status-changed', group: ref, payload: statusAt(1) }]);
-    windowSession.setVisible(false);
+    controller.setVisible(false);
     expect(isPolling()).toBe(false);
-    windowSession.setVisible(true);
+    controller.setVisible(true);
     expect(isPolling()).toBe(true);
-    windowSession.select(null);
+    controller.select(null);
     expect(isPolling()).toBe(false);
   });
 
@@ -1048,7 +1048,7 @@ describe('an open group', () => {
     const gone = gate();
     fakePeer.stopped = gone.passed;
     const order: string[] = [];
-    const parting = windowSession.leaveGroup({ group: ref });
+    const parting = controller.leaveGroup({ group: ref });
     const leaving = manager.shutDown().then(() => order.push('may end'));
     // Everything that does not wait for the peer has finished by then.
     await new Promise((resolve) => setImmediate(resolve));
@@ -1062,17 +1062,17 @@ describe('an open group', () => {
     const ref = await openGroup();
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), diverged: true } });
     expect(store.group(ref)).toMatchObject({ diverged: true });
-    windowSession.startScreen.joinAgain({ group: ref });
+    controller.startScreen.joinAgain({ group: ref });
     expect(shown()).toMatchObject({ kind: 'start', invite: ready.invite });
     fakePeer.emit({ kind: 'status', status: statusAt(1) });
-    expect(windowSession.view().groups).toMatchObject([{ trouble: 'Stopped here' }]);
+    expect(controller.view().groups).toMatchObject([{ trouble: 'Stopped here' }]);
   });
 });
 
 test('the last event before the first answer is as new as that answer', async () => {
-  windowSession.startScreen.showForm({ name: 'Mia' });
-  await windowSession.startScreen.propose();
-  const payload = await windowSession.getApp();
+  controller.startScreen.showForm({ name: 'Mia' });
+  await controller.startScreen.propose();
+  const payload = await controller.getApp();
   expect(payload.start.proposed.name).toBe('Mia');
   expect(sent.at(-1)).toEqual({ kind: 'app-changed', payload });
 });

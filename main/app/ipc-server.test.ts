@@ -33,8 +33,8 @@ beforeEach(() => {
     },
   } as unknown as RequestHandlers['system'];
   const logger = createLogger({ level: 'debug', write: (line) => logged.push(line) });
-  const windowSession = {} as RequestHandlers['windowSession'];
-  serveRequests({ system, windowSession, groups: { get: () => null } }, logger);
+  const controller = {} as RequestHandlers['controller'];
+  serveRequests({ system, controller, groups: { get: () => null } }, logger);
 });
 
 /** Sends a request from `frame`, in a page whose top frame is `mainFrame`. */

@@ -54,7 +54,7 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
       flushMail: async () => undefined,
       shutDown: async () => undefined,
     },
-    windowSession: { setVisible: nothing },
+    controller: { setVisible: nothing },
     store: {
       joins: () => [],
       settings: () => ({}),

@@ -18,7 +18,7 @@ import { quitWarning, unfinishedFilesWarning } from '../groups/window/quit-warni
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { AppDiscovery } from '../groups/discovery.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
-import type { WindowSession } from '../groups/window/window-session.ts';
+import type { WindowController } from '../groups/window/window-controller.ts';
 import { withTimeout } from '../util/with-timeout.ts';
 import type { ViewClient } from '../peer/view/views.ts';
 import type { Notifications } from './system/notifications.ts';
@@ -35,7 +35,7 @@ const SENDING_MS = 3_000;
 
 export interface ShutdownOptions {
   readonly manager: GroupManager;
-  readonly windowSession: WindowSession;
+  readonly controller: WindowController;
   readonly store: SettingsStore;
   readonly views: Pick<ViewClient, 'close'>;
   readonly tray: Pick<TrayIcon, 'applySettings'>;
@@ -84,11 +84,11 @@ export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOption
       if (staysInTray) await explainStay(closing.store);
     })();
   });
-  const { windowSession } = closing;
-  window.on('hide', () => windowSession.setVisible(false));
-  window.on('minimize', () => windowSession.setVisible(false));
-  window.on('show', () => windowSession.setVisible(true));
-  window.on('restore', () => windowSession.setVisible(true));
+  const { controller } = closing;
+  window.on('hide', () => controller.setVisible(false));
+  window.on('minimize', () => controller.setVisible(false));
+  window.on('show', () => controller.setVisible(true));
+  window.on('restore', () => controller.setVisible(true));
   app.on('activate', () => focusWindow(window));
   app.on('window-all-closed', () => app.quit());
 }
@@ -270,16 +270,16 @@ async function showNotification(text: NotificationText, onShown?: () => void): P
 }
 
 /** Focuses the window when a second instance starts, and handles invite links from the operating system. */
-export function followLinks(window: BrowserWindow, windowSession: WindowSession): void {
+export function followLinks(window: BrowserWindow, controller: WindowController): void {
   app.on('second-instance', (_event, _words, _folder, data) => {
     focusWindow(window);
     const link = linkIn(data);
-    if (link !== null) void windowSession.startScreen.showInvite(link);
+    if (link !== null) void controller.startScreen.showInvite(link);
   });
   app.on('open-url', (event, url) => {
     event.preventDefault();
     focusWindow(window);
-    if (isInviteLink(url)) void windowSession.startScreen.showInvite(url);
+    if (isInviteLink(url)) void controller.startScreen.showInvite(url);
   });
 }
 

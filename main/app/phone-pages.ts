@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
-import { isCurrentMember, type PeerError, type PeerStatus } from '../../shared/model.ts';
+import { isFormerMember, type PeerError, type PeerStatus } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/result.ts';
 import type { GroupListener } from '../groups/group-manager.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
@@ -97,7 +97,7 @@ export class PhonePages implements GroupListener {
   #hasBrowserMembers(group: GroupRef): boolean {
     return this.#deps
       .membersOf(group)
-      .some((member) => member.learner === true && isCurrentMember(member));
+      .some((member) => member.learner === true && !isFormerMember(member));
   }
 
   async #start(): Promise<Result<number, PageHostFailure>> {

@@ -14,7 +14,7 @@ import { FIRST_PROPOSED_PORT } from '../util/addresses.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import { createGroupFixture } from '../groups/testing/group-fixture.ts';
 import { FakePeer, ready } from '../groups/testing/fake-peer.ts';
-import type { WindowSession } from '../groups/window/window-session.ts';
+import type { WindowController } from '../groups/window/window-controller.ts';
 
 const logger = createLogger({ level: 'silent' });
 const link = 'lockstep://join/x';
@@ -24,7 +24,7 @@ let root: string;
 let store: SettingsStore;
 let fakePeer: FakePeer;
 let manager: GroupManager;
-let windowSession: WindowSession;
+let controller: WindowController;
 /** The clipboard's text, and how often the app has read it. */
 let copied: string;
 let timesRead: number;
@@ -66,10 +66,10 @@ async function start(...words: string[]): Promise<void> {
     timesRead += 1;
     return Promise.resolve(copied);
   };
-  ({ manager, windowSession } = createGroupFixture(fakePeer.open, store, {
+  ({ manager, controller } = createGroupFixture(fakePeer.open, store, {
     prefill: prefillFrom(line),
   }));
-  await runStartupAction({ manager, windowSession, store, readClipboard }, line);
+  await runStartupAction({ manager, controller, store, readClipboard }, line);
 }
 
 test('a default port is replaced if another app takes it first', async () => {
@@ -77,7 +77,7 @@ test('a default port is replaced if another app takes it first', async () => {
   // This group has the first port.
   know({ id: 5, ref: 'other', at: 1 });
   await start('--id', '2', '--seed', '1:127.0.0.1:7001');
-  expect(windowSession.view().start.error).toBeNull();
+  expect(controller.view().start.error).toBeNull();
   expect(fakePeer.opened.filter(({ id }) => id === 2).at(-1)?.port).not.toBe(fakePeer.portInUse);
 });
 
@@ -97,7 +97,7 @@ test.each<[string, object]>([
   know({ id: 5, ref: 'bb', at: 1 }, { id: 7, ref: 'aa', at: 2 });
   fakePeer.startupEvents = [ready];
   await start(...words.split(' '));
-  expect(windowSession.view().selected).toBe('aa');
+  expect(controller.view().selected).toBe('aa');
   expect(fakePeer.opened[0]).toMatchObject({ ...options, data: store.folderOf('aa') });
   await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(2));
   expect(fakePeer.opened[1]).toMatchObject({ ...asItWas, id: 5, data: store.folderOf('bb') });
@@ -113,7 +113,7 @@ test.each<[string, object]>([
   await start('--id', '8', ...words.split(' '));
   expect(fakePeer.opened[0]).toMatchObject({ ...options, id: 8, name: 'Ada' });
   expect(fakePeer.opened[0]?.data).not.toBe(store.folderOf('aa'));
-  expect(windowSession.view().groups).toHaveLength(2);
+  expect(controller.view().groups).toHaveLength(2);
 });
 
 test.each<[string, readonly string[], readonly number[], object]>([
@@ -129,9 +129,7 @@ test.each<[string, readonly string[], readonly number[], object]>([
 ])('%s leads to the start screen', async (_what, words, known, card) => {
   know(...known.map((id) => ({ id, ref: 'aa', at: 1 })));
   await start(...words);
-  await vi.waitFor(() =>
-    expect(windowSession.view()).toMatchObject({ selected: null, start: card }),
-  );
+  await vi.waitFor(() => expect(controller.view()).toMatchObject({ selected: null, start: card }));
   // The stored groups open anyway.
   expect(fakePeer.opened).toHaveLength(known.length);
 });
@@ -139,7 +137,7 @@ test.each<[string, readonly string[], readonly number[], object]>([
 test('a group that fails to start leads to the start screen with the error', async () => {
   fakePeer.refusal = 'PORT_IN_USE';
   await start('--start-group');
-  const { selected, start: card } = windowSession.view();
+  const { selected, start: card } = controller.view();
   expect([selected, card.error?.code]).toEqual([null, 'PORT_IN_USE']);
 });
 
@@ -151,10 +149,10 @@ test('a group that the user has selected meanwhile stays selected', async () => 
   });
   const first = start('--id', '8', '--start-group');
   await vi.waitFor(() => expect(fakePeer.opened).toHaveLength(1));
-  windowSession.select(null);
+  controller.select(null);
   begin();
   await first;
-  expect(windowSession.view()).toMatchObject({ selected: null, groups: [{}, {}] });
+  expect(controller.view()).toMatchObject({ selected: null, groups: [{}, {}] });
 });
 
 describe('an invite on the clipboard', () => {
@@ -179,13 +177,13 @@ describe('an invite on the clipboard', () => {
   ])('prefills the start screen at the first start, %s, and never again', async (_, text) => {
     copied = text;
     await start();
-    expect(windowSession.view()).toMatchObject({
+    expect(controller.view()).toMatchObject({
       selected: null,
       start: { invite: invitation, isCopied: true },
     });
-    expect(JSON.stringify(windowSession.view())).not.toContain('PIN');
+    expect(JSON.stringify(controller.view())).not.toContain('PIN');
     await startAgain();
-    expect(windowSession.view().start).toMatchObject({ invite: '', isCopied: false });
+    expect(controller.view().start).toMatchObject({ invite: '', isCopied: false });
     expect(timesRead).toBe(1);
     const kept = readFileSync(join(root, 'lockstep.json'), 'utf8');
     expect(kept).not.toMatch(/lockstep:|PIN/);
@@ -204,6 +202,6 @@ describe('an invite on the clipboard', () => {
   test('other clipboard text is ignored', async () => {
     copied = 'The chat is called lockstep://';
     await start();
-    expect(windowSession.view().start).toMatchObject({ invite: '', isCopied: false });
+    expect(controller.view().start).toMatchObject({ invite: '', isCopied: false });
   });
 });

@@ -12,7 +12,7 @@ import { startsOrJoins, type AppCommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
-import type { WindowSession } from '../groups/window/window-session.ts';
+import type { WindowController } from '../groups/window/window-controller.ts';
 import { accountName } from '../platform/account-name.ts';
 import { joinRouteOf } from '../groups/attempt/join-route.ts';
 import type { Prefill } from '../groups/attempt/onboarding-defaults.ts';
@@ -30,7 +30,7 @@ export function prefillFrom(line: AppCommandLine): Prefill {
 
 export interface StartupActionOptions {
   readonly manager: GroupManager;
-  readonly windowSession: WindowSession;
+  readonly controller: WindowController;
   readonly store: SettingsStore;
   readonly readClipboard: () => Promise<string>;
 }
@@ -48,28 +48,28 @@ export async function runStartupAction(
 }
 
 async function showFirst(options: StartupActionOptions, line: AppCommandLine): Promise<void> {
-  const { store, manager, windowSession } = options;
+  const { store, manager, controller } = options;
   const isFirstStart = store.takeFirstStart();
   const [problem] = line.problems;
   if (problem !== undefined) {
-    windowSession.startScreen.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
+    controller.startScreen.showForm({}, { field: null, code: 'BAD_OPTION', message: problem });
     return;
   }
-  if (line.link !== null) return windowSession.startScreen.showInvite(line.link);
+  if (line.link !== null) return controller.startScreen.showInvite(line.link);
   const known = store.groups();
   const meant = known.find(({ id }) => line.id === null || line.id === id);
   const { id: _own, invite: _offered, ...asked } = prefillFrom(line);
   if (meant !== undefined) {
-    windowSession.select(meant.ref);
+    controller.select(meant.ref);
     await manager.get(meant.ref)?.opener.reopen({ ...asked, seeds: line.seeds });
     return;
   }
-  const entered = startsOrJoins(line) ? await enter(windowSession, line) : null;
+  const entered = startsOrJoins(line) ? await enter(controller, line) : null;
   const [joining] = store.joins();
   if (entered?.ok === true) return;
-  if (entered !== null) windowSession.startScreen.showForm({}, entered.error);
-  else if (joining !== undefined) windowSession.select(joining.ref);
-  else windowSession.startScreen.showForm(isFirstStart ? await copiedInvite(options) : {});
+  if (entered !== null) controller.startScreen.showForm({}, entered.error);
+  else if (joining !== undefined) controller.select(joining.ref);
+  else controller.startScreen.showForm(isFirstStart ? await copiedInvite(options) : {});
 }
 
 /** The invite link on the clipboard, without the surrounding text. */
@@ -80,14 +80,14 @@ async function copiedInvite({ readClipboard }: StartupActionOptions): Promise<Pr
 
 /** Starts or joins a group as the command line says, without the form. */
 async function enter(
-  windowSession: WindowSession,
+  controller: WindowController,
   line: AppCommandLine,
 ): Promise<Result<null, FormError>> {
-  const proposal = await windowSession.startScreen.propose();
+  const proposal = await controller.startScreen.propose();
   // There is no form to ask for a name, so even a generic login name will do.
   const proposed = { ...proposal, name: proposal.name || accountName() };
   if (line.startGroup)
-    return windowSession.startScreen.startGroup({ ...proposed, groupName: line.groupName ?? '' });
+    return controller.startScreen.startGroup({ ...proposed, groupName: line.groupName ?? '' });
   const route = joinRouteOf({ seeds: line.seeds, invite: line.invite });
-  return windowSession.startScreen.join(proposed, route);
+  return controller.startScreen.join(proposed, route);
 }

@@ -18,13 +18,13 @@ import {
 import { saveFile, writeTo } from './files/save-dialog.ts';
 import { createDraftFiles } from '../groups/drafts/draft-files.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
-import type { WindowSession } from '../groups/window/window-session.ts';
+import type { WindowController } from '../groups/window/window-controller.ts';
 import type { PhonePages } from './phone-pages.ts';
 import type { InspectorWindows } from './inspector/inspector-windows.ts';
 import { groupTitleOf } from '../groups/group-title.ts';
 
 export interface SystemHandlerOptions extends AttachmentHandlerOptions {
-  readonly windowSession: Pick<WindowSession, 'startScreen'>;
+  readonly controller: Pick<WindowController, 'startScreen'>;
   readonly store: SettingsStore;
   readonly pages: Pick<PhonePages, 'serve'>;
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
@@ -47,8 +47,7 @@ export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Handlers<typeof SYSTEM_REQUESTS> {
   const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview } = options;
-  const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, windowSession } =
-    options;
+  const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, controller } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
   return {
@@ -107,7 +106,7 @@ export function createSystemHandlers(
     },
     getLinkPreview: ({ url }) => (store.settings().linkPreviews ? getLinkPreview(url) : null),
     openLink: async ({ url }) => {
-      await (isInviteLink(url) ? windowSession.startScreen.showInvite(url) : openLink(url));
+      await (isInviteLink(url) ? controller.startScreen.showInvite(url) : openLink(url));
       return null;
     },
   };

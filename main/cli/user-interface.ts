@@ -1,6 +1,6 @@
 /**
- * The contract between the session and the headless peer's two interfaces, JSON and terminal: an interface shows events
- * and handles input lines. session.ts owns start-up, shutdown and signals.
+ * The contract between the headless peer and its two interfaces, JSON and terminal: an interface shows events
+ * and handles input lines. headless-peer.ts owns start-up, shutdown and signals.
  */
 import type { PeerError } from '../../shared/model.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
@@ -27,8 +27,8 @@ export interface HeadlessInterface {
   readonly idle?: () => Promise<unknown> | null;
 }
 
-/** The session's operations that an interface may call. */
-export interface SessionActions {
+/** The headless peer's operations that an interface may call. */
+export interface HeadlessActions {
   /** Null until the peer is open. No input line arrives before that. */
   readonly peer: () => Peer | null;
   /** Stops the peer with `Peer.stop`, and ends the process. */

@@ -13,7 +13,7 @@ import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './grou
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
 import { joinRouteOf } from './attempt/join-route.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './attempt/open-params.ts';
-import { compareInList } from './session/overview-state.ts';
+import { compareInList } from './session/list-preferences.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 import { type UnreplicatedCounts, unreplicatedMessagesOf } from './session/unreplicated.ts';
 
@@ -34,7 +34,7 @@ export interface GroupManagerDeps extends Omit<
   GroupSessionDeps,
   'emit' | 'onCardChanged' | 'onOpenFailed'
 > {
-  /** Removes a group's invite from the user's invite store. `group` is the group id, hex. */
+  /** Removes a group's invite from the user's invite store. */
   readonly forgetInvite: (groupId: string) => Promise<void>;
 }
 
@@ -140,7 +140,7 @@ export class GroupManager {
    * Opens a new group, and lists it once its peer has started. With `isAnyPort`, falls back to a free port if the
    * requested one is in use.
    */
-  async enter(
+  async addAndOpen(
     ref: GroupRef,
     opening: OpenParams,
     isAnyPort: boolean,
@@ -187,7 +187,7 @@ export class GroupManager {
   }
 
   /** Takes a group out of the list and leaves it. */
-  async drop(session: GroupSession, mode?: StopMode): Promise<void> {
+  async removeAndStop(session: GroupSession, mode?: StopMode): Promise<void> {
     this.#deps.store.forgetJoin(session.ref);
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
@@ -200,7 +200,7 @@ export class GroupManager {
   async leavePermanently(session: GroupSession): Promise<void> {
     const { forgetInvite, store, logger } = this.#deps;
     const { ref } = session;
-    await this.drop(session, 'depart');
+    await this.removeAndStop(session, 'depart');
     const id = store.group(ref)?.group;
     const aside = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);

@@ -1,7 +1,7 @@
 /** The title of a group, which may have no name. */
 import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { isActiveMember, type PeerStatus } from '../../shared/model.ts';
+import { isCurrentMember, type PeerStatus } from '../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../shared/persons.ts';
 
 /** Most names in a title; further members are only counted. */
@@ -19,7 +19,7 @@ export function groupTitleOf(
   if (direct !== undefined) return partnerOf(status)?.name ?? direct.to;
   if (groupName !== '') return groupName;
   const others = personsOf(members).filter(
-    (member) => member.key !== personKeyOf(status) && isActiveMember(member),
+    (member) => member.key !== personKeyOf(status) && isCurrentMember(member),
   );
   if (others.length === 0) return null;
   const all = others.map(({ name }) => name);

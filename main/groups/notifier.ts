@@ -153,7 +153,7 @@ export class Notifier {
     show({ title, body, group: ref, message: null, isSummary: false });
   }
 
-  /** Notifies of an invitation to a direct chat, which has come through `group`. */
+  /** Notifies of an invitation to a direct chat, which has come through the group `ref`. */
   onChatInvitation(ref: GroupRef, name: string): void {
     const { isFocused, settings, show } = this.#deps;
     const { notifications, previews } = settings();

@@ -22,7 +22,7 @@ import { createGroupFixture } from './testing/group-fixture.ts';
 
 function appAt(root: string) {
   const store = openSettingsStore(root, SILENT);
-  const { manager, windowSession } = createGroupFixture(
+  const { manager, controller } = createGroupFixture(
     (options, onEvent) => openPeer({ ...options, inviteStore: NO_INVITES }, onEvent),
     store,
   );
@@ -31,7 +31,7 @@ function appAt(root: string) {
     store.flush();
   };
   onTestFinished(close);
-  return { close, store, manager, windowSession };
+  return { close, store, manager, controller };
 }
 
 /**
@@ -39,15 +39,15 @@ function appAt(root: string) {
  */
 async function leftAlone() {
   const root = temporaryFolder();
-  const { close, store, manager, windowSession } = appAt(root);
-  await windowSession.startScreen.startGroup({
+  const { close, store, manager, controller } = appAt(root);
+  await controller.startScreen.startGroup({
     id: 1,
     name: 'Ada',
     host: '127.0.0.1',
     port: 0,
     groupName: 'Lab',
   });
-  const ref = windowSession.selected ?? '';
+  const ref = controller.selected ?? '';
   const ada = await until(() => must(manager.get(ref)?.openGroup, 'the group is open'));
   const node = valueOf(await ada.run((value) => ({ ok: true, value }))) as Peer;
   const ben = (await joinPeer(2, node)).peer;
@@ -71,7 +71,7 @@ async function leftAlone() {
     ref,
     root,
     settings,
-    windowSession,
+    controller,
     close,
     exported,
     folder,
@@ -116,26 +116,26 @@ test('a projection that missed such a deletion applies it at the next start', as
 }, 60_000);
 
 test('a deletion removes the drafts that edit its message, in every topic', async () => {
-  const { store, message, node, ref: group, settings, windowSession } = await leftAlone();
+  const { store, message, node, ref: group, settings, controller } = await leftAlone();
   const waiting = valueOf(await node.messages.sendText({ text: 'not final' }));
   const edit = (of: string, typed: string) =>
     ({ kind: 'edit', message: of, text: '', typed }) as const;
   const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
-  windowSession.composer.saveDraftTarget({
+  controller.composer.saveDraftTarget({
     group,
     draftTarget: edit(message, 'under the quincetree!'),
   });
-  windowSession.composer.saveDraftTarget({
+  controller.composer.saveDraftTarget({
     group,
     draftTarget: edit(message, 'under the quincebush!'),
     topic: trip,
   });
-  windowSession.composer.saveDraftTarget({
+  controller.composer.saveDraftTarget({
     group,
     draftTarget: edit(waiting, 'still not final'),
     topic: food,
   });
-  windowSession.composer.saveDraft({ group, text: 'a new message' });
+  controller.composer.saveDraft({ group, text: 'a new message' });
   store.flush();
   expect(settings()).toMatch(SECRET);
   valueOf(await node.messages.deleteMessage({ message }));
@@ -145,7 +145,7 @@ test('a deletion removes the drafts that edit its message, in every topic', asyn
   await until(() => expect(settings()).not.toContain('still not final'));
   // A draft left by a crash is removed before the renderer gets it.
   store.saveDraftTarget(group, edit(message, 'under the quincetree!'));
-  expect(await windowSession.getSnapshot({ group })).toMatchObject({
+  expect(await controller.getSnapshot({ group })).toMatchObject({
     draftTarget: null,
     draft: 'a new message',
   });

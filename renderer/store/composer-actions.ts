@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { DraftTarget } from '../../shared/ipc/contract.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
-import { editOf, lastEditableMessage } from './conversation/references.ts';
+import { editTargetFor, lastEditableMessage } from './conversation/references.ts';
 import { reportReadByWriting } from './read-position.ts';
 import type { ChatEvent } from './reducer.ts';
 import type { IpcRequests } from './requests.ts';
@@ -39,7 +39,7 @@ export function createComposerActions(
     },
     editLast: () => {
       const last = lastEditableMessage(store.getState());
-      if (last !== null) setDraftTarget(editOf(last));
+      if (last !== null) setDraftTarget(editTargetFor(last));
     },
   };
 }

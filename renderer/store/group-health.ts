@@ -9,7 +9,7 @@ import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { personKeyOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/sanitize-line.ts';
-import { awaitedAmong, nameOf, peopleOf, removerIn } from './selectors.ts';
+import { offlineNamesText, nameOf, peopleOf, removerName } from './selectors.ts';
 import type { Person } from './selectors.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
@@ -93,7 +93,7 @@ function describeConnections(
   partnerSeen: string,
   activeByMail: number,
 ): HealthCase {
-  const remover = removerIn(status);
+  const remover = removerName(status);
   if (remover !== null) return removed(remover, status);
   if (status.diverged) return diverged();
   const { progress } = status;
@@ -146,7 +146,7 @@ function removed(by: string, { key, members }: PeerStatus): HealthCase {
 }
 
 function alone(label: string, offline: readonly Person[]): HealthCase {
-  const detail = t.situation.alone(awaitedAmong(offline));
+  const detail = t.situation.alone(offlineNamesText(offline));
   return {
     kind: 'alone',
     tone: 'waiting',

@@ -33,7 +33,7 @@ import { pendingOrderOf } from '../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { AttentionState, ChatState, LocalPhase, MessageSelection } from './chat-state.ts';
 import {
-  conversationIn,
+  conversationFromSnapshot,
   EMPTY_CONVERSATION,
   withChange,
   withOrder,
@@ -315,7 +315,11 @@ function applySnapshot(
   const outside = { app, discarded, listSearch, draftAttachments, settingsUnsaved };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
   const { verifiedKeys, draft, notice, phase, presence, status, pending } = snapshot;
-  const conversation = conversationIn(snapshot.conversation, pending, pendingOrderOf(status));
+  const conversation = conversationFromSnapshot(
+    snapshot.conversation,
+    pending,
+    pendingOrderOf(status),
+  );
   const attention = {
     ...attentionAt(snapshot, conversation),
     ...(state.app.selected === app.selected && keptAttention(state, snapshot)),
@@ -421,11 +425,11 @@ interface Incoming {
 /** The unread messages that a change appended. */
 function incomingIn(
   { isShifted, readTo = 0, rows, skipped, topic }: RowsChange,
-  self: PersonKey | null,
+  selfPerson: PersonKey | null,
   { rowCount, seq: last }: ChatState['conversation'],
 ): Incoming[] {
   const fromOthers = rows.filter(({ author, kind }) => {
-    return (kind === 'text' || kind === 'unknown') && author !== self;
+    return (kind === 'text' || kind === 'unknown') && author !== selfPerson;
   });
   const incoming = fromOthers.map(({ id, rowIndex, sentAt, seq }): Incoming => ({
     id,
@@ -466,17 +470,17 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
 
 function applyPendingMessages(state: ChatState, messages: readonly PendingMessage[]): ChatState {
   const conversation = withPendingMessages(state.conversation, messages);
-  const self = userIn(state.phase);
+  const selfPerson = userIn(state.phase);
   const read = messages.filter(({ isRead }) => isRead === true);
   const known = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
   const arrived = conversation.foldedPending.rows.filter(
     (row) =>
-      row.author !== self &&
+      row.author !== selfPerson &&
       !known.has(row.id) &&
       !(row.isDetached === true && isHistory(state, row)),
   );
   const next = attentionAfterPending(state, arrived);
-  const attention = withDividerPlaced(next, conversation, { before: state, self, arrived });
+  const attention = withDividerPlaced(next, conversation, { before: state, selfPerson, arrived });
   return { ...state, conversation, attention };
 }
 
@@ -523,10 +527,10 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
-  const self = userIn(state.phase);
+  const selfPerson = userIn(state.phase);
   const member = state.status?.members.find(({ key }) => key === state.status?.key);
   const joined = member?.joined ?? Number.MAX_SAFE_INTEGER;
-  const incoming = incomingIn(change, self, state.conversation).filter(
+  const incoming = incomingIn(change, selfPerson, state.conversation).filter(
     ({ seq }) => !attention.firstVisit || seq > joined,
   );
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
@@ -546,7 +550,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
           ...dividerAfter(attention, attention.unseen === 0 ? unseen : incoming, missed),
           unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
         };
-  const moves = { before: state, self, final: change.rows, arrived: unseen };
+  const moves = { before: state, selfPerson, final: change.rows, arrived: unseen };
   return {
     ...state,
     conversation,

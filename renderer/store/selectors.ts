@@ -4,7 +4,7 @@ import { DAY_MS } from '../../shared/durations.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
-  isCurrentMember,
+  isFormerMember,
   isLive,
   type MemberDevice,
   type PeerId,
@@ -119,7 +119,9 @@ export function deviceName(status: PeerStatus, key: PeerKey): string {
   if (isSelf(status, key) && key !== status.key) return t.people.ownDevice;
   const name = authorName(status, key);
   const hasOthers =
-    devicesOf(personOf(key, status.members), status.members).filter(isCurrentMember).length > 1;
+    devicesOf(personOf(key, status.members), status.members).filter(
+      (member) => !isFormerMember(member),
+    ).length > 1;
   return hasOthers ? t.people.deviceOf(name) : name;
 }
 
@@ -195,14 +197,14 @@ export function isAdmin(status: PeerStatus | null): boolean {
 }
 
 /** The admin who removed the user from the group; null if the user was not removed. */
-export function removerIn(status: PeerStatus | null): string | null {
+export function removerName(status: PeerStatus | null): string | null {
   const self = ownMemberOf(status);
   return self?.removed === true ? authorName(status, self.removedBy ?? '') : null;
 }
 
 /** Whether the user can still send to the group: false once the user is removed or the local history has diverged. */
 export function canSendToGroup(status: PeerStatus | null): boolean {
-  return status?.diverged !== true && removerIn(status) === null;
+  return status?.diverged !== true && removerName(status) === null;
 }
 
 /** Whether no other member is online. */
@@ -218,7 +220,7 @@ export function peopleOf(status: PeerStatus): {
 } {
   const peers = new Map(status.peers.map((peer) => [peer.id, peer]));
   const leader = leaderOf(status);
-  const members = status.members.filter(isCurrentMember);
+  const members = status.members.filter((member) => !isFormerMember(member));
   const isBrowser = members.some(({ key, learner }) => learner === true && key === status.key);
   const devices = members.map((member): Person => {
     const { id, key } = member;
@@ -261,7 +263,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
     devices.toSorted((a, b) => weight(a) - weight(b)).map((one) => [one.key, one]),
   );
   return personsOf(status.members)
-    .filter(isCurrentMember)
+    .filter((member) => !isFormerMember(member))
     .map(
       ({ id, key }) =>
         best.get(key) ?? {
@@ -281,7 +283,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
  * The offline members of whom any one would receive the unsent messages: “Ben or Cleo”. Empty if there are too many to
  * name.
  */
-export function awaitedAmong(offline: readonly Person[]): string {
+export function offlineNamesText(offline: readonly Person[]): string {
   return offline.length > AWAITED_MAX ? '' : t.or(offline.map(({ name }) => name));
 }
 
@@ -292,7 +294,7 @@ export function awaitedAmong(offline: readonly Person[]): string {
 export function awaitedVoters(status: PeerStatus): string {
   const { absent, anyOneOf } = viewQuorum(status);
   if (absent.length > AWAITED_MAX) return '';
-  const voters = status.members.filter((one) => anyOneOf.includes(one.id) && isCurrentMember(one));
+  const voters = status.members.filter((one) => anyOneOf.includes(one.id) && !isFormerMember(one));
   const names = new Set(voters.map(({ key }) => deviceName(status, key)));
   return t.or([...names].toSorted(t.compare));
 }

@@ -15,7 +15,7 @@ import {
   canSendToGroup,
   hasReducedNotifications,
   otherGroups,
-  removerIn,
+  removerName,
   selectedGroup,
   titleUnreadCount,
 } from './selectors.ts';
@@ -42,7 +42,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'name-group':
       return isCommandEnabled(state, 'name-self') && state.status?.direct === undefined;
     case 'name-self':
-      return phase.kind === 'open' && removerIn(state.status) === null;
+      return phase.kind === 'open' && removerName(state.status) === null;
     case 'import':
     case 'poll':
     case 'task':

@@ -163,8 +163,8 @@ export const READ_STATE_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** Pinning, archiving and bookmarks; handled by main/groups/session/overview-state.ts. */
-export const OVERVIEW_STATE_REQUESTS = {
+/** Pinning, archiving and bookmarks; handled by main/groups/session/list-preferences.ts. */
+export const LIST_PREFERENCE_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
   /** Archiving a group unpins it. */
@@ -437,7 +437,7 @@ export const FILE_REQUESTS = {
   evictFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
 
-/** Sending and drafts; handled by main/groups/window/composer-state.ts. */
+/** Sending and drafts; handled by main/groups/window/draft-manager.ts. */
 export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
   sendText: inGroup(
@@ -458,7 +458,7 @@ export const COMPOSER_REQUESTS = {
   returnToDraft: inGroup({ text, topic: v.optional(topic) }, done),
 };
 
-/** What the window shows; handled by main/groups/window/window-session.ts. */
+/** What the window shows; handled by main/groups/window/window-controller.ts. */
 export const WINDOW_REQUESTS = {
   getApp: ask({}, orThrow<AppView>),
   /** Selects a group, or the start screen for null. All groups stay open. */
@@ -576,7 +576,7 @@ export const REQUESTS = {
   ...REACHABILITY_REQUESTS,
   ...TURNED_AWAY_REQUESTS,
   ...READ_STATE_REQUESTS,
-  ...OVERVIEW_STATE_REQUESTS,
+  ...LIST_PREFERENCE_REQUESTS,
   ...LISTING_REQUESTS,
   ...DEVICE_REQUESTS,
   ...DIRECT_REQUESTS,

@@ -1,5 +1,5 @@
 /** Pure predicates on a peer's status: whether it can reach other members through the mailbox. */
-import { isActiveMember, type PeerStatus } from '../model.ts';
+import { isCurrentMember, type PeerStatus } from '../model.ts';
 import type { MailboxStatus } from './status.ts';
 
 /** The group uses the mailbox, and this peer takes part. */
@@ -18,7 +18,7 @@ export function hasUsableRelay({ relays }: MailboxStatus): boolean {
 export function hasMailRecipients({ key: self, mailbox, members }: PeerStatus): boolean {
   if (mailbox?.state !== 'on') return false;
   return members
-    .filter(isActiveMember)
+    .filter(isCurrentMember)
     .some(({ key }) => key !== self && !mailbox.unreachable.includes(key));
 }
 

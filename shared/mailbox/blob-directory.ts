@@ -31,14 +31,14 @@ export class BlobDirectory {
   /** Call it in log order. */
   applyFinal(
     entry: Message & { readonly seq: Seq },
-    roster: Pick<Roster, 'mayFinallyChooseRelays'>,
+    roster: Pick<Roster, 'mayChooseRelaysAt'>,
   ): boolean {
     const isChanged = this.applyPending(entry);
     const choice =
       recordTypeOf(entry.body) === FILE_SERVERS ? this.#pending.get(entry.id) : undefined;
     if (choice === undefined) return isChanged;
     this.#pending.delete(entry.id);
-    if (roster.mayFinallyChooseRelays(entry.author, entry.seq)) this.#committed = choice;
+    if (roster.mayChooseRelaysAt(entry.author, entry.seq)) this.#committed = choice;
     return true;
   }
 

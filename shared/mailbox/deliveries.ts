@@ -3,7 +3,7 @@ import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
 import { hasTrait } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
-import { type Head, recipientOf } from './letter.ts';
+import { type AckRange, recipientOf } from './letter.ts';
 import type { Needs } from './needs.ts';
 import type { OwnRecord } from './state.ts';
 import type { MailDelivery } from './status.ts';
@@ -36,7 +36,7 @@ export class Deliveries {
   }
 
   /** Applies a member's receipt. It acknowledges the user's entries up to `commit`, and the user's pending records in the range `head`. */
-  received(member: PeerKey, commit: Seq, head: Head | null): void {
+  received(member: PeerKey, commit: Seq, head: AckRange | null): void {
     const indexOf = (id: MessageId): number => this.#records.findIndex((one) => one.id === id);
     const to = head === null ? -1 : indexOf(head.last);
     // If `head.first` is not among the tracked records, it is older than all of them.

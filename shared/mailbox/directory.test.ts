@@ -9,7 +9,7 @@ const [A, B, C] = ['wss://a.example', 'wss://b.example', 'wss://c.example'];
 const admins = new Set([keyOf(1), keyOf(2)]);
 const rights = {
   mayChooseRelays: (key: string) => admins.has(key),
-  mayFinallyChooseRelays: (key: string) => admins.has(key),
+  mayChooseRelaysAt: (key: string) => admins.has(key),
   isMember: (key: string) => key !== keyOf(9),
 };
 const directory = () =>

@@ -46,7 +46,7 @@ interface Chosen extends RelayChoice {
   readonly seq: Seq | null;
 }
 
-type Rights = Pick<Roster, 'isMember' | 'mayChooseRelays' | 'mayFinallyChooseRelays'>;
+type Rights = Pick<Roster, 'isMember' | 'mayChooseRelays' | 'mayChooseRelaysAt'>;
 
 export class MailDirectory {
   readonly #checks: RosterChecks;
@@ -80,7 +80,7 @@ export class MailDirectory {
     }
     if (payload?.kind !== 'mailbox') return false;
     this.#pending.delete(entry.id);
-    if (rights.mayFinallyChooseRelays(entry.author, entry.seq))
+    if (rights.mayChooseRelaysAt(entry.author, entry.seq))
       this.#committed.push({
         relays: payload.relays,
         record: retainableCopy(entry),

@@ -5,7 +5,7 @@
 import type { PeerKey, Seq } from '../model.ts';
 import { bytesEqual, type ChainHash, type Entry, type Position } from '../protocol/types.ts';
 import type { CheckpointRecord } from '../record/mailbox.ts';
-import type { EntryRun } from './letter.ts';
+import type { LogSegment } from './letter.ts';
 
 /** The buffer's capacity in bytes, overhead included. The oldest entries are evicted first; a refill fetches them again. */
 const BYTES_MAX = 16 * 1024 * 1024;
@@ -27,7 +27,7 @@ function keyOf(hash: Uint8Array): string {
   return String.fromCharCode(...hash);
 }
 
-export function isHashChain(chainHash: ChainHash, { entries, prevHash }: EntryRun): boolean {
+export function isHashChain(chainHash: ChainHash, { entries, prevHash }: LogSegment): boolean {
   return entries.every((entry, i) =>
     bytesEqual(chainHash(entries[i - 1]?.hash ?? prevHash, entry), entry.hash),
   );
@@ -49,7 +49,7 @@ export class EntryBuffer {
   }
 
   /** Returns false, and adds nothing, unless the run is a hash chain. */
-  addRun(run: EntryRun): boolean {
+  addRun(run: LogSegment): boolean {
     if (!isHashChain(this.#chainHash, run)) return false;
     for (const [i, entry] of run.entries.entries()) {
       const last = run.entries[i - 1] ?? { ...run.prev, hash: run.prevHash };
@@ -77,7 +77,7 @@ export class EntryBuffer {
   }
 
   /** The entries after `commit` up to the checkpoint; null while one of them is missing. */
-  runTo(checkpoint: CheckpointRecord, commit: Seq): Omit<EntryRun, 'prevHash'> | null {
+  runTo(checkpoint: CheckpointRecord, commit: Seq): Omit<LogSegment, 'prevHash'> | null {
     const entries: Entry[] = [];
     let link = this.#byHash.get(keyOf(checkpoint.hash));
     for (let seq = checkpoint.seq; link?.entry.seq === seq && seq > commit; seq--) {

@@ -49,7 +49,7 @@ const RECIPIENT_BYTES = 4;
 const CHECKPOINTS_MAX = 16;
 /** An envelope holds one boxed key for each recipient, and counts them in one byte. */
 const RECIPIENTS_MAX = 255;
-const HEADS_MAX = 1_024;
+const ACK_RANGES_MAX = 1_024;
 
 /** A checkpoint signed by a voter. Any member may forward it. */
 export interface SignedCheckpoint extends CheckpointRecord {
@@ -62,7 +62,7 @@ export interface SignedCheckpoint extends CheckpointRecord {
  * A receipt's acknowledgement of one author's pending records: the contiguous range of that author's chain, from `first` to `last`, that
  * the receipt's sender holds.
  */
-export interface Head {
+export interface AckRange {
   readonly author: PeerKey;
   /** Null if the member has all earlier records too. */
   readonly first: MessageId | null;
@@ -78,7 +78,7 @@ export interface Receipt {
    * and follows the newest entries without that history.
    */
   readonly seen: Seq;
-  readonly heads: readonly Head[];
+  readonly heads: readonly AckRange[];
   /** The sender has found a gap, and asks for everything that it lacks. */
   readonly wantsRefill: boolean;
   /** The user's read mark; 0 if it is private. */
@@ -86,7 +86,7 @@ export interface Receipt {
 }
 
 /** Consecutive committed entries. */
-export interface EntryRun {
+export interface LogSegment {
   readonly prev: Position;
   readonly prevHash: Uint8Array;
   readonly entries: readonly Entry[];
@@ -102,13 +102,13 @@ export interface Welcome {
 }
 
 export interface Letter {
-  readonly group: Uint8Array;
+  readonly groupId: Uint8Array;
   readonly sender: Member;
   readonly sentAt: number;
   /** The devices that the letter is sealed for, as {@link recipientOf} numbers. */
   readonly recipients: readonly number[];
   readonly receipt: Receipt;
-  readonly run: EntryRun | null;
+  readonly run: LogSegment | null;
   readonly checkpoints: readonly SignedCheckpoint[];
   readonly messages: readonly Message[];
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
@@ -125,10 +125,10 @@ export function recipientOf(key: PeerKey): number {
   return Number.parseInt(key.slice(0, 2 * RECIPIENT_BYTES), 16);
 }
 
-export function checkpointSignedBytes(group: Uint8Array, claim: CheckpointRecord): Uint8Array {
+export function checkpointSignedBytes(groupId: Uint8Array, claim: CheckpointRecord): Uint8Array {
   const w = new ByteWriter();
   w.bytes(encodeUtf8('lockstep checkpoint\0'));
-  w.bytes(group);
+  w.bytes(groupId);
   w.bytes(encodeCheckpointRecord(claim));
   return w.take();
 }
@@ -140,7 +140,7 @@ export function recordsIn({ messages, run }: Pick<Letter, 'messages' | 'run'>): 
 
 export function encodeLetter(letter: Letter): Uint8Array {
   const w = new ByteWriter();
-  w.bytes(letter.group);
+  w.bytes(letter.groupId);
   writeMember(w, letter.sender);
   w.u53(letter.sentAt);
   writeShortIds(w, letter.recipients);
@@ -173,7 +173,7 @@ function writeSections(w: ByteWriter, { blobs, pendingReads, push }: Letter): vo
 export function decodeLetter(bytes: Uint8Array): Letter | null {
   const r = new ByteReader(bytes);
   const letter: Letter = {
-    group: r.bytes(GROUP_BYTES),
+    groupId: r.bytes(GROUP_BYTES),
     sender: readMember(r),
     sentAt: r.u53(),
     recipients: readShortIds(r, RECIPIENTS_MAX),
@@ -196,7 +196,7 @@ function writeReceipt(w: ByteWriter, receipt: Receipt): void {
   w.u53(receipt.commit);
   writeEpoch(w, receipt.promised);
   w.u53(receipt.seen);
-  const heads = receipt.heads.slice(0, HEADS_MAX);
+  const heads = receipt.heads.slice(0, ACK_RANGES_MAX);
   w.u16(heads.length);
   for (const { author, first, last } of heads) {
     w.key(author);
@@ -212,7 +212,7 @@ function readReceipt(r: ByteReader): Receipt {
     commit: r.u53(),
     promised: readEpoch(r),
     seen: r.u53(),
-    heads: readList(r, r.u16(), HEADS_MAX, () => ({
+    heads: readList(r, r.u16(), ACK_RANGES_MAX, () => ({
       author: r.key(),
       first: r.flag() ? r.uuid() : null,
       last: r.uuid(),
@@ -223,24 +223,24 @@ function readReceipt(r: ByteReader): Receipt {
 }
 
 /** The content of one part of a history's sealed blob. */
-export function encodeRun(run: EntryRun): Uint8Array {
+export function encodeRun(run: LogSegment): Uint8Array {
   const w = new ByteWriter();
   writeRun(w, run);
   return w.take();
 }
 
 /** Null if malformed. */
-export function decodeRun(bytes: Uint8Array): EntryRun | null {
+export function decodeRun(bytes: Uint8Array): LogSegment | null {
   return decodeWhole(bytes, readRun);
 }
 
-function writeRun(w: ByteWriter, { entries, prev, prevHash }: EntryRun): void {
+function writeRun(w: ByteWriter, { entries, prev, prevHash }: LogSegment): void {
   writePosition(w, prev);
   w.bytes(prevHash);
   writeEntries(w, prev, entries);
 }
 
-function readRun(r: ByteReader): EntryRun {
+function readRun(r: ByteReader): LogSegment {
   const prev = readPosition(r);
   return { prev, prevHash: r.bytes(HASH_BYTES), entries: readEntries(r, prev) };
 }

@@ -5,7 +5,7 @@ import { chain, epoch, idOf, messageOf } from '../protocol/testing/entries.ts';
 import { recipientOf } from './letter.ts';
 import { MailMachine } from './machine.ts';
 import { Needs } from './needs.ts';
-import { correspondentOf, freshState } from './state.ts';
+import { deviceProgressOf, freshState } from './state.ts';
 
 const START = 1_000 * DAY_MS;
 const RELAYS = ['a', 'b', 'c'];
@@ -35,7 +35,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
       isPoster: true,
       isFlushing: false,
       readTo: 0,
-      ringDuty: 'none',
+      claimUrgency: 'none',
       relays: machine.relays.map((url) => ({ url, state: 'read', tokens: 10 })),
       space: { bytes: 1_000, fillBytes: 0 },
       ...given,
@@ -310,7 +310,7 @@ test.each([
   ['a head that is final here', [[null, 9]], [9], ['fresh', 'fresh', 'fresh']],
 ])('what a receipt with %s lacks', (_, heads, committed, kinds) => {
   const { machine, state } = adaWith();
-  correspondentOf(state, ben.member.key, 0).heads = heads.map(([first, last]) => ({
+  deviceProgressOf(state, ben.member.key, 0).heads = heads.map(([first, last]) => ({
     author: ada.member.key,
     first: first && idOf(first),
     last: idOf(last),
@@ -326,7 +326,7 @@ test.each([
   [1_000_000, START, 997_953, 'fresh'],
 ])('of %i entries, with a refill asked at %i, the first is %i', (commit, refillAt, seq, kind) => {
   const { machine, state } = adaWith({ commit });
-  correspondentOf(state, ben.member.key, 0).refillAt = refillAt;
+  deviceProgressOf(state, ben.member.key, 0).refillAt = refillAt;
   const needs = new Needs(state, machine.group, START);
   expect([needs.firstSeq, needs.ofEntries()[0].kind]).toEqual([seq, kind]);
 });

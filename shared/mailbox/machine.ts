@@ -29,11 +29,11 @@ import {
 } from './planner.ts';
 import {
   CLOCK_ERROR_MS,
-  type Correspondent,
-  correspondentOf,
+  type DeviceProgress,
+  deviceProgressOf,
   type MailPeer,
   type MailGroup,
-  correspondentOfDevice,
+  progressOfPeer,
   type MailState,
   type Now,
   RETENTION_MS,
@@ -91,11 +91,11 @@ export class MailMachine {
   readonly #state: MailState;
   readonly #deposits: Deposits;
   /**
-   * `mailedTo` is the commit index after the newest mail, and `toldTo` the read mark in this device's newest receipt. While `toldTo` is
+   * `lastMailedSeq` is the commit index after the newest mail, and `reportedReadSeq` the read mark in this device's newest receipt. While `reportedReadSeq` is
    * lower, the mail's authors are waiting for a read receipt, so further reading makes a receipt due.
    */
-  readonly #reading = { mailedTo: 0, toldTo: 0 };
-  /** The last pending record that came by mail. Until it is final, `mailedTo` follows the commit index. */
+  readonly #reading = { lastMailedSeq: 0, reportedReadSeq: 0 };
+  /** The last pending record that came by mail. Until it is final, `lastMailedSeq` follows the commit index. */
   #unnumbered: MessageId | null = null;
   /** When this device last read a relay or heard from another device. */
   #lastContactAt: number;
@@ -141,8 +141,8 @@ export class MailMachine {
     return relaysInUse(this.#state, this.#group);
   }
 
-  #correspondent(device: MailPeer): Correspondent {
-    return correspondentOfDevice(this.#state, this.#group, device);
+  #progressOf(device: MailPeer): DeviceProgress {
+    return progressOfPeer(this.#state, this.#group, device);
   }
 
   /** A relay serves an event, whether or not this device can open it. */
@@ -153,17 +153,17 @@ export class MailMachine {
     if (device === undefined) return;
     this.#deposits.served(relay, id, createdAt, now);
     if (device.member.key === this.#group.self) this.onStored(createdAt);
-    else if (tag === null) this.#correspondent(device).isIn = true;
+    else if (tag === null) this.#progressOf(device).isIn = true;
     else this.#trackRequest(device, relay, createdAt, now);
   }
 
   /** Records a join request. Until a device has joined, it posts no other events. */
   #trackRequest(device: MailPeer, relay: string, createdAt: number, { wall }: Now): void {
-    const correspondent = this.#correspondent(device);
-    if (createdAt === correspondent.askedAt)
-      correspondent.askedOn = [...new Set([...correspondent.askedOn, relay])];
-    if (correspondent.isIn || createdAt <= correspondent.askedAt) return;
-    Object.assign(correspondent, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
+    const progress = this.#progressOf(device);
+    if (createdAt === progress.askedAt)
+      progress.askedOn = [...new Set([...progress.askedOn, relay])];
+    if (progress.isIn || createdAt <= progress.askedAt) return;
+    Object.assign(progress, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
     const recipient = recipientOf(device.member.key);
     for (const one of this.#state.deposits) {
       if (one.isWelcome && one.to.includes(recipient) && one.createdAt < wall - WELCOME_LOST_MS)
@@ -212,21 +212,21 @@ export class MailMachine {
     const { push, receipt, recipients, sender, sentAt } = letter;
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
-    const correspondent = correspondentOf(state, sender.key, seen);
+    const progress = deviceProgressOf(state, sender.key, seen);
     const current = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
-    const { knows, letterAt } = correspondent;
-    correspondent.knows = [...new Set([...knows.filter((one) => current.has(one)), ...recipients])];
+    const { knows, letterAt } = progress;
+    progress.knows = [...new Set([...knows.filter((one) => current.has(one)), ...recipients])];
     if (sentAt <= letterAt && letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
     const update = { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true };
-    Object.assign(correspondent, update);
-    correspondent.push =
+    Object.assign(progress, update);
+    progress.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
     // A device that asks for a refill itself may lack the same messages, unless it sends some that had expired.
     const hasExpired = recordsIn(letter).some((one) => one.sentAt < now.wall - RETENTION_MS);
     if ((!wantsRefill || hasExpired) && sentAt > state.returnedAt) state.returnedAt = 0;
-    if (wantsRefill) correspondent.refillAt = now.wall;
+    if (wantsRefill) progress.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
-    correspondent.missedUpTo = Math.max(correspondent.missedUpTo, missedUpTo);
+    progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
     const own = heads.find(({ author }) => author === this.#group.self);
     this.deliveries.received(sender.key, commit, own ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
@@ -234,7 +234,7 @@ export class MailMachine {
       // Between two devices that keep asking, each receipt would bring the same repair again. The host acknowledges new records.
       if (!wantsRefill || !this.#awaitsExpiredMail(now.wall)) this.requireReceipt('due');
       this.pacing.trackText(now.monotonic);
-      this.#reading.mailedTo = this.#group.commit;
+      this.#reading.lastMailedSeq = this.#group.commit;
       this.#unnumbered = letter.messages.at(-1)?.id ?? this.#unnumbered;
     }
     return true;
@@ -262,9 +262,9 @@ export class MailMachine {
     this.#deposits.opened(events, contents);
     if (letter.welcome === null) return;
     for (const device of this.#group.devices) {
-      const correspondent =
-        contents.to.includes(recipientOf(device.member.key)) && this.#correspondent(device);
-      if (correspondent && !correspondent.isIn) correspondent.seen = letter.receipt.commit;
+      const progress =
+        contents.to.includes(recipientOf(device.member.key)) && this.#progressOf(device);
+      if (progress && !progress.isIn) progress.seen = letter.receipt.commit;
     }
   }
 
@@ -288,10 +288,10 @@ export class MailMachine {
 
   /** A connected device has reported its commit index. */
   onHeartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
-    const correspondent = correspondentOf(this.#state, key, commit);
-    const seen = Math.max(correspondent.seen, commit);
-    const isIn = correspondent.isIn || commit > 0;
-    Object.assign(correspondent, { commit, seen, heardAt: wall, isIn });
+    const progress = deviceProgressOf(this.#state, key, commit);
+    const seen = Math.max(progress.seen, commit);
+    const isIn = progress.isIn || commit > 0;
+    Object.assign(progress, { commit, seen, heardAt: wall, isIn });
   }
 
   /** Makes this device's receipt due. With `refill`, the receipt also reports a gap and asks for everything that this device lacks. */
@@ -317,10 +317,10 @@ export class MailMachine {
     if (relays.some((one) => one.state === 'read')) this.#trackAbsence(situation);
     const hasConnection = group.absent.length < group.devices.length - 1;
     if (hasConnection) [state.returnedAt, this.#lastContactAt] = [0, now.wall];
-    if (this.#unnumbered !== null) this.#reading.mailedTo = group.commit;
+    if (this.#unnumbered !== null) this.#reading.lastMailedSeq = group.commit;
     if (!situation.pending.some(({ id }) => id === this.#unnumbered)) this.#unnumbered = null;
-    const { mailedTo, toldTo } = this.#reading;
-    if (toldTo < Math.min(mailedTo, situation.readTo)) this.requireReceipt('due');
+    const { lastMailedSeq, reportedReadSeq } = this.#reading;
+    if (reportedReadSeq < Math.min(lastMailedSeq, situation.readTo)) this.requireReceipt('due');
     if (group.absent.length === 0) state.receipt = 'none';
     const needs = new Needs(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
@@ -333,7 +333,7 @@ export class MailMachine {
   /** Whether this device has all that the unexpired receipts acknowledge, and they are from all other devices, or one asks for nothing. */
   #hasCaughtUp({ committed, now, pending }: Situation): boolean {
     const receipts = this.#group.absent
-      .map((device) => this.#correspondent(device))
+      .map((device) => this.#progressOf(device))
       .filter(({ letterAt }) => now.wall - letterAt < RETENTION_MS);
     const held = new Set([...committed, ...pending.map(({ id }) => id)]);
     return (
@@ -360,7 +360,7 @@ export class MailMachine {
     const group = this.#group;
     const absent = group.devices.filter(({ member }) => member.key !== group.self);
     const lacked = subscriptionsOf(this.#state, group).filter((one) =>
-      absent.some((device) => lacksSubscription(this.#correspondent(device), one)),
+      absent.some((device) => lacksSubscription(this.#progressOf(device), one)),
     );
     if (lacked.length === 0) return { fresh: [], repair: [] };
     const needs = new Needs(this.#state, { ...group, absent }, wall);
@@ -392,7 +392,7 @@ export class MailMachine {
       ...Object.values(this.#state.subscriptions).map(subscriptionIdOf),
       ...this.deliveries.undelivered(others.map(({ member }) => member.key)),
     ]);
-    const seen = Math.min(commit, ...others.map((one) => this.#correspondent(one).seen));
+    const seen = Math.min(commit, ...others.map((one) => this.#progressOf(one).seen));
     const firstSeq = Math.max(seen + 1, commit - REFILL_ENTRIES_MAX);
     this.#deposits.prune((id) => kept.has(id) || detached.has(id), firstSeq, now.wall);
   }
@@ -403,7 +403,7 @@ export class MailMachine {
     if (state.clock > wall + 2 * CLOCK_ERROR_MS) {
       // This device's clock was far off, and so are the letter times that it has noted.
       Object.assign(state, { clock: 0, deposits: [] });
-      for (const correspondent of Object.values(state.members)) correspondent.missedUpTo = 0;
+      for (const progress of Object.values(state.members)) progress.missedUpTo = 0;
     }
     state.clock = Math.max(wall, state.clock + 1);
     if (!this.#isForAll(job)) return { sentAt: state.clock, wantsRefill: false };
@@ -446,7 +446,7 @@ export class MailMachine {
     const ids = events.map(({ id }) => id);
     this.#trackStored(letter, ids, this.#contentsOf(letter, Infinity));
     if (this.#isForAll(job))
-      [state.postedAt, this.#reading.toldTo] = [now.wall, letter.receipt.readTo];
+      [state.postedAt, this.#reading.reportedReadSeq] = [now.wall, letter.receipt.readTo];
     if (job.kind === 'records' && job.task === 'repair') {
       const day = Math.floor(now.wall / DAY_MS);
       const before = state.refill.day === day ? state.refill.bytes : 0;

@@ -10,12 +10,12 @@ import { recipientOf } from './letter.ts';
 import { relayListsOf } from './overlap.ts';
 import {
   CLOCK_ERROR_MS,
-  type Correspondent,
+  type DeviceProgress,
   COPIES,
   type Deposit,
   type MailPeer,
   type MailGroup,
-  correspondentOfDevice,
+  progressOfPeer,
   type MailState,
   type OwnRecord,
   RETENTION_MS,
@@ -51,7 +51,7 @@ export type Need =
 interface AbsentRecipient {
   readonly device: MailPeer;
   readonly relays: readonly string[];
-  readonly correspondent: Correspondent;
+  readonly progress: DeviceProgress;
   readonly recipient: number;
   /** The deposits that were sealed for the device, including expired and lost ones. */
   readonly sealedDeposits: ReadonlySet<Deposit>;
@@ -80,19 +80,19 @@ const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
  * Whether `reader` is known to have the mail keys of `sender`, and so to fetch its letters. Either the reader's log reaches the sender's
  * key record, or the reader has addressed a letter to the sender.
  */
-function knowsSender(reader: MailPeer, correspondent: Correspondent, sender: MailPeer): boolean {
+function knowsSender(reader: MailPeer, progress: DeviceProgress, sender: MailPeer): boolean {
   // Until a device that was admitted by mail reports, it has only what its welcome holds.
-  const hasLog = reader.publishedBy === reader.member.key || correspondent.commit > 0;
+  const hasLog = reader.publishedBy === reader.member.key || progress.commit > 0;
   return (
     sender.member.key === reader.member.key ||
-    (hasLog && (sender.seq ?? Infinity) <= correspondent.seen) ||
-    correspondent.knows.includes(recipientOf(sender.member.key))
+    (hasLog && (sender.seq ?? Infinity) <= progress.seen) ||
+    progress.knows.includes(recipientOf(sender.member.key))
   );
 }
 
 /** Whether a device still needs this push subscription. False if its letters have no push section: its app can't use it. */
 export function lacksSubscription(
-  { letterAt, push }: Correspondent,
+  { letterAt, push }: DeviceProgress,
   subscription: SignedSubscription,
 ): boolean {
   return push === null
@@ -130,16 +130,16 @@ export class Needs {
 
   #absentOn(device: MailPeer, relays: readonly string[], wall: number): AbsentRecipient {
     const { key } = device.member;
-    const correspondent = correspondentOfDevice(this.#state, this.#group, device);
+    const progress = progressOfPeer(this.#state, this.#group, device);
     const recipient = recipientOf(key);
     const sealedDeposits = this.#state.deposits.filter(({ to }) => to.includes(recipient));
-    const isJoining = device.publishedBy !== key && !correspondent.isIn;
-    const askedOn = isJoining && correspondent.askedOn.length > 0 ? correspondent.askedOn : relays;
+    const isJoining = device.publishedBy !== key && !progress.isIn;
+    const askedOn = isJoining && progress.askedOn.length > 0 ? progress.askedOn : relays;
     const live = sealedDeposits.filter(
       (one) =>
         isOnRelay(one, wall) &&
         (isOnList(one, relays) || (one.isWelcome && isOnList(one, askedOn))) &&
-        one.sentAt > correspondent.missedUpTo &&
+        one.sentAt > progress.missedUpTo &&
         (one.from === null
           ? one.isWelcome
           : one.from === this.#self || this.#senders.has(one.from)),
@@ -148,18 +148,17 @@ export class Needs {
       live.some((one) => one.isWelcome && isOnList(one, list));
     const lacksWelcome = isJoining && !hasWelcomeOn(askedOn);
     const fetchableDeposits = new Set(
-      lacksWelcome ? [] : this.#fromKnownSenders(device, correspondent, live, wall),
+      lacksWelcome ? [] : this.#fromKnownSenders(device, progress, live, wall),
     );
     const sufficientDeposits = new Set(
       live.filter((one) => fetchableDeposits.has(one) || one.isWelcome || one.from === this.#self),
     );
-    const wasHeardLately =
-      correspondent.heardAt > 0 && wall - correspondent.heardAt < REPOST_WINDOW_MS;
+    const wasHeardLately = progress.heardAt > 0 && wall - progress.heardAt < REPOST_WINDOW_MS;
     const wasActiveLately = wasHeardLately || wall - device.publishedAt < REPOST_WINDOW_MS;
     return {
       device,
       relays,
-      correspondent,
+      progress,
       recipient,
       sealedDeposits: new Set(sealedDeposits),
       fetchableDeposits,
@@ -176,14 +175,14 @@ export class Needs {
   /** A device fetches the letters of the senders that it knows, and those letters may introduce further senders. */
   #fromKnownSenders(
     device: MailPeer,
-    correspondent: Correspondent,
+    progress: DeviceProgress,
     live: readonly Deposit[],
     wall: number,
   ): Deposit[] {
     // A device accepts a welcome from an unknown sender only while joining. If its request is old, it may have joined, and its first
     // letter expired unseen.
-    const isWaiting = !correspondent.isIn && wall - correspondent.askedAt < CLOCK_ERROR_MS;
-    let strangers = this.#group.devices.filter((one) => !knowsSender(device, correspondent, one));
+    const isWaiting = !progress.isIn && wall - progress.askedAt < CLOCK_ERROR_MS;
+    let strangers = this.#group.devices.filter((one) => !knowsSender(device, progress, one));
     for (;;) {
       const unknown = new Set<number | null>(
         strangers.map(({ member }) => recipientOf(member.key)),
@@ -234,8 +233,8 @@ export class Needs {
     const indexes = new Map(pending.map(({ id }, index) => [id, index]));
     const indexOf = (id: MessageId): number =>
       indexes.get(id) ?? (committed.has(id) ? -1 : Infinity);
-    const held = this.#absent.map(({ correspondent }) => {
-      const ranges = correspondent.heads.map(
+    const held = this.#absent.map(({ progress }) => {
+      const ranges = progress.heads.map(
         ({ author, first, last }) =>
           [author, { from: first === null ? -1 : indexOf(first), to: indexOf(last) }] as const,
       );
@@ -252,9 +251,7 @@ export class Needs {
 
   ofSubscription(subscription: SignedSubscription): Need {
     const id = subscriptionIdOf(subscription);
-    const lacking = this.#absent.filter((one) =>
-      lacksSubscription(one.correspondent, subscription),
-    );
+    const lacking = this.#absent.filter((one) => lacksSubscription(one.progress, subscription));
     return this.#needOf(lacking, this.#byId.get(id) ?? [], false);
   }
 
@@ -263,7 +260,7 @@ export class Needs {
     return Math.min(this.#group.commit + 1, ...this.#absent.map((one) => this.#firstSeqOf(one)));
   }
 
-  #firstSeqOf({ correspondent: { refillAt, seen } }: AbsentRecipient): Seq {
+  #firstSeqOf({ progress: { refillAt, seen } }: AbsentRecipient): Seq {
     const { commit } = this.#group;
     const isRefilled = refillAt > 0 && commit - seen <= REFILL_ENTRIES_MAX;
     return isRefilled ? seen + 1 : Math.max(seen, commit - WINDOW_ENTRIES) + 1;
@@ -299,7 +296,7 @@ export class Needs {
   /** Whether an absent device lacks this record of the user, and the record is not on enough relays yet. */
   isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
     const lacking = this.#absent.filter(
-      (one) => (seq ?? Infinity) > one.correspondent.seen && !deliveredTo.includes(one.recipient),
+      (one) => (seq ?? Infinity) > one.progress.seen && !deliveredTo.includes(one.recipient),
     );
     if (lacking.length === 0) return false;
     const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));

@@ -27,15 +27,15 @@ export function relayListsOf(
 ): readonly RelayList[] {
   if (group.replaced.length === 0) return [group.relays];
   const { key } = device.member;
-  const correspondent = state.members[key];
-  if (device.publishedBy !== key && correspondent?.isIn !== true)
+  const progress = state.members[key];
+  if (device.publishedBy !== key && progress?.isIn !== true)
     return listsOfLink(group, group.invitedAt(key));
   return listsAfter(
     group,
     ({ author, ids, seq }) =>
       author === key ||
-      (seq !== null && seq <= (correspondent?.seen ?? device.seq ?? 0)) ||
-      correspondent?.heads.some(({ first, last }) => first === null && ids.includes(last)) === true,
+      (seq !== null && seq <= (progress?.seen ?? device.seq ?? 0)) ||
+      progress?.heads.some(({ first, last }) => first === null && ids.includes(last)) === true,
   );
 }
 

@@ -7,7 +7,7 @@ const BATCH_MS = 1_500;
 /** The least time between two letters with records, unless the first letter was full. */
 const PAUSE_MS = 3_000;
 /** For this long after a message arrives by mail, its author probably awaits an answer: letters skip the pause and use a short batch. */
-const LIVELY_MS = 300_000;
+const LOW_LATENCY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */
 const RECEIPT_PAUSE_MS = 60_000;
@@ -35,14 +35,14 @@ export class Pacing {
   isPageHidden = false;
   readonly #dueSince = new Map<MailTask, number>();
   readonly #retries = new Map<MailTask, { at: number; readonly failures: number }>();
-  #livelyUntil = -Infinity;
+  #lowLatencyUntil = -Infinity;
   #pausedUntil = -Infinity;
   #receipts = { count: 0, nextAt: -Infinity, wasHidden: false };
 
   /** When to plan, after a change at `now`. */
   planAt(now: number): number {
     if (this.isPageHidden) return now;
-    if (now < this.#livelyUntil) return now + LIVELY_BATCH_MS;
+    if (now < this.#lowLatencyUntil) return now + LIVELY_BATCH_MS;
     return Math.max(now + BATCH_MS, this.#pausedUntil);
   }
 
@@ -54,7 +54,7 @@ export class Pacing {
     const since = this.#dueSince.get(task) ?? now;
     this.#dueSince.set(task, since);
     const isText = task === 'entries' || task === 'messages';
-    const isPaused = isText && !this.isPageHidden && now >= this.#livelyUntil;
+    const isPaused = isText && !this.isPageHidden && now >= this.#lowLatencyUntil;
     // A page that has just been hidden may get no later chance.
     const isLastChance = this.isPageHidden && !this.#receipts.wasHidden;
     return Math.max(
@@ -70,7 +70,7 @@ export class Pacing {
   }
 
   trackText(now: number): void {
-    this.#livelyUntil = now + LIVELY_MS;
+    this.#lowLatencyUntil = now + LOW_LATENCY_MS;
   }
 
   /** A relay has been connected and read, so the cause of a failure may be over. */

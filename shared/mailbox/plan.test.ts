@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { chain, epoch, idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { REDUCED_PICTURE } from '../record/record-types.ts';
-import { headsOf, selectMail, sizeOf, type Urgency } from './plan.ts';
+import { ackRangesOf, selectMail, sizeOf, type Urgency } from './select-records.ts';
 
 const SPACE = { bytes: 1_000, fillBytes: 600 };
 /** Records 1 to n of author 1. */
@@ -61,6 +61,6 @@ describe('selectMail', () => {
 
 test('a receipt names detached records only if mail can’t fill the gap before them', () => {
   const detached = [messageOf(3, 1, 2), messageOf(6, 1, 5), messageOf(7, 1, 6)];
-  expect(headsOf([messageOf(1, 1)], detached, false)).toEqual([head(null, 1)]);
-  expect(headsOf([], detached, true)).toEqual([head(6, 7)]);
+  expect(ackRangesOf([messageOf(1, 1)], detached, false)).toEqual([head(null, 1)]);
+  expect(ackRangesOf([], detached, true)).toEqual([head(6, 7)]);
 });

@@ -3,11 +3,11 @@ import { must } from '../assert.ts';
 import { DAY_MS } from '../durations.ts';
 import type { MessageId, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
-import type { RingDuty } from '../push/ringer.ts';
+import type { ClaimUrgency } from '../push/ringer.ts';
 import type { SignedSubscription } from '../push/section.ts';
 import type { Need, Needs } from './needs.ts';
 import { type MailTask, IDLE_MS, type Pacing } from './pacing.ts';
-import { type Selection, selectMail, type LetterBudget, type Urgency } from './plan.ts';
+import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
 import type { MailPeer, MailGroup, MailState, Now } from './state.ts';
 
 /** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
@@ -15,8 +15,8 @@ const LEADER_MS = 100_000;
 /** With a quorum, a pending record gets this long to become final, so that it is posted only once. */
 const FINAL_MS = 3_000;
 /** Devices that see the same need stagger their posts by this interval, so that the later ones find the need already met. */
-const TURN_MS = 1_000;
-const TURNS_MAX = 30;
+const STAGGER_MS = 1_000;
+const STAGGER_STEPS_MAX = 30;
 /** The extra delay while a relay has not been read yet: the mail there may already meet the need. */
 const UNREAD_MS = 20_000;
 /** For this long after an admission, only the device that admitted the joining peer posts its welcome. */
@@ -53,7 +53,7 @@ export interface Situation {
   readonly canWelcome: boolean;
   /** This peer posts on behalf of the peers connected to it. */
   readonly isPoster: boolean;
-  readonly ringDuty: RingDuty;
+  readonly claimUrgency: ClaimUrgency;
   /** This peer's blob section has an offer or a request that other devices wait for. */
   readonly hasBlobNews: boolean;
   /** This peer is about to stop, so delays are skipped. */
@@ -80,7 +80,7 @@ export type Planning<Result> = Generator<Seq, Result, readonly Entry[]>;
  */
 export function staggerMsOf({ devices, self }: MailGroup): number {
   const index = devices.findIndex(({ member }) => member.key === self);
-  return (Math.max(0, index) % TURNS_MAX) * TURN_MS;
+  return (Math.max(0, index) % STAGGER_STEPS_MAX) * STAGGER_MS;
 }
 
 /** The push subscriptions that a device lacks, by their `Need`. */
@@ -161,7 +161,7 @@ export class Planner {
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_MS / 10);
     // Devices that are online together start at different positions, so that they welcome different joining peers.
     const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
-    const next = own ?? others[(staggerMsOf(group) / TURN_MS) % Math.max(1, others.length)];
+    const next = own ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
     const delayMs = own === undefined ? this.#sharedDelayMs : 0;
     if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
     return { kind: 'welcome', task: 'welcome', device: next.device, relays: next.relays };
@@ -171,9 +171,9 @@ export class Planner {
   #push(): Job | null {
     const { group, subscriptions } = this.#parts;
     const { relays } = group;
-    const { ringDuty } = this.#situation;
-    const ringDelayMs = ringDuty === 'own' ? 0 : TURN_MS + this.#sharedDelayMs;
-    if (this.#isReady('ring', ringDuty !== 'none' && this.#isAnyRead, ringDelayMs))
+    const { claimUrgency } = this.#situation;
+    const ringDelayMs = claimUrgency === 'own' ? 0 : STAGGER_MS + this.#sharedDelayMs;
+    if (this.#isReady('ring', claimUrgency !== 'none' && this.#isAnyRead, ringDelayMs))
       return { kind: 'receipt', task: 'ring', relays };
     const isFresh = subscriptions.fresh.length > 0;
     const isDue = isFresh || (subscriptions.repair.length > 0 && this.#isAnyRead);

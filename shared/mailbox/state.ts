@@ -63,8 +63,8 @@ function listOf<Item>(
  * What this peer knows about another device. A *letter time* is a letter's `sentAt`, from the hybrid logical clock
  * {@link MailState.clock}.
  */
-export type Correspondent = v.InferOutput<typeof CORRESPONDENT>;
-export const CORRESPONDENT = v.object({
+export type DeviceProgress = v.InferOutput<typeof DEVICE_PROGRESS>;
+export const DEVICE_PROGRESS = v.object({
   /** The letter time of its newest receipt; 0 before the first. */
   letterAt: count,
   /** The commit index that it has reported last; 0 if none. */
@@ -169,7 +169,7 @@ export const MAIL_STATE = v.object({
   /** How far each relay has been read, by its URL. */
   cursors: v.record(v.string(), CURSOR),
   /** What this peer knows about each other device. */
-  members: v.record(key, CORRESPONDENT),
+  members: v.record(key, DEVICE_PROGRESS),
   /** Which records the relays store for whom. */
   deposits: v.optional(v.array(DEPOSIT), []),
   /** The user's records whose delivery is tracked. */
@@ -209,7 +209,7 @@ export function freshState(wall: number): MailState {
 }
 
 /** The state kept for a device, created if missing. A new one assumes that the device has the log up to `seen`. */
-export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Correspondent {
+export function deviceProgressOf(state: MailState, key: PeerKey, seen: Seq): DeviceProgress {
   return (state.members[key] ??= {
     letterAt: 0,
     commit: 0,
@@ -227,15 +227,15 @@ export function correspondentOf(state: MailState, key: PeerKey, seen: Seq): Corr
 }
 
 /**
- * Like {@link correspondentOf}. A new device is assumed to have the log up to the record of its mail keys or, while that record is
+ * Like {@link deviceProgressOf}. A new device is assumed to have the log up to the record of its mail keys or, while that record is
  * pending, up to this peer's commit index.
  */
-export function correspondentOfDevice(
+export function progressOfPeer(
   state: MailState,
   group: MailGroup,
   device: MailPeer,
-): Correspondent {
-  return correspondentOf(state, device.member.key, device.seq ?? group.commit);
+): DeviceProgress {
+  return deviceProgressOf(state, device.member.key, device.seq ?? group.commit);
 }
 
 /** The push subscriptions of the current devices. */

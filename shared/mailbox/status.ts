@@ -32,7 +32,7 @@ export interface RelayStatus {
 }
 
 /** Whether it is pointless to wait for a relay's events. */
-export function isRelayOut({ state }: RelayStatus): boolean {
+export function isRelayUnavailable({ state }: RelayStatus): boolean {
   return state === 'unreachable' || state === 'forbidden';
 }
 

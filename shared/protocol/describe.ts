@@ -110,7 +110,9 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
     }
     case 'coordinator': {
       const { lead } = message;
-      return lead.kind === 'established' ? describeEpoch(lead.epoch) : describeRun(lead.run);
+      return lead.kind === 'established'
+        ? describeEpoch(lead.epoch)
+        : describeProtocolSummary(lead.run);
     }
     case 'submit':
       return names(
@@ -135,7 +137,7 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
         messages.map(({ id }) => id),
         nameOf,
       );
-      return `${describeRun(run)} from ${from}: ${what}`;
+      return `${describeProtocolSummary(run)} from ${from}: ${what}`;
     }
     case 'fetch': {
       const { after, epoch } = message;
@@ -161,7 +163,7 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
 }
 
 /** `3#1`: the first provisional run of peer 3's process. */
-export function describeRun(run: ProvisionalRun): string {
+export function describeProtocolSummary(run: ProvisionalRun): string {
   return `run ${run.leader}#${run.counter}`;
 }
 

@@ -1,5 +1,5 @@
 /** Computes when a group's messages can trigger a push notification on a browser peer whose tab is closed. Pure. */
-import { isActiveMember, type PeerStatus } from '../model.ts';
+import { isCurrentMember, type PeerStatus } from '../model.ts';
 
 export type RingAvailability = 'always' | 'while-computer-on' | 'never';
 
@@ -13,7 +13,7 @@ export function ringAvailabilityOf(
   if (hasForwarder) return 'always';
   if (isJoining) return 'while-computer-on';
   const hasComputer = status.members
-    .filter(isActiveMember)
+    .filter(isCurrentMember)
     .some(({ key, learner }) => key !== status.key && learner !== true);
   return hasComputer ? 'while-computer-on' : 'never';
 }

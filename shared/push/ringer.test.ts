@@ -95,13 +95,16 @@ test('texts that no letter has claimed ring once, and never by a repost or after
   const texts = [hear('one'), hear('two')];
   const ids = texts.map(({ id }) => id);
   expect(post(ada, ids, 'none').claimed).toEqual([]);
-  expect([ada.dutyOf('cleo', now), ben.dutyOf('ben', now)]).toEqual(['own', 'shared']);
+  expect([ada.claimUrgencyOf('cleo', now), ben.claimUrgencyOf('ben', now)]).toEqual([
+    'own',
+    'shared',
+  ]);
   post(ben, [], 'all');
   pass(60);
   expect(post(ada, ids, 'carried')).toMatchObject({ claimed: [1, 2], rung: [] });
   const restarted = new Ringer(states[0], () => [mia]);
   restarted.addTexts(texts, now);
-  expect([restarted.dutyOf('ada', now), rings]).toEqual(['none', ['0 two ×2']]);
+  expect([restarted.claimUrgencyOf('ada', now), rings]).toEqual(['none', ['0 two ×2']]);
 });
 
 test.each(['ada', 'ben'])('the throttle ends while the device of %s sleeps', (writer) => {
@@ -203,7 +206,7 @@ test.each([
 
 test('a text that rings nobody is released, and each peer tries it only once', () => {
   const { ada, ben, now, pass, post, rings, say, service } = group();
-  const duties = () => [ada.dutyOf('ada', now), ben.dutyOf('ben', now)];
+  const duties = () => [ada.claimUrgencyOf('ada', now), ben.claimUrgencyOf('ben', now)];
   service.isDown = true;
   say(ada, 'hi');
   pass(3);
@@ -240,7 +243,7 @@ test('the end of a mute does not ring for the texts within it', () => {
   const { ada, hear, now, pass } = group({ choices: { mutedUntil: START + 5_000 } });
   hear('hi');
   pass(10);
-  expect(ada.dutyOf('ada', now)).toBe('none');
+  expect(ada.claimUrgencyOf('ada', now)).toBe('none');
 });
 
 test.each([

@@ -90,7 +90,7 @@ export interface PushSubscriber {
  * Whether this peer must post a letter to claim or release texts. `own`: at once, for its own texts or a release. `shared`: after a
  * staggered delay, because other peers may see the same unclaimed texts.
  */
-export type RingDuty = 'none' | 'own' | 'shared';
+export type ClaimUrgency = 'none' | 'own' | 'shared';
 
 export interface Ring {
   readonly subscriber: PushSubscriber;
@@ -196,7 +196,7 @@ export class Ringer {
   }
 
   /** Whether a letter is needed to claim or to release texts. */
-  dutyOf(self: PeerKey, { wall }: Now): RingDuty {
+  claimUrgencyOf(self: PeerKey, { wall }: Now): ClaimUrgency {
     const { toRelease, unclaimed } = this.#ledger;
     if (toRelease.size > 0) return 'own';
     const wanted = (unclaimed.length === 0 ? [] : this.#rungBy('claimant'))

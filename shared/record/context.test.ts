@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { contextSlotOf } from './context.ts';
+import { compactionKeyOf } from './context.ts';
 import { encodeMailKeys } from './mailbox.ts';
 import { encodeKey } from './membership.ts';
 import { DEPARTURE, MAILBOX_KEY, MEMBER_NAME, REMOVAL, REVOCATION, TEXT } from './record-types.ts';
@@ -17,7 +17,7 @@ function slotsOf(type: number, content: Uint8Array): readonly (string | null)[] 
     sentAt: 0,
     body: unsigned(type, content),
   };
-  return [contextSlotOf(record, 'catch-up'), contextSlotOf(record, 'welcome')];
+  return [compactionKeyOf(record, 'catch-up'), compactionKeyOf(record, 'welcome')];
 }
 
 test('a catch-up and a welcome both get every removal, and the latest name of a member', () => {

@@ -12,7 +12,7 @@ import { recordTypeOf } from './record.ts';
 export type ContextUse = 'catch-up' | 'welcome';
 
 /** The record's deduplication key: a later record with the same key replaces an earlier one. Null if the record is not needed. */
-export function contextSlotOf(record: Message, use: ContextUse): string | null {
+export function compactionKeyOf(record: Message, use: ContextUse): string | null {
   if (!hasTrait(recordTypeOf(record.body), use)) return null;
   const { kind } = payloadOf(record.body);
   if (kind === 'opaque') return null;

@@ -82,8 +82,8 @@ export interface UnsignedRecord {
 
 /** The context that a record's digest binds it to. */
 export interface RecordContext {
-  /** The group's id. */
-  readonly group: Uint8Array;
+  /** The group's id before any fork. */
+  readonly origin: Uint8Array;
   readonly author: PeerKey;
   /** The id of the author's previous record. */
   readonly after: MessageId | null;
@@ -186,7 +186,7 @@ export function isAdmission(bytes: Uint8Array): boolean {
 }
 
 /** True for a removal or a retirement, which take effect as soon as they are seen. */
-export function isExclusion(bytes: Uint8Array): boolean {
+export function isRemovalOrRetirement(bytes: Uint8Array): boolean {
   return bytes[0] === REMOVAL || bytes[0] === RETIREMENT;
 }
 
@@ -275,8 +275,8 @@ export function digestOfUnsigned(
 
 /** Lays out the bytes that a record's digest covers; `content` is the digest of salt and content. */
 function digestInputOf(context: RecordContext, type: number, content: Uint8Array): Uint8Array {
-  const { group, author, after, sentAt } = context;
-  digestInput.set(group);
+  const { origin, author, after, sentAt } = context;
+  digestInput.set(origin);
   assert(writeKey(author, digestInput, 16), 'the author is a valid public key');
   if (after === null) digestInput.fill(0, 48, 64);
   else assert(writeUuid(after, digestInput, 48), 'the previous message id is a valid UUID');

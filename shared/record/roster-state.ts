@@ -14,7 +14,7 @@ import { DIRECT, REMOVAL } from './record-types.ts';
 import { decodeRecord, recordTypeOf } from './record.ts';
 
 /** A device's admission, as recorded in the log. */
-export interface AdmittedMember {
+export interface AdmittedDevice {
   readonly person: PersonKey;
   /** Null for the founder. */
   readonly admission: Admission | null;
@@ -70,7 +70,7 @@ type State = Pick<
 /** Members, admins and invites at one point of a group's history. */
 export class RosterState {
   /** Every device ever admitted. */
-  readonly admittedDevices: Map<PeerKey, AdmittedMember>;
+  readonly admittedDevices: Map<PeerKey, AdmittedDevice>;
   /** The devices that each person has linked to the first one, in order. */
   readonly linked: Map<PersonKey, readonly PeerKey[]>;
   adminRights: Admins;

@@ -11,7 +11,7 @@ import { Admins, ForkHistory } from './admins.ts';
 import type { DirectTerms } from './direct.ts';
 import {
   type AdmissionProblem,
-  type AdmittedMember,
+  type AdmittedDevice,
   type AreSigned,
   RosterState,
   type InviteState,
@@ -29,7 +29,13 @@ import {
   DEVICE_INVITE,
   RETIREMENT,
 } from './record-types.ts';
-import { isAdmission, isExclusion, isServerChoice, needsAdmin, recordTypeOf } from './record.ts';
+import {
+  isAdmission,
+  isRemovalOrRetirement,
+  isServerChoice,
+  needsAdmin,
+  recordTypeOf,
+} from './record.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
 export type { Verdicts } from './verdicts.ts';
@@ -154,7 +160,7 @@ export class Roster {
   #applyAdminRecord(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isAllowed = isServerChoice(body)
-      ? this.mayFinallyChooseRelays(author, seq)
+      ? this.mayChooseRelaysAt(author, seq)
       : this.isFinalAdmin(author, seq);
     if (!isAllowed || !this.#checks.hasValidSignature(message)) return;
     this.#byAdmins.push(seq);
@@ -244,7 +250,7 @@ export class Roster {
 
   /** True if applying this message would remove a member or retire a device. Does not check its signature. */
   wouldRemove(message: Message): boolean {
-    return isExclusion(message.body) && excludes(this.#current, message);
+    return isRemovalOrRetirement(message.body) && excludes(this.#current, message);
   }
 
   /**
@@ -253,7 +259,7 @@ export class Roster {
    * Returns false if it has no effect.
    */
   applyFinalElsewhere(message: Message): boolean {
-    if (!isExclusion(message.body)) return false;
+    if (!isRemovalOrRetirement(message.body)) return false;
     const before = this.vouchersFor(message.author, Infinity).filter(({ id }) =>
       this.#pending.has(id),
     );
@@ -322,7 +328,7 @@ export class Roster {
   }
 
   /** Every member ever admitted, including provisionally. */
-  get admittedDevices(): ReadonlyMap<PeerKey, AdmittedMember> {
+  get admittedDevices(): ReadonlyMap<PeerKey, AdmittedDevice> {
     return this.#current.admittedDevices;
   }
 
@@ -341,7 +347,7 @@ export class Roster {
   }
 
   /** Like {@link mayChooseRelays}, at `seq`, which must be the latest final seq. */
-  mayFinallyChooseRelays(who: PeerKey, seq: Seq): boolean {
+  mayChooseRelaysAt(who: PeerKey, seq: Seq): boolean {
     return this.isFinalAdmin(who, seq) || (this.#final.direct !== null && this.isFinalMember(who));
   }
 

@@ -3,7 +3,7 @@
  * follow an announced fork, and how long a peer without an admission in the log may stay connected. It mirrors
  * main/peer/group/member-describer.ts and main/peer/admission/admission-control.ts.
  */
-import { type ForkOffer, reactionToFork } from '../fork-policy.ts';
+import { type ForkAnnouncement, reactionToFork } from '../fork-policy.ts';
 import type { ReplicaStatus } from '../model.ts';
 import type { PeerKey, Seq } from '../protocol/types.ts';
 
@@ -19,7 +19,7 @@ export class ForkDetector {
   #hasQuorum = false;
   /** When the last connection to each peer closed. */
   readonly #partedAt = new Map<PeerKey, number>();
-  #offer: ForkOffer | null = null;
+  #offer: ForkAnnouncement | null = null;
 
   constructor(now: number) {
     this.#since = now;
@@ -36,7 +36,7 @@ export class ForkDetector {
   }
 
   /** Records a fork announcement. */
-  onForkOffer(now: number, by: PeerKey, from: Seq): void {
+  onForkAnnouncement(now: number, by: PeerKey, from: Seq): void {
     const heardAt = now * PACE;
     this.#offer = { by, from, since: this.#offer?.since ?? heardAt, heardAt };
   }
@@ -47,7 +47,7 @@ export class ForkDetector {
   }
 
   /** The fork that this host now follows automatically; null if it stays. */
-  forkToFollow(now: number, status: () => ReplicaStatus): ForkOffer | null {
+  forkToFollow(now: number, status: () => ReplicaStatus): ForkAnnouncement | null {
     const offer = this.#offer;
     if (offer === null) return null;
     const reaction = reactionToFork(offer, {

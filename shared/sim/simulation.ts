@@ -188,7 +188,8 @@ export class Simulation extends SimCluster {
   }
 
   protected override handleOffer(host: Host, by: Host): void {
-    if (by.liar !== null) host.outlook.onForkOffer(this.now, by.self.key, by.liar.goneOnFrom);
+    if (by.liar !== null)
+      host.outlook.onForkAnnouncement(this.now, by.self.key, by.liar.goneOnFrom);
   }
 
   /**

@@ -204,7 +204,7 @@ function foldMessage(
       return foldName(state, entry, payload);
     case 'removal':
     case 'retirement':
-      return foldExclusion(state, entry, payload, verdicts);
+      return foldRemovalOrRetirement(state, entry, payload, verdicts);
     case 'admission': {
       const { who } = payload;
       const isEffective = members.get(who)?.[0] === entry.seq;
@@ -232,7 +232,7 @@ function foldMessage(
 }
 
 /** A removal or retirement gets a row if it took effect, unless a person retires their own device. */
-function foldExclusion(
+function foldRemovalOrRetirement(
   state: BatchState,
   entry: Entry,
   payload: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,

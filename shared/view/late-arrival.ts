@@ -1,5 +1,5 @@
 /** Detects messages that reached this computer long after they were written. Pure. */
-import type { MessageId, PeerKey, Seq } from '../model.ts';
+import type { MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import { type Clocks, writtenAt } from './written-at.ts';
 
 /** A message delayed by more than this is late. */
@@ -7,7 +7,7 @@ const LATE_MS = 15 * 60_000;
 
 /** What a peer knows about the arrival of the messages that have just become final. */
 export interface ArrivalContext {
-  readonly self: PeerKey;
+  readonly selfPerson: PersonKey;
   /** Messages up to this seq were written before this user joined: they are history, not late. */
   readonly joined: Seq;
   /** Messages that were shown while pending, with their arrival time if that was late. */
@@ -33,7 +33,7 @@ export function finalArrival(
 ): number | undefined {
   if (arrivals === undefined || entry.seq <= arrivals.joined) return undefined;
   if (arrivals.shownWhilePending.has(entry.id)) return arrivals.shownWhilePending.get(entry.id);
-  return entry.author === arrivals.self ? undefined : lateArrival(entry, clocks);
+  return entry.author === arrivals.selfPerson ? undefined : lateArrival(entry, clocks);
 }
 
 /** Whether a message is shown below one that was written clearly later. Only then is its arrival time worth showing. */

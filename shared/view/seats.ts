@@ -81,20 +81,21 @@ export type SeatEvent =
   /** The person is now first in a queue. */
   | { readonly kind: 'next' };
 
-/** The notification for `self` when a list changes; null if there is none. */
+/** The notification for `selfPerson` when a list changes; null if there is none. */
 export function listNotificationFor(
-  self: PersonKey,
+  selfPerson: PersonKey,
   owner: PersonKey,
   { before, now }: { readonly before: List; readonly now: List },
 ): SeatEvent | null {
   for (const option of now.options) {
     const was = before.options.find(({ number }) => number === option.number);
     if (was === undefined) continue;
-    const hasMovedUp = waitingListOf(was).includes(self) && seatedIn(option).includes(self);
+    const hasMovedUp =
+      waitingListOf(was).includes(selfPerson) && seatedIn(option).includes(selfPerson);
     if (hasMovedUp) return { kind: 'seated', label: option.label };
-    if (now.style === 'queue' && was.by.indexOf(self) > 0 && option.by[0] === self) {
+    if (now.style === 'queue' && was.by.indexOf(selfPerson) > 0 && option.by[0] === selfPerson) {
       return { kind: 'next' };
     }
   }
-  return self === owner && isFull(now) && !isFull(before) ? { kind: 'full' } : null;
+  return selfPerson === owner && isFull(now) && !isFull(before) ? { kind: 'full' } : null;
 }

@@ -46,7 +46,7 @@ const joinKey = new Uint8Array(32).fill(5);
 const NOTHING = new Uint8Array(0);
 
 const receiptOnly: Letter = {
-  group: new Uint8Array(16).fill(7),
+  groupId: new Uint8Array(16).fill(7),
   sender,
   sentAt: 1_800_000_000_000,
   recipients: [1, 2],

@@ -204,7 +204,7 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   const logged: string[] = [];
   const logger = createLogger({ level: 'error', write: (line) => void logged.push(line) });
   const store = new SettingsStore(root, remembered, logger);
-  const { manager, user, windowSession } = createGroupFixture(openPeer, store, { logger });
+  const { manager, user, controller } = createGroupFixture(openPeer, store, { logger });
   const applySettings = (): void => undefined;
   const askWhere = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
@@ -226,8 +226,8 @@ async function sendRequests(input: FuzzInput): Promise<void> {
     hasTray: () => Promise.resolve(false),
     pages: { serve: () => Promise.resolve({ ok: true, value: '' } as const) },
   };
-  const system = createSystemHandlers({ manager, windowSession, store, ...desktop });
-  serveRequests({ groups: manager, user, windowSession, system }, logger);
+  const system = createSystemHandlers({ manager, controller, store, ...desktop });
+  serveRequests({ groups: manager, user, controller, system }, logger);
   await manager.openAll();
   openedUrls.length = 0;
   for (let at = 0; at + 1 < input.length; at += 2) {

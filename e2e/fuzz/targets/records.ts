@@ -82,7 +82,7 @@ import { mutatedInputs } from '../mutate.ts';
 import { encodeBlobPointer, encodeFileServerChoice } from '../../../shared/record/file-servers.ts';
 
 const group = new Uint8Array(16).fill(7);
-const saying = { group, author: keyOf(1), after: idOf(1), sentAt: 1_800_000_000_000 };
+const saying = { origin: group, author: keyOf(1), after: idOf(1), sentAt: 1_800_000_000_000 };
 const signatures = new RecordVerifier(group);
 const NOTHING = new Uint8Array(0);
 const mentions = [

@@ -16,7 +16,7 @@ import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { BufferedStdout } from '../output.ts';
-import type { SessionActions, ShownEvent } from '../user-interface.ts';
+import type { HeadlessActions, ShownEvent } from '../user-interface.ts';
 import { AcceptedRefs } from './accepted-refs.ts';
 import { entryFields, payloadFields, topicField } from '../../export/entry-fields.ts';
 import { safeJson } from '../../export/json-writer.ts';
@@ -29,7 +29,7 @@ const HISTORY_CHUNK = 256;
 export type CommandOutcome = Result<MessageId | null, PeerError>;
 
 export class JsonEventWriter {
-  protected readonly session: SessionActions;
+  protected readonly headless: HeadlessActions;
   readonly #verifies: boolean;
   readonly #output: AcceptedRefs;
   /** Topics announced for messages that are not final yet. */
@@ -37,13 +37,13 @@ export class JsonEventWriter {
   readonly #statuses: StatusThrottle;
 
   /** `verifies`: check the signature of each final message and report the result, which costs time. */
-  constructor(output: BufferedStdout, session: SessionActions, verifies = false) {
-    this.session = session;
+  constructor(output: BufferedStdout, headless: HeadlessActions, verifies = false) {
+    this.headless = headless;
     this.#verifies = verifies;
     this.#output = new AcceptedRefs(output);
     this.#statuses = new StatusThrottle(
       (status) => this.#output.line(lineOf({ kind: 'status', status })),
-      () => session.peer()?.status(),
+      () => headless.peer()?.status(),
     );
   }
 
@@ -76,7 +76,7 @@ export class JsonEventWriter {
   }
 
   showFinal(entries: readonly Entry[]): void {
-    const peer = this.session.peer();
+    const peer = this.headless.peer();
     const verdicts = peer?.verdictsFrom(entries[0]?.seq ?? 1) ?? NO_VERDICTS;
     for (const entry of entries) {
       const fields = finalFields(entry, verdicts, this.#topicAssignments);

@@ -99,8 +99,8 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
   const output = {
     line: (line: string) => told.push(JSON.parse(line)),
   } as unknown as BufferedStdout;
-  const session = { peer: () => peer, quit: () => told.push('quit'), fork: () => false };
-  return { machine: new JsonInterface(output, session), told };
+  const headless = { peer: () => peer, quit: () => told.push('quit'), fork: () => false };
+  return { machine: new JsonInterface(output, headless), told };
 }
 
 test('a text is formatted only on request', async () => {

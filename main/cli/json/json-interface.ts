@@ -36,11 +36,11 @@ export class JsonInterface extends JsonEventWriter implements HeadlessInterface 
       this.reject('"ref" is nested too deep to be echoed', undefined);
       return null;
     }
-    const peer = this.session.peer();
+    const peer = this.headless.peer();
     if (peer === null) return null;
     const command = jsonCommands().get(fields['cmd']);
     if (command !== undefined)
-      return command(fields, { peer, session: this.session, events: this, correlationId });
+      return command(fields, { peer, headless: this.headless, events: this, correlationId });
     this.reject(`"cmd" is none of ${[...jsonCommands().keys()].join(', ')}`, correlationId);
     return null;
   }

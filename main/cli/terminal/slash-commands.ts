@@ -5,7 +5,7 @@ import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
-import type { SessionActions } from '../user-interface.ts';
+import type { HeadlessActions } from '../user-interface.ts';
 import {
   errorLine,
   type Lines,
@@ -50,7 +50,7 @@ ${MAILBOX_HELP}${MEMBERSHIP_HELP}${DEVICE_HELP}  /go-on             goes on with
 
 export class SlashCommands {
   readonly #print: (line: string) => void;
-  readonly #session: SessionActions;
+  readonly #headless: HeadlessActions;
   readonly #transcript: TerminalTranscript;
   readonly #lists: TerminalListsAndTopics;
   /** `/save` requests whose download is incomplete, by digest. */
@@ -90,18 +90,18 @@ export class SlashCommands {
 
   constructor(
     print: (line: string) => void,
-    session: SessionActions,
+    headless: HeadlessActions,
     transcript: TerminalTranscript,
     lists: TerminalListsAndTopics,
   ) {
     this.#print = print;
-    this.#session = session;
+    this.#headless = headless;
     this.#transcript = transcript;
     this.#lists = lists;
   }
 
   run(line: string): void {
-    const peer = this.#session.peer();
+    const peer = this.#headless.peer();
     if (peer === null || line.trim() === '') return;
     if (!line.startsWith('/')) {
       peer.messages.enqueueText({ text: line, topic: this.#lists.topic }, (outcome) => {
@@ -111,8 +111,8 @@ export class SlashCommands {
     }
     const [name = ''] = line.split(/\s+/, 1);
     const argument = line.slice(name.length).trim();
-    if (name === '/quit') return this.#session.quit();
-    if (name === '/leave') return this.#session.quit('depart');
+    if (name === '/quit') return this.#headless.quit();
+    if (name === '/leave') return this.#headless.quit('depart');
     const result =
       this.#commands[name]?.(peer, argument, name) ??
       this.#lists.runCommand(peer, name, argument) ??
@@ -145,7 +145,7 @@ export class SlashCommands {
           : 'whoever comes along leaves the others behind. To do that all the same';
       return usageError(`a quorum is up: ${why}: ${name} anyway`);
     }
-    const isForked = this.#session.fork(name === '/go-on' ? 'create' : 'follow');
+    const isForked = this.#headless.fork(name === '/go-on' ? 'create' : 'follow');
     return isForked ? [] : usageError('no group has gone on without you');
   }
 
@@ -163,7 +163,7 @@ export class SlashCommands {
 
   /** Completes a `/save` once the file is fully downloaded. */
   saveIfComplete({ digest, here, size }: FileState): void {
-    const [peer, request] = [this.#session.peer(), this.#toSave.get(digest)];
+    const [peer, request] = [this.#headless.peer(), this.#toSave.get(digest)];
     if (peer === null || request === undefined || here < size) return;
     this.#toSave.delete(digest);
     void saveFileTo(peer, request.message, request.path).then((failure) => {

@@ -4,7 +4,7 @@
  */
 import type { PeerError, PeerStatus } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import type { HeadlessInterface, SessionActions, ShownEvent } from '../user-interface.ts';
+import type { HeadlessInterface, HeadlessActions, ShownEvent } from '../user-interface.ts';
 import { errorLine } from './command.ts';
 import { TerminalListsAndTopics } from './lists-and-topics.ts';
 import { MailboxNotices } from './mailbox.ts';
@@ -22,11 +22,11 @@ export class TerminalInterface implements HeadlessInterface {
   #lastLeaderLine: string | null = null;
 
   /** `print` takes one line without its newline. */
-  constructor(print: (line: string) => void, session: SessionActions) {
+  constructor(print: (line: string) => void, headless: HeadlessActions) {
     const lists = new TerminalListsAndTopics((key) => this.#names.ofKey(key));
     this.#print = print;
-    this.#transcript = new TerminalTranscript(print, () => session.peer(), this.#names, lists);
-    this.#commands = new SlashCommands(print, session, this.#transcript, lists);
+    this.#transcript = new TerminalTranscript(print, () => headless.peer(), this.#names, lists);
+    this.#commands = new SlashCommands(print, headless, this.#transcript, lists);
     this.#mailbox = new MailboxNotices(print);
   }
 

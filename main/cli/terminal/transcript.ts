@@ -66,7 +66,7 @@ export class TerminalTranscript {
   printHistory(count: number): void {
     const peer = this.#peer();
     if (peer === null) {
-      // The peer emits `ready` just before `openPeer` returns it to the session.
+      // The peer emits `ready` just before `openPeer` returns it.
       setImmediate(() => {
         if (this.#peer() !== null) this.printHistory(count);
       });

@@ -17,7 +17,7 @@ function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...op
   const conversation = new Conversation({
     folder,
     origin: new Uint8Array(16).fill(7),
-    self: keyOf(1),
+    selfPerson: keyOf(1),
     commit: 1,
     readTo: 1,
     wasTruncated: false,

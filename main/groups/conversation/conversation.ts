@@ -94,7 +94,7 @@ export class Conversation {
   #closing: Promise<void> | null = null;
 
   constructor(deps: ConversationDeps) {
-    const { folder, origin, wasTruncated, onFailed, self, views } = deps;
+    const { folder, origin, wasTruncated, onFailed, selfPerson, views } = deps;
     this.#deps = deps;
     this.#pending = new PendingList(deps.order);
     this.unread = new UnreadTracker(deps, {
@@ -115,7 +115,7 @@ export class Conversation {
       arrivals: this.#arrivalContext,
       readTo: this.unread.unreadAfterSeq,
     });
-    this.#view = views.open({ folder, origin, wasTruncated, self, read, onChange, onFailed });
+    this.#view = views.open({ folder, origin, wasTruncated, selfPerson, read, onChange, onFailed });
   }
 
   /**
@@ -203,8 +203,8 @@ export class Conversation {
 
   /** Like `#registerArrival`, for a message received since the group was opened: only then is its arrival time known. */
   #registerLiveArrival(message: PendingMessage): PendingMessage {
-    const { clocks, self } = this.#deps;
-    const arrivedAt = message.author === self ? undefined : lateArrival(message, clocks());
+    const { clocks, selfPerson } = this.#deps;
+    const arrivedAt = message.author === selfPerson ? undefined : lateArrival(message, clocks());
     const arrived = this.#registerArrival(message);
     if (this.unread.wasShownEarlier(arrived)) return { ...arrived, isRead: true };
     return arrivedAt === undefined || this.unread.isAlreadySeen(message.id)
@@ -218,7 +218,7 @@ export class Conversation {
     );
     return {
       joined: this.unread.joined,
-      self: this.#deps.self,
+      selfPerson: this.#deps.selfPerson,
       shownWhilePending: new Map(shownWhilePending),
     };
   }

@@ -28,7 +28,10 @@ export interface UnreadMessage extends MessageSummary {
   readonly isInOtherTopic: boolean;
 }
 
-export interface IncomingMessagesDeps extends Pick<UnreadTrackerDeps, 'self' | 'topicReadState'> {
+export interface IncomingMessagesDeps extends Pick<
+  UnreadTrackerDeps,
+  'selfPerson' | 'topicReadState'
+> {
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
   readonly isAdmin: (who: PersonKey) => boolean;
@@ -63,7 +66,7 @@ export class IncomingMessages {
 
   /** Reports another member's new message, edit, deletion or hiding. */
   report(message: PendingMessage): void {
-    if (message.author === this.#deps.self) return;
+    if (message.author === this.#deps.selfPerson) return;
     const { changes, rows } = foldPending([message]);
     for (const change of [...changes.values()].flat()) {
       if (!isCorrection(change)) continue;
@@ -83,13 +86,13 @@ export class IncomingMessages {
 
   async #reportText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
     const { author, id: message, re, sentAt } = row;
-    const { isBehind, self } = this.#deps;
+    const { isBehind, selfPerson } = this.#deps;
     // Age alone is not enough, because the author's clock may be slow.
     const isMissed = isBehind() && wallNow() - sentAt > MISSED_AFTER_MS;
-    let isMention = isMentioned(row, self);
+    let isMention = isMentioned(row, selfPerson);
     // The parent message may be outside the cached rows.
     if (!isMention && re !== undefined)
-      isMention = (await this.#conversation.authorOf(re)) === self;
+      isMention = (await this.#conversation.authorOf(re)) === selfPerson;
     const isDeletedOrHidden = this.#deleted.get(message) === author || this.#hidden.has(message);
     const isMuted = !isMention && this.#deps.topicReadState().muted.includes(row.topic ?? '');
     if (this.#conversation.isClosed() || isDeletedOrHidden || isMuted) return;

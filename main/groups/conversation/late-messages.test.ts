@@ -46,7 +46,7 @@ test.each<[string, Story, number | undefined]>([
   const conversation = new Conversation({
     folder,
     origin: new Uint8Array(16),
-    self: keyOf(1),
+    selfPerson: keyOf(1),
     commit: final,
     readTo: 1,
     wasTruncated: false,

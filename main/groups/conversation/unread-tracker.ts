@@ -20,7 +20,7 @@ export interface TopicReadState {
 }
 
 export interface UnreadTrackerDeps {
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
   /** The commit index when the group was opened. */
   readonly commit: Seq;
   /** The user's read position; null if they have never viewed the group here. */
@@ -57,7 +57,7 @@ export class UnreadTracker {
   readonly #source: MessageSource;
   /** The read position. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
   #readTo: Seq;
-  /** Cached result of `options.joined`; null until it is known. */
+  /** Cached result of `deps.joined`; null until it is known. */
   #joined: Seq | null = null;
   /** Messages that the user read while they were pending. They stay read when they become final. */
   #readPending = new Set<MessageId>();
@@ -179,14 +179,14 @@ export class UnreadTracker {
   }
 
   get #unreadPending(): readonly PendingMessageRow[] {
-    const { self } = this.#deps;
+    const { selfPerson } = this.#deps;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     return this.#source.pending.folded.rows.filter(
       (row) =>
         row.sentAt > sentElsewhereAt &&
         !isErasedOrHidden(row) &&
         !this.#alreadySeen.has(row.id) &&
-        row.author !== self &&
+        row.author !== selfPerson &&
         !this.#readPending.has(row.id),
     );
   }
@@ -237,7 +237,7 @@ export class UnreadTracker {
     const criteria = {
       after: this.unreadAfterSeq,
       sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.sentElsewhere?.(),
-      self: this.#deps.self,
+      selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readPending].filter(
         (id) => !this.#source.pending.has(id) || this.#source.pending.isFinal(id),

@@ -11,7 +11,7 @@ import { notReady } from '../error-text.ts';
 import { addOffersAllowingReuse } from './offered-groups.ts';
 import { listDevices } from './device-list.ts';
 import type { DeviceProfile, GroupOffer } from './device-note.ts';
-import type { DeviceHostDeps } from './device-host-deps.ts';
+import type { DeviceServiceDeps } from './device-service-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { announceLeaving } from './group-offers.ts';
@@ -28,7 +28,7 @@ export class DeviceService {
   readonly #retirement: Retirement;
   readonly #pairing: Pairing;
 
-  constructor(options: DeviceHostDeps) {
+  constructor(options: DeviceServiceDeps) {
     const { defaultName, host = ALL_INTERFACES, logger, store } = options;
     this.#store = new DeviceStore(store, newSelf(options, defaultName), logger);
     const base = { ...options, host, deviceStore: this.#store };

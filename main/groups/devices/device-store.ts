@@ -6,7 +6,7 @@ import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
-import { DEVICES_FILE } from './device-host-deps.ts';
+import { DEVICES_FILE } from './device-service-deps.ts';
 import {
   claimSchema,
   deviceId,

@@ -37,7 +37,7 @@ export class DeviceSync {
     this.#retirement = retirement;
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcile(),
-      turnMs: TASK_MAX_MS,
+      taskTimeoutMs: TASK_MAX_MS,
       logger,
     });
     this.#notes = new NoteBus({

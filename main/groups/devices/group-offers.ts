@@ -4,7 +4,7 @@
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
+import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { rankedForDelivery, personCountOf } from '../user/open-group-snapshot.ts';
@@ -135,7 +135,8 @@ export async function revokeIssued(
  */
 function isInviter({ own, state, status }: Membership, device: DeviceId): boolean {
   return (
-    own.find(isCurrentMember)?.key === status.key || Object.values(state.issued).includes(device)
+    own.find((member) => !isFormerMember(member))?.key === status.key ||
+    Object.values(state.issued).includes(device)
   );
 }
 

@@ -15,7 +15,7 @@ import type { GroupSession } from '../session/group-session.ts';
 import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
-import { type DeviceHostDeps, DEVICES_FILE } from './device-host-deps.ts';
+import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
 import type { DeviceService } from './device-service.ts';
 
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
@@ -26,11 +26,11 @@ const SLEEP_DELAY_MAX_MS = 500;
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
 export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
-  readonly #deps: DeviceHostDeps;
+  readonly #deps: DeviceServiceDeps;
   readonly #service: OnDemand<DeviceService>;
   #sentAt = 0;
 
-  constructor(options: DeviceHostDeps) {
+  constructor(options: DeviceServiceDeps) {
     const { store } = options;
     this.#deps = options;
     this.#service = new OnDemand(async () => {

@@ -6,8 +6,8 @@ import { ok } from '../../../shared/result.ts';
 import { formatInvite } from '../../peer/keys/invite.ts';
 import { founder, ticketBy } from '../../peer/keys/testing/groups.ts';
 import type { DeviceNote } from './device-note.ts';
-import { LinkOffer } from './link-offer.ts';
-import { LinkRequest } from './link-request.ts';
+import { PairingInitiator } from './pairing-initiator.ts';
+import { PairingResponder } from './pairing-responder.ts';
 import type { PairingOptions } from './pairing.ts';
 
 const link = {
@@ -42,7 +42,7 @@ async function askedOffer() {
   const grant = vi.fn(async () => ({ offers: [], devices: [] }));
   const reach = { anywhere: false, relays: [] };
   const prefix = async () => ok('');
-  const offer = new LinkOffer({
+  const offer = new PairingInitiator({
     pairing,
     route: 'computer',
     reach,
@@ -83,7 +83,7 @@ test('the old device says so if the new one never acknowledges its groups', asyn
 
 test('the new device takes a number and groups only from the maker of the link, in any order', async () => {
   const onGranted = vi.fn(() => true);
-  const request = new LinkRequest({ pairing, links: [link], changed: () => {} });
+  const request = new PairingResponder({ pairing, links: [link], changed: () => {} });
   await request.accept(device, onGranted);
   const offer = { group: 'aa', invite: 'lockstep://device?', name: 'Ada' };
   const notes: DeviceNote[] = [

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { linkOf, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
-import { DEVICES_FILE, PAIRING_REF } from './device-host-deps.ts';
+import { DEVICES_FILE, PAIRING_REF } from './device-service-deps.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
 
 describe('linking', () => {

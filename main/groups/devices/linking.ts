@@ -17,12 +17,12 @@ import {
   type VouchedProfile,
   vouchedSchema,
 } from './device-note.ts';
-import { type DeviceHostDeps, PAIRING_REF } from './device-host-deps.ts';
+import { type DeviceServiceDeps, PAIRING_REF } from './device-service-deps.ts';
 import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import { makeOffers } from './group-offers.ts';
-import { LinkOffer, type LinkOfferDeps } from './link-offer.ts';
-import { LinkRequest, readLinksOfDevice } from './link-request.ts';
+import { PairingInitiator, type PairingInitiatorDeps } from './pairing-initiator.ts';
+import { PairingResponder, readLinksOfDevice } from './pairing-responder.ts';
 import { type DeviceDeps, joinObstacleFor, type Membership } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
 
@@ -33,7 +33,7 @@ export interface LinkingDeps extends DeviceDeps {
 
 /** Creates this device's key and profile. The id is new, so that a device that was retired can be linked again. */
 export function newSelf(
-  { kind, site }: Pick<DeviceHostDeps, 'kind' | 'site'>,
+  { kind, site }: Pick<DeviceServiceDeps, 'kind' | 'site'>,
   name: string,
 ): LocalDevice {
   const isOnSite = kind !== 'computer' && site() !== null;
@@ -43,8 +43,8 @@ export function newSelf(
 
 export class Linking {
   readonly #deps: LinkingDeps;
-  #offer: LinkOffer | null = null;
-  #request: LinkRequest | null = null;
+  #offer: PairingInitiator | null = null;
+  #request: PairingResponder | null = null;
   /** Shown while there is no request: why a link was refused at once, or the prompt to share this device's groups. */
   #notice: DevicesView['request'] = null;
 
@@ -59,7 +59,7 @@ export class Linking {
   async offer(route: LinkRoute): Promise<void> {
     const { deviceStore, manager, pairing } = this.#deps;
     const ended = this.end();
-    const offer = new LinkOffer({
+    const offer = new PairingInitiator({
       pairing,
       route,
       reach: this.#reachFor(route),
@@ -121,7 +121,7 @@ export class Linking {
       this.#notice = { kind: 'failed', message: isOffering ? offering : alreadyLinked };
     } else {
       this.#notice = null;
-      this.#request = new LinkRequest({
+      this.#request = new PairingResponder({
         pairing,
         text,
         links: links.value,
@@ -183,7 +183,7 @@ export class Linking {
   }
 
   /** The pairing contacts only the kinds of public servers that the user's groups use already. */
-  #reachFor(route: LinkRoute): LinkOfferDeps['reach'] {
+  #reachFor(route: LinkRoute): PairingInitiatorDeps['reach'] {
     const statuses = this.#deps.memberships.all().map(({ status }) => status);
     const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;
     const relays = (mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
@@ -204,7 +204,7 @@ export class Linking {
   }
 
   /** The device is persisted before its invites are sent, so that it can be retired whatever happens next. */
-  #grant(device: DeviceProfile, route: LinkRoute): ReturnType<LinkOfferDeps['grant']> {
+  #grant(device: DeviceProfile, route: LinkRoute): ReturnType<PairingInitiatorDeps['grant']> {
     const { deviceStore, memberships, sync } = this.#deps;
     return sync.run(async () => {
       const { devices, self } = deviceStore.state;

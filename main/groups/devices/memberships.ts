@@ -3,7 +3,7 @@ import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
 import {
-  isCurrentMember,
+  isFormerMember,
   isLive,
   type MemberDevice,
   type PeerKey,
@@ -13,7 +13,7 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { DeviceProfile } from './device-note.ts';
-import type { DeviceHostDeps } from './device-host-deps.ts';
+import type { DeviceServiceDeps } from './device-service-deps.ts';
 import type { DeviceStore, SharedGroup } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
@@ -34,7 +34,7 @@ export interface Membership extends OpenGroupSnapshot {
 }
 
 /** What every part of the multi-device code works with. */
-export interface DeviceDeps extends DeviceHostDeps {
+export interface DeviceDeps extends DeviceServiceDeps {
   readonly host: string;
   readonly deviceStore: DeviceStore;
   readonly memberships: Memberships;
@@ -75,7 +75,7 @@ export class Memberships {
     const { status } = running;
     const state = deviceStore.group(ref);
     const own = identify(status, state, deviceStore.state.self.id);
-    const siblings = own.filter((member) => member.key !== status.key && isCurrentMember(member));
+    const siblings = own.filter((member) => member.key !== status.key && !isFormerMember(member));
     return { ...running, ref, stored, state, own, siblings };
   }
 
@@ -98,7 +98,7 @@ function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): reado
       if (key === status.key) return { ...member, device: self };
       const claimed = state.issued[invitedWith] ?? state.keys[key]?.id ?? key;
       const device = taken.has(claimed) ? key : claimed;
-      if (isCurrentMember(member)) taken.add(device);
+      if (!isFormerMember(member)) taken.add(device);
       return { ...member, device };
     });
 }

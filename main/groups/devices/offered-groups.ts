@@ -99,7 +99,7 @@ async function join(
   deviceStore.group(ref).offeredBy = offeredBy;
   spend(deps, link);
   deviceStore.save();
-  if ((await manager.enter(ref, opening, true)).ok) onJoining(ref);
+  if ((await manager.addAndOpen(ref, opening, true)).ok) onJoining(ref);
 }
 
 function spend(deps: DeviceDeps, { ticket }: ParsedInviteLink): void {

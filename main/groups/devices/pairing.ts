@@ -14,7 +14,7 @@ import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';
-import { PAIRING_REF } from './device-host-deps.ts';
+import { PAIRING_REF } from './device-service-deps.ts';
 import type { DeviceDeps } from './memberships.ts';
 
 /** How long a pairing link is valid. */

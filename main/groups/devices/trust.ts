@@ -7,7 +7,7 @@
  * another device passes the offer on.
  */
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { isCurrentMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
+import { isFormerMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { DeviceState, SharedGroup } from './device-store.ts';
 
@@ -49,7 +49,7 @@ function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly Devic
 /** Whether a device is in no group any more. *My devices* does not list it, so the user could not retire it if it were stolen. */
 function isGone(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
-  return entries.length > 0 && !entries.some(isCurrentMember);
+  return entries.length > 0 && !entries.some((member) => !isFormerMember(member));
 }
 
 function trustAfter(

@@ -1,6 +1,6 @@
 /** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
 import { currentDevicesOf, partnerOf } from '../../../shared/direct.ts';
-import { isCurrentMember, type PersonKey } from '../../../shared/model.ts';
+import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
 import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
@@ -219,7 +219,7 @@ export function isUnopened({ phase }: GroupSession): boolean {
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
 export function isOrphan(chat: OpenGroupSnapshot): boolean {
   const { direct, members } = chat.status;
-  const isHeld = members.some((one) => one.key === direct?.founder && isCurrentMember(one));
+  const isHeld = members.some((one) => one.key === direct?.founder && !isFormerMember(one));
   return stateOf(chat) === 'offered' && !isHeld;
 }
 

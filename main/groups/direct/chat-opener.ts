@@ -18,7 +18,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import type { Contact, Received } from './chat-finder.ts';
 
 export interface ChatOpenerDeps {
-  readonly manager: Pick<GroupManager, 'enter' | 'get' | 'leavePermanently'>;
+  readonly manager: Pick<GroupManager, 'addAndOpen' | 'get' | 'leavePermanently'>;
   readonly settings: SettingsStore;
 }
 
@@ -34,7 +34,7 @@ export async function createDirectChat(
   const ref = settings.newRef();
   const opening = startParams({ ...identityIn(via, settings), groupName: '' });
   const anywhere = via.status.anywhere !== 'off';
-  const entered = await manager.enter(ref, { ...opening, anywhere, isDirect: true }, true);
+  const entered = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!entered.ok) return notReady(entered.error.message);
   const chat = openSnapshotOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
@@ -86,7 +86,7 @@ export async function joinChat(
   const [ref, requested] = [settings.newRef(), identityIn(via, settings)];
   const route = joinRouteOf({ invite });
   const opening = joinParams(requested, route);
-  const entered = await manager.enter(ref, opening, true);
+  const entered = await manager.addAndOpen(ref, opening, true);
   if (!entered.ok) return notReady(entered.error.message);
   if (settings.group(ref) === null) {
     const pickedId = opening.profile.id;

@@ -363,7 +363,7 @@ export class DirectService {
       for (const { text } of early)
         window().composer.queueEarlyMessage({ group: other?.session.ref ?? '', text });
       settings.saveEarly(chat, []);
-      await manager.drop(joining);
+      await manager.removeAndStop(joining);
     }
   }
 
@@ -399,12 +399,12 @@ export class DirectService {
 /** The user's aliases in those groups that have other people. */
 function aliasesFor(
   chat: string,
-  self: PersonKey,
+  selfPerson: PersonKey,
   groups: readonly OpenGroupSnapshot[],
 ): readonly Uint8Array[] {
   return groups
     .filter(({ status }) => partnerOf(status) !== null)
-    .map(({ peer }) => peer.direct.signAlias(chat, self));
+    .map(({ peer }) => peer.direct.signAlias(chat, selfPerson));
 }
 
 function send(

@@ -60,7 +60,7 @@ const schema = v.object({
 });
 
 export type ChatInvitation = v.InferOutput<typeof invitation>;
-export type ChatOffer = v.InferOutput<typeof offer>;
+export type SentChatInvitation = v.InferOutput<typeof offer>;
 export type Inbox = v.InferOutput<typeof inbox>;
 
 type DirectState = v.InferOutput<typeof schema>;

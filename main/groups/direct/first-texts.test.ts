@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../shared/result.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
-import type { ChatOffer } from './direct-store.ts';
+import type { SentChatInvitation } from './direct-store.ts';
 import { sendFirstTexts } from './first-texts.ts';
 
 test('first texts are not sealed for a device that was retired after its invitation', async () => {
@@ -21,7 +21,12 @@ test('first texts are not sealed for a device that was retired after its invitat
   const write = vi.fn<(...args: unknown[]) => Promise<unknown>>(async () => ok('note'));
   const members = [{ key: ben }, { key: stolen, person: ben, removed: true, retired: true }];
   const via = { status: { members }, peer: { notes: { write } } };
-  const offer: ChatOffer = { group: 'cd'.repeat(16), person: ben, told: [ben, stolen], rivals: [] };
+  const offer: SentChatInvitation = {
+    group: 'cd'.repeat(16),
+    person: ben,
+    told: [ben, stolen],
+    rivals: [],
+  };
   await sendFirstTexts(
     chat as unknown as OpenGroupSnapshot,
     via as unknown as OpenGroupSnapshot,

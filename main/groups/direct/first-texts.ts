@@ -13,14 +13,14 @@ import { encodeNote } from '../user/note-format.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { ChatFinder } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
-import type { ChatOffer } from './direct-store.ts';
+import type { SentChatInvitation } from './direct-store.ts';
 import { ownTextsIn } from './move-messages.ts';
 
 /** Replaces the note if the texts or the invited devices have changed. */
 export async function sendFirstTexts(
   chat: OpenGroupSnapshot,
   via: OpenGroupSnapshot,
-  offer: ChatOffer,
+  offer: SentChatInvitation,
 ): Promise<void> {
   const { openGroup } = chat.session;
   if (openGroup === null) return;
@@ -44,7 +44,10 @@ export async function sendFirstTexts(
 }
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
-export function isHandedOff({ peer }: OpenGroupSnapshot, { firstTexts }: ChatOffer): boolean {
+export function isHandedOff(
+  { peer }: OpenGroupSnapshot,
+  { firstTexts }: SentChatInvitation,
+): boolean {
   const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
   if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
   const status = peer.status();
@@ -71,7 +74,7 @@ export function forgetFirstTexts(finder: ChatFinder): void {
 
 export async function deleteFirstTexts(
   { peer }: OpenGroupSnapshot,
-  { firstTexts }: ChatOffer,
+  { firstTexts }: SentChatInvitation,
 ): Promise<void> {
   if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });
 }

@@ -11,7 +11,7 @@ import { type SettingsStore, openSettingsStore } from '../settings/settings-stor
 import type { GroupManager } from '../group-manager.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
 import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
-import type { WindowSession } from '../window/window-session.ts';
+import type { WindowController } from '../window/window-controller.ts';
 
 const logger = createLogger({ level: 'silent' });
 const group = 'club';
@@ -22,7 +22,7 @@ let root: string;
 let fakePeer: FakePeer;
 let store: SettingsStore;
 let manager: GroupManager;
-let windowSession: WindowSession;
+let controller: WindowController;
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'lockstep-drafts-'));
@@ -72,7 +72,7 @@ async function start(ids = [TRIP, FOOD]): Promise<void> {
   fakePeer.startupEvents = [ready];
   fakePeer.status = (commit) => ({ ...statusAt(commit), topics });
   store = openSettingsStore(root, logger);
-  ({ manager, windowSession } = createGroupFixture(fakePeer.open, store));
+  ({ manager, controller } = createGroupFixture(fakePeer.open, store));
   await manager.openAll();
   await expect.poll(() => manager.get(group)?.phase.kind).toBe('open');
 }
@@ -84,26 +84,24 @@ async function quit(): Promise<void> {
 
 async function draftIn(topic: string | null) {
   await manager.get(group)?.readTracker.state.showTopic({ topic });
-  const snapshot = await windowSession.getSnapshot({ group });
+  const snapshot = await controller.getSnapshot({ group });
   return [snapshot?.draft, snapshot?.draftTarget];
 }
 
 test('each topic keeps its own text and target across a restart, until the group is left', async () => {
   writeReleased(undefined);
   await start();
-  windowSession.composer.saveDraft({ group, text: 'for everybody' });
-  windowSession.composer.saveDraft({ group, text: 'the tent', topic: TRIP });
-  windowSession.composer.saveDraftTarget({ group, draftTarget: reply, topic: TRIP });
+  controller.composer.saveDraft({ group, text: 'for everybody' });
+  controller.composer.saveDraft({ group, text: 'the tent', topic: TRIP });
+  controller.composer.saveDraftTarget({ group, draftTarget: reply, topic: TRIP });
   await draftIn(FOOD);
   await quit();
   await start();
-  expect(windowSession.view().groups).toMatchObject([
-    { draftTopics: [null, TRIP], shownTopic: FOOD },
-  ]);
+  expect(controller.view().groups).toMatchObject([{ draftTopics: [null, TRIP], shownTopic: FOOD }]);
   expect(await draftIn(FOOD)).toEqual(['', null]);
   expect(await draftIn(null)).toEqual(['for everybody', null]);
   expect(await draftIn(TRIP)).toEqual(['the tent', reply]);
-  await windowSession.leaveGroup({ group });
+  await controller.leaveGroup({ group });
   expect(readFileSync(join(root, 'lockstep.json'), 'utf8')).not.toMatch(/tent|everybody|reply/);
 });
 
@@ -115,7 +113,7 @@ test.each([
   async (shown, other) => {
     writeReleased(shown ?? undefined, { drafts: { club: 'the tent' }, aims: { club: reply } });
     await start();
-    expect(await windowSession.getSnapshot({ group })).toMatchObject({
+    expect(await controller.getSnapshot({ group })).toMatchObject({
       draft: 'the tent',
       draftTarget: reply,
     });
@@ -127,14 +125,14 @@ test('a rejected text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
   await start();
   fakePeer.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
-  await windowSession.composer.sendText({
+  await controller.composer.sendText({
     group,
     text: 'in the topic',
     replyTo: null,
     topic: TRIP,
   });
   await draftIn(null);
-  await windowSession.composer.sendText({
+  await controller.composer.sendText({
     group,
     text: 'an answer',
     replyTo: reply.message,

@@ -13,18 +13,18 @@ test('invites for the renderer point to the current site; those passed between a
   const fakePeer = new FakePeer();
   fakePeer.startupEvents = [ready];
   let site = 'https://a.example';
-  const { manager, windowSession } = createGroupFixture(fakePeer.open, store, {
+  const { manager, controller } = createGroupFixture(fakePeer.open, store, {
     site: () => site,
   });
   try {
-    await windowSession.startScreen.startGroup({
+    await controller.startScreen.startGroup({
       id: 7,
       name: 'Ada',
       host: '127.0.0.1',
       port: 0,
       groupName: 'Lab',
     });
-    const open = manager.get(windowSession.selected ?? '')?.openGroup;
+    const open = manager.get(controller.selected ?? '')?.openGroup;
     const link = 'https://a.example/join/#lockstep://x';
     expect(open?.invites.getInvites()).toMatchObject([{ link }]);
     const made = await open?.invites.makeInvite({ uses: 1, until: 0 });

@@ -1,6 +1,6 @@
 /** Verification of the members' keys by comparing the group's safety number. */
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { isAdmittedMember, type PeerKey } from '../../../shared/model.ts';
+import { isMember, type PeerKey } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
@@ -24,7 +24,7 @@ export class KeyVerification {
   confirmSafetyNumber({ digits }: GroupArgs<'confirmSafetyNumber'>): Answer<'confirmSafetyNumber'> {
     const { peer, saveVerifiedKeys } = this.#deps;
     if (peer.latestInstance.membership.safetyNumber().digits.join() !== digits.join()) return null;
-    const members = personsOf(peer.status().members).filter(isAdmittedMember);
+    const members = personsOf(peer.status().members).filter(isMember);
     const verifiedKeys = members.map(({ key }) => key);
     saveVerifiedKeys(verifiedKeys);
     return verifiedKeys;

@@ -38,7 +38,7 @@ export interface GroupOpenerDeps {
   /** Called once the peer knows its group. The result lives as long as the attempt; `fail` ends the attempt. */
   readonly createOpenGroup: (
     peer: PeerHandle,
-    identity: { readonly origin: string; readonly self: PersonKey },
+    identity: { readonly origin: string; readonly selfPerson: PersonKey },
     fail: (error: PeerError) => void,
   ) => OpenGroup;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
@@ -75,7 +75,7 @@ export class GroupOpener {
   readonly #deps: GroupOpenerDeps;
   readonly #listener: GroupOpenerListener;
   /** Identifies a fork that other members have made and this peer may follow. */
-  #offeredFork: Uint8Array | null = null;
+  #announcedFork: Uint8Array | null = null;
   #failure: OpenFailure | null = null;
   /** Resolves when all earlier peers of this group have closed. */
   #shutdowns: Promise<unknown> = Promise.resolve();
@@ -117,8 +117,8 @@ export class GroupOpener {
 
   /** Forks the group without members who never return, or follows another member's fork. */
   fork(how: ForkRequest['kind']): Promise<Result<null, FormError>> {
-    const fork = forkDecisionOf(how, this.#offeredFork);
-    this.#offeredFork = null;
+    const fork = forkDecisionOf(how, this.#announcedFork);
+    this.#announcedFork = null;
     return fork === null ? Promise.resolve(ok(null)) : this.reopen({ fork });
   }
 
@@ -210,7 +210,7 @@ export class GroupOpener {
       case 'closed':
         return this.#onClosed(attempt);
       case 'fork-offered':
-        return this.#onForkOffered(event);
+        return this.#onForkAnnounced(event);
       default:
         if (event.kind === 'status') this.#showJoinProgress(attempt, event.status);
         this.#listener.onEvent(event);
@@ -236,12 +236,12 @@ export class GroupOpener {
   }
 
   /** Follows the fork automatically if this peer was online when it was made; otherwise asks the user. */
-  #onForkOffered({
+  #onForkAnnounced({
     by,
     followsAutomatically,
     roots,
   }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
-    this.#offeredFork = roots;
+    this.#announcedFork = roots;
     if (followsAutomatically) void this.fork('follow');
     else if (this.#context.phase.kind === 'open')
       this.#setPhase({ ...this.#context.phase, forkedBy: by });
@@ -326,9 +326,11 @@ export class GroupOpener {
       await this.#fail(attempt, DATA_IS_GONE);
       return;
     }
-    const self = (this.#context.selfPerson = ready.person ?? ready.key);
-    const openGroup = this.#deps.createOpenGroup(peer, { origin: ready.group, self }, (error) =>
-      this.#onFatal(attempt, error),
+    const selfPerson = (this.#context.selfPerson = ready.person ?? ready.key);
+    const openGroup = this.#deps.createOpenGroup(
+      peer,
+      { origin: ready.group, selfPerson },
+      (error) => this.#onFatal(attempt, error),
     );
     attempt.stage = { kind: 'loading', peer, openGroup };
     await openGroup.load(stored?.topic);

@@ -3,7 +3,7 @@
  * them in notes (state-notes.ts).
  */
 import {
-  isCurrentMember,
+  isFormerMember,
   type PeerId,
   type PeerKey,
   type PeerStatus,
@@ -53,7 +53,7 @@ export class ReadMarkSync {
 
   onStatus(status: PeerStatus): void {
     const devices = devicesOf(personKeyOf(status), status.members);
-    const own = devices.filter(isCurrentMember);
+    const own = devices.filter((member) => !isFormerMember(member));
     this.#ownDevices = new Set(own.map(({ key }) => key));
     const near = status.peers.filter(
       ({ connected, key }) => connected && this.#ownDevices.has(key),
@@ -95,7 +95,7 @@ export class ReadMarkSync {
     const status = this.#context.lastStatus ?? this.#context.peerHandle?.status();
     if (status === undefined || (status.topics?.length ?? 0) > 0) return new Set();
     const devices = devicesOf(personKeyOf(status), status.members);
-    const own = devices.filter(isCurrentMember);
+    const own = devices.filter((member) => !isFormerMember(member));
     return new Set(own.flatMap(({ key }) => (key === status.key ? [] : key)));
   }
 

@@ -1,7 +1,7 @@
 /** Computes which of the user's groups a recovery file can restore, and which groups could be covered by one. */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
-import { type InviteView, isActiveMember, isInviteUsable } from '../../../shared/model.ts';
+import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
@@ -13,7 +13,7 @@ import type { KnownRecoveryFile } from './recovery-store.ts';
 export function obstacleToRecovery({ session, status }: OpenGroupSnapshot): UncoveredGroup | null {
   const { name } = session.card();
   const others = status.members.filter(
-    (member) => member.key !== status.key && isActiveMember(member),
+    (member) => member.key !== status.key && isCurrentMember(member),
   );
   const hasMailbox = status.mailbox?.state === 'on';
   if (!others.some(({ learner }) => learner !== true || hasMailbox)) return { name, why: 'alone' };

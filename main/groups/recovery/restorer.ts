@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '../../../shared/durations.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { isCurrentMember, isLive, type MemberDevice } from '../../../shared/model.ts';
+import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, ownMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -164,7 +164,7 @@ function isLost(
   self: MemberDevice,
   others: readonly MemberDevice[],
 ): boolean {
-  if (!isCurrentMember(device)) return false;
+  if (isFormerMember(device)) return false;
   for (let at: MemberDevice | undefined = device; at !== undefined;) {
     const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = at;
     if (linkedBy === self.key) return false;

@@ -5,21 +5,21 @@ import { wallNow } from '../../util/clock.ts';
 import type { ConversationListener } from '../conversation/conversation.ts';
 import { newestMessageOf } from './group-card.ts';
 import type { NotifiableMessage, Notifier } from '../notifier.ts';
-import type { OverviewState } from './overview-state.ts';
+import type { ListPreferences } from './list-preferences.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { SessionContext } from '../session-context.ts';
 
 export interface ConversationListenerDeps {
   readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
-  readonly overview: OverviewState;
+  readonly listPreferences: ListPreferences;
   readonly readTracker: ReadTracker;
 }
 
 /** The listener for the session's current attempt. */
 export function createConversationListener(
   context: SessionContext,
-  { notifier, overview, readTracker }: ConversationListenerDeps,
+  { notifier, listPreferences, readTracker }: ConversationListenerDeps,
 ): ConversationListener {
   const { attempt, emit, ref } = context;
   return {
@@ -27,13 +27,13 @@ export function createConversationListener(
       // The windows may show the conversation of an earlier or later attempt.
       if (attempt !== context.attempt || attempt?.stage.kind !== 'shown') return;
       emit({ kind: 'rows-changed', payload: change });
-      overview.onActivity(context.conversation?.newest ?? null);
+      listPreferences.onActivity(context.conversation?.newest ?? null);
     },
     onCounted: () => readTracker.onCounted(),
     onUnread: ({ isInOtherTopic, isMention, isMissed, message, ...unread }) => {
       const [summary, settings] = [newestMessageOf(unread, context.lastStatus), context.settings];
       if (summary === null || settings === null) return;
-      overview.onReceived({ isMention });
+      listPreferences.onReceived({ isMention });
       notifier.onMessage({
         ...notificationFieldsOf(settings),
         message,

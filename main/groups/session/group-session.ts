@@ -23,7 +23,7 @@ import { groupCardOf } from './group-card.ts';
 import { GroupOpener, type GroupOpenerDeps } from '../opening/group-opener.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
-import { OverviewState } from './overview-state.ts';
+import { ListPreferences } from './list-preferences.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
 import { PresenceTracker } from '../presence/presence.ts';
 import { ReachabilityRequests } from '../opening/reachability.ts';
@@ -55,7 +55,7 @@ export class GroupSession {
   readonly context: SessionContext;
   readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
-  readonly overview: OverviewState;
+  readonly listPreferences: ListPreferences;
   readonly presence: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailbox: MailboxSetup;
@@ -86,7 +86,7 @@ export class GroupSession {
       onSubscribersChanged: () => this.#emitPresence(),
     });
     this.readTracker = new ReadTracker(context, { notifier, presence: this.presence });
-    this.overview = new OverviewState(context, () => this.readTracker.markAllRead());
+    this.listPreferences = new ListPreferences(context, () => this.readTracker.markAllRead());
     // Every part that the handler uses exists by now.
     this.#events = new PeerEventHandler(context, this, notifier);
     const openerDeps: GroupOpenerDeps = {
@@ -172,7 +172,7 @@ export class GroupSession {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.context.conversation : null;
     const deliveries = this.openGroup?.peer.latestInstance.mailbox.deliveries() ?? [];
-    const { saved } = this.overview;
+    const { saved } = this.listPreferences;
     return {
       phase: this.phase,
       status: this.status,
@@ -218,12 +218,16 @@ export class GroupSession {
 
   #createOpenGroup(
     peer: PeerHandle,
-    { origin, self }: { readonly origin: string; readonly self: PersonKey },
+    { origin, selfPerson }: { readonly origin: string; readonly selfPerson: PersonKey },
     onFailed: (error: PeerError) => void,
   ): OpenGroup {
     const { notifier, site, views } = this.#deps;
-    const { clockOffsets, overview, readTracker } = this;
-    const listener = createConversationListener(this.context, { notifier, overview, readTracker });
+    const { clockOffsets, listPreferences, readTracker } = this;
+    const listener = createConversationListener(this.context, {
+      notifier,
+      listPreferences,
+      readTracker,
+    });
     return new OpenGroup({
       peer,
       origin,
@@ -235,7 +239,7 @@ export class GroupSession {
         origin,
         peer,
         readTracker,
-        self,
+        selfPerson,
         views,
       }),
       saveVerifiedKeys: (verifiedKeys) => this.context.updateSettings({ verifiedKeys }),

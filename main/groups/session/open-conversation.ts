@@ -18,7 +18,7 @@ export interface OpenConversationDeps extends Pick<
   readonly origin: string;
   readonly peer: PeerHandle;
   readonly readTracker: ReadTracker;
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
 }
 
 export function openConversation(
@@ -30,7 +30,7 @@ export function openConversation(
     origin,
     peer,
     readTracker,
-    self,
+    selfPerson,
     views,
   }: OpenConversationDeps,
 ): Conversation {
@@ -39,7 +39,7 @@ export function openConversation(
   return new Conversation({
     listener,
     onFailed,
-    self,
+    selfPerson,
     views,
     folder: context.store.folderOf(context.ref),
     origin: bytesOfHex(origin),

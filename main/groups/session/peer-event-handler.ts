@@ -8,7 +8,7 @@ import type { DirectChatColours } from './direct-chat-colours.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opening/group-opener.ts';
-import type { OverviewState } from './overview-state.ts';
+import type { ListPreferences } from './list-preferences.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { PresenceTracker } from '../presence/presence.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
@@ -24,7 +24,7 @@ export interface SessionParts {
   readonly clockOffsets: ClockOffsets;
   readonly directChat: DirectChatColours;
   readonly mailbox: MailboxSetup;
-  readonly overview: OverviewState;
+  readonly listPreferences: ListPreferences;
   readonly presence: PresenceTracker;
   readonly readTracker: ReadTracker;
   readonly traceSharing: TraceSharing;
@@ -144,7 +144,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
     const { conversation, emit, phase } = this.#context;
-    const { overview, presence, readTracker } = this.#parts;
+    const { listPreferences, presence, readTracker } = this.#parts;
     presence.trackPending(event.message);
     const message = conversation?.addPending(event.message) ?? null;
     if (phase.kind !== 'open' || message === null) return;
@@ -152,10 +152,10 @@ export class PeerEventHandler implements GroupOpenerListener {
     if (event.kind === 'accepted') emit({ kind: 'message-accepted', payload: message });
     else emit({ kind: 'message-pending', payload: [message] });
     const isText = message.payload.kind === 'text';
-    if (event.kind === 'accepted' && isText) overview.onSent();
+    if (event.kind === 'accepted' && isText) listPreferences.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
     const isNewest = isText && message.sentAt > (this.#context.settings?.activeAt ?? 0);
-    overview.onActivity(isNewest ? message : null);
+    listPreferences.onActivity(isNewest ? message : null);
   }
 }
 

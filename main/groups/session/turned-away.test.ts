@@ -12,11 +12,11 @@ test('people who were turned away are stored at once, and shown until they are d
   const open = () => openSettingsStore(folder, createLogger({ level: 'silent' }));
   const [store, fakePeer] = [open(), new FakePeer()];
   fakePeer.startupEvents = [ready];
-  const { manager, windowSession } = createGroupFixture(fakePeer.open, store);
+  const { manager, controller } = createGroupFixture(fakePeer.open, store);
   try {
     const profile = { id: 7, name: 'Ada', host: '127.0.0.1', port: 0 };
-    await windowSession.startScreen.startGroup({ ...profile, groupName: 'Lab' });
-    const group = manager.get(windowSession.selected);
+    await controller.startScreen.startGroup({ ...profile, groupName: 'Lab' });
+    const group = manager.get(controller.selected);
     const report = (...names: string[]) => {
       const turnedAway = names.map((name) => ({ invite: 'a', why: 'used', who: name, name }));
       fakePeer.emit({ kind: 'status', status: { ...fakePeer.status(0), turnedAway } });

@@ -55,6 +55,11 @@ test.each<[string, Partial<ReplicationState>, number]>([
     { pending: [payload(101)], status: { ...known.status, diverged: true } },
     0,
   ],
+  [
+    'written on a linked device, whose messages bear the key of its person',
+    { pending: [payload(101, keyOf(9))], status: { ...known.status, person: keyOf(9) } },
+    1,
+  ],
   ['nobody was ever met', { pending: [payload(101)], people: [] }, 0],
 ])('%s', (_, part, count) => {
   expect(countUnreplicated({ ...known, ...part })).toBe(count);

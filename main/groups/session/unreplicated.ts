@@ -1,10 +1,11 @@
 /** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. */
 import { hasMailRecipients } from '../../../shared/mailbox/availability.ts';
-import { isActiveMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
+import { isCurrentMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import type { GroupSettings, LastKnownMember } from '../settings/settings-schema.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
 
 /** Counts of one group's unreplicated messages and files. */
 export interface UnreplicatedCounts {
@@ -27,7 +28,7 @@ export interface ReplicationState {
 
 /** Whether any other member could still receive the user's messages. */
 export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
-  const isAwaited = members.some((one) => one.key !== self && isActiveMember(one));
+  const isAwaited = members.some((one) => one.key !== self && isCurrentMember(one));
   const isOut = diverged || members.some((one) => one.key === self && one.removed === true);
   return isAwaited && !isOut;
 }
@@ -50,14 +51,14 @@ export function unreplicatedMessagesOf({
 
 /** Messages written while another peer was connected count as replicated. */
 export function countUnreplicated({ people, rows, status, pending }: ReplicationState): number {
-  const { key: self, peers } = status;
+  const { peers } = status;
   if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
   const partedAt = Math.max(0, ...people.map(({ at }) => at));
   const storedTo = Math.max(0, ...people.map((one) => one.storedTo));
   // This peer has never been connected to a member, so it cannot know what they have.
   if (partedAt === 0) return 0;
   const isNew = ({ author, sentAt }: Pick<Row, 'author' | 'sentAt'>): boolean =>
-    author === self && sentAt > partedAt;
+    author === personKeyOf(status) && sentAt > partedAt;
   const open = [...rows.filter(({ seq }) => seq > storedTo), ...foldPending(pending).rows];
   return open.filter((row) => row.kind === 'text' && isNew(row)).length;
 }

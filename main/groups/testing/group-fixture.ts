@@ -1,4 +1,4 @@
-/** A group manager with one window session, without Electron. */
+/** A group manager with one window controller, without Electron. */
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
 import { accountName } from '../../platform/account-name.ts';
 import { createLogger } from '../../platform/logger.ts';
@@ -7,17 +7,17 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import { GroupManager, type GroupManagerDeps } from '../group-manager.ts';
 import type { PeerOpener } from '../peer-handle/peer-handle.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
-import { WindowSession, type WindowSessionDeps } from '../window/window-session.ts';
+import { WindowController, type WindowControllerDeps } from '../window/window-controller.ts';
 import { localViews } from './local-views.ts';
 import { DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
-import { UserState } from '../user-state.ts';
+import { UserServices } from '../user-services.ts';
 import { err } from '../../../shared/result.ts';
 
 const nothing = (): void => undefined;
 const later = async (): Promise<void> => undefined;
 
 /** The options that a test overrides; the rest are stubs. */
-type Given = Partial<GroupManagerDeps & WindowSessionDeps>;
+type Given = Partial<GroupManagerDeps & WindowControllerDeps>;
 
 export function createGroupFixture(
   open: PeerOpener<Peer>,
@@ -25,8 +25,8 @@ export function createGroupFixture(
   given: Given = {},
 ): {
   readonly manager: GroupManager;
-  readonly user: UserState;
-  readonly windowSession: WindowSession;
+  readonly user: UserServices;
+  readonly controller: WindowController;
 } {
   const manager = new GroupManager({
     openPeerHandle: new SuspendablePeers(open).openPeerHandle,
@@ -46,7 +46,7 @@ export function createGroupFixture(
     ...given,
   });
   // It answers requests, but hears of no changes.
-  const user = new UserState({
+  const user = new UserServices({
     manager,
     store,
     kind: 'computer',
@@ -57,19 +57,19 @@ export function createGroupFixture(
     openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,
     notifier: { onChatInvitation: nothing },
-    window: () => windowSession,
+    window: () => controller,
   });
-  const windowSession: WindowSession = openSession(manager, store, { user, ...given });
-  return { manager, user, windowSession };
+  const controller: WindowController = openSession(manager, store, { user, ...given });
+  return { manager, user, controller };
 }
 
-/** Opens a window session on these groups. */
+/** Opens a window controller on these groups. */
 export function openSession(
   manager: GroupManager,
   store: SettingsStore,
-  given: Partial<WindowSessionDeps> & Pick<WindowSessionDeps, 'user'>,
-): WindowSession {
-  return new WindowSession({
+  given: Partial<WindowControllerDeps> & Pick<WindowControllerDeps, 'user'>,
+): WindowController {
+  return new WindowController({
     manager,
     store,
     discovery: {

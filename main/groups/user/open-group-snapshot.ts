@@ -1,5 +1,5 @@
 /** An open group as the code that works across groups sees it. */
-import { isCurrentMember, type PeerStatus } from '../../../shared/model.ts';
+import { isFormerMember, type PeerStatus } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -33,7 +33,7 @@ export function allOpenSnapshots(
 }
 
 export function personCountOf({ status }: Pick<OpenGroupSnapshot, 'status'>): number {
-  return personsOf(status.members).filter(isCurrentMember).length;
+  return personsOf(status.members).filter((member) => !isFormerMember(member)).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */

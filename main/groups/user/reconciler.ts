@@ -8,7 +8,7 @@ export interface ReconcilerDeps {
   /** Called after each command and each reconciliation. */
   readonly save?: () => void;
   /** The longest that one task blocks the queue, milliseconds; unlimited by default. */
-  readonly turnMs?: number;
+  readonly taskTimeoutMs?: number;
   readonly logger: Logger;
 }
 
@@ -39,10 +39,13 @@ export class Reconciler {
   }
 
   #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    const { save, turnMs } = this.#deps;
+    const { save, taskTimeoutMs } = this.#deps;
     const done = this.#queue.then(work).finally(save);
     const ended = done.catch(() => null);
-    this.#queue = turnMs === undefined ? ended : this.#queue.then(() => withTimeout(ended, turnMs));
+    this.#queue =
+      taskTimeoutMs === undefined
+        ? ended
+        : this.#queue.then(() => withTimeout(ended, taskTimeoutMs));
     return done;
   }
 }

@@ -12,14 +12,14 @@ import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
-import type { UserState } from '../user-state.ts';
-import type { WindowSession } from './window-session.ts';
+import type { UserServices } from '../user-services.ts';
+import type { WindowController } from './window-controller.ts';
 
 /** The request handlers. Requests about a group are routed to that group. */
 export interface RequestHandlers {
   readonly groups: Pick<GroupManager, 'get'>;
-  readonly windowSession: WindowSession;
-  readonly user: UserState;
+  readonly controller: WindowController;
+  readonly user: UserServices;
   readonly system: Handlers<typeof ipc.SYSTEM_REQUESTS>;
 }
 
@@ -32,20 +32,20 @@ interface Route<Table = object> {
 
 /** Each request table with its handler: the object that has a method for each of its requests. The compiler checks that it does. */
 const ROUTES: readonly Route[] = [
-  inApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.windowSession),
-  inApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.windowSession.startScreen),
-  inApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.windowSession.nearby),
-  inApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.windowSession.composer),
+  inApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.controller),
+  inApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.controller.startScreen),
+  inApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.controller.nearby),
+  inApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.controller.composer),
   inApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices),
   inApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
   inApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),
-  inApp(ipc.LISTING_REQUESTS, (handlers) => handlers.windowSession.listings),
+  inApp(ipc.LISTING_REQUESTS, (handlers) => handlers.controller.listings),
   inApp(ipc.SYSTEM_REQUESTS, (handlers) => handlers.system),
   inGroup(ipc.GROUP_REQUESTS, (session) => session),
   inGroup(ipc.REACHABILITY_REQUESTS, (session) => session.reachability),
   inGroup(ipc.TURNED_AWAY_REQUESTS, (session) => session.turnedAway),
   inGroup(ipc.READ_STATE_REQUESTS, (session) => session.readTracker.state),
-  inGroup(ipc.OVERVIEW_STATE_REQUESTS, (session) => session.overview),
+  inGroup(ipc.LIST_PREFERENCE_REQUESTS, (session) => session.listPreferences),
   inGroup(ipc.MAILBOX_REQUESTS, (session) => session.mailbox),
   inOpenGroup(ipc.INVITE_REQUESTS, (open) => open.invites),
   inOpenGroup(ipc.SAFETY_NUMBER_REQUESTS, (open) => open.verification),

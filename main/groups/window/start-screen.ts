@@ -22,13 +22,13 @@ import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../attempt/onboar
 import { joinParams, type OpenParams, startParams } from '../attempt/open-params.ts';
 import type { StoredJoin } from '../settings/settings-schema.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import type { UserState } from '../user-state.ts';
-import type { ComposerState } from './composer-state.ts';
+import type { UserServices } from '../user-services.ts';
+import type { DraftManager } from './draft-manager.ts';
 
 export interface StartScreenDeps {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
-  readonly user: UserState;
+  readonly user: UserServices;
   readonly version: string;
   /** The user's login name; empty if there is no usable one. */
   readonly accountName: () => string;
@@ -36,9 +36,9 @@ export interface StartScreenDeps {
   readonly prefill: Prefill;
 }
 
-/** The part of `WindowSession` that the start screen uses. */
+/** The part of `WindowController` that the start screen uses. */
 interface OwningWindow {
-  readonly composer: ComposerState;
+  readonly composer: DraftManager;
   readonly selected: GroupRef | null;
   readonly select: (ref: GroupRef | null) => void;
   readonly onGroupsChanged: () => void;
@@ -110,7 +110,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     if (session?.phase.kind !== 'joining') return null;
     session.earlyMessages.write([]);
     if (this.#window.selected === ref) this.showForm(session.opener.prefill ?? {});
-    await this.#deps.manager.drop(session);
+    await this.#deps.manager.removeAndStop(session);
     return null;
   }
 
@@ -186,7 +186,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   backToForm(session: GroupSession): void {
     const { failure } = session.opener;
     if (failure !== null) this.showForm(failure.prefill, failure.error);
-    void this.#deps.manager.drop(session);
+    void this.#deps.manager.removeAndStop(session);
   }
 
   /** Refreshes the start screen's defaults. A proposed port is replaced silently if it is in use later. */
@@ -242,9 +242,9 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const { port } = opening.profile;
     // If the app proposed the port and it is in use by now, another one is chosen silently.
     const isAnyPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
-    const entered = await this.#deps.manager.enter(ref, opening, isAnyPort);
+    const entered = await this.#deps.manager.addAndOpen(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
-    // A group that answers at once opens before it is listed, so `WindowSession.onGroupEvent` could not send its early messages.
+    // A group that answers at once opens before it is listed, so `WindowController.onGroupEvent` could not send its early messages.
     this.#window.composer.sendEarlyMessages(ref);
     this.#prefill = {};
     this.#view = { ...this.#view, invite: '', error: null };
@@ -270,7 +270,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const { manager } = this.#deps;
     for (const { ref } of this.#joinsTo(route)) {
       const session = manager.get(ref);
-      if (session !== null) void manager.drop(session);
+      if (session !== null) void manager.removeAndStop(session);
     }
   }
 

@@ -35,7 +35,7 @@ import { MetadataStore } from '../data-folder/folder-metadata.ts';
 import { History } from '../group/history.ts';
 import { AccessEnforcer } from '../services/access-enforcer.ts';
 import { ConnectionAuthoriser } from '../group/connection-authoriser.ts';
-import { ForkOffers } from '../services/fork-offers.ts';
+import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { GroupState } from '../group/group-state.ts';
 import { InviteCredentials } from '../admission/invite-credentials.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
@@ -196,7 +196,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     recentSource,
     clockMonitor: new ClockMonitor(groupParts),
     diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
-    forkOffers: new ForkOffers(groupParts),
+    forkAnnouncements: new ForkAnnouncements(groupParts),
     readReceipts: new ReadReceipts(group.self, sessionHooks),
     refusalHandler: new RefusalHandler({ ...groupParts, invite }),
   };

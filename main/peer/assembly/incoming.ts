@@ -20,8 +20,17 @@ export interface IncomingDeps extends FeatureParts {
 }
 
 export function routeIncoming(deps: IncomingDeps): NetworkEvents {
-  const { clockMonitor, files, forkOffers, network, online, recent, runner, startup, status } =
-    deps;
+  const {
+    clockMonitor,
+    files,
+    forkAnnouncements,
+    network,
+    online,
+    recent,
+    runner,
+    startup,
+    status,
+  } = deps;
   return {
     groupLearned: (group: GroupIdentity) => void startup.join(group),
     connected: (peer, features) => {
@@ -38,7 +47,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       files.onDisconnected(peer);
       recent.onDisconnected(peer);
       if (key !== null) {
-        forkOffers.onDisconnected(key);
+        forkAnnouncements.onDisconnected(key);
         clockMonitor.onDisconnected(key);
       }
       runner.queueAndSchedule({ kind: 'link-down', peer, refused });
@@ -123,11 +132,11 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
 }
 
 function onRefused(
-  { access, forkOffers, refusalHandler }: IncomingDeps,
+  { access, forkAnnouncements, refusalHandler }: IncomingDeps,
   refused: ConnectionRefused,
 ): void {
   const { code, evidence } = refused;
-  if (evidence !== undefined && code === 'GONE_ON') forkOffers.receive(evidence);
+  if (evidence !== undefined && code === 'GONE_ON') forkAnnouncements.receive(evidence);
   else if (evidence === undefined || code !== 'REMOVED' || !access.applyRemovalEvidence(evidence)) {
     refusalHandler.handle(refused);
   }

@@ -51,7 +51,7 @@ export class ReadyDispatcher {
       deps.access,
       deps.online,
       deps.memberDescriber,
-      deps.forkOffers,
+      deps.forkAnnouncements,
     ];
   }
 
@@ -178,7 +178,7 @@ export class ReadyDispatcher {
       case 'became-voter':
         return;
       case 'join-refused':
-        if (!group.isBound)
+        if (!group.isOwnIdCommitted)
           lifecycle.fail(fatalError(event.code, 'the leader refused to list this peer'));
         return;
       case 'diverged': {

@@ -4,7 +4,7 @@ import {
   type DeviceInviteKind,
   type InviteTerms,
   type InviteView,
-  isCurrentMember,
+  isFormerMember,
   isInviteUsable,
   type MemberDevice,
   type PeerError,
@@ -143,7 +143,7 @@ export class DeviceCommands {
     }
     const devices = status
       .current()
-      .members.filter((one) => one.key !== device && lineage.has(one.key) && isCurrentMember(one));
+      .members.filter((one) => one.key !== device && lineage.has(one.key) && !isFormerMember(one));
     const invites = this.#deviceInvites()
       .filter((one) => one.device === 'recovery' && isInviteUsable(one, wallNow()))
       .filter(({ key, maker }) => lineage.has(maker) || usedInvites.has(key));

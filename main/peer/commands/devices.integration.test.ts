@@ -1,6 +1,6 @@
 /** One person on several devices, with real peers. */
 import { expect, test } from 'vitest';
-import { isCurrentMember } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Peer } from '../assembly/peer.ts';
 import {
@@ -16,7 +16,7 @@ import {
 
 function names(peer: Peer) {
   return personsOf(peer.status().members)
-    .filter(isCurrentMember)
+    .filter((member) => !isFormerMember(member))
     .map(({ name }) => name)
     .sort();
 }

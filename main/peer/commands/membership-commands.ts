@@ -2,12 +2,12 @@
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
 import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import {
-  isCurrentMember,
+  isFormerMember,
   type SafetyNumber,
   type InviteTerms,
   type InviteView,
-  isActiveMember,
-  isAdmittedMember,
+  isCurrentMember,
+  isMember,
   type JoinCode,
   type MemberDevice,
   type PeerError,
@@ -214,7 +214,7 @@ export class MembershipCommands {
 
   /** The safety number that members compare to verify each other's keys. */
   safetyNumber(): SafetyNumber {
-    return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isAdmittedMember));
+    return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isMember));
   }
 
   #mayRemoveOrDemote(who: PersonKey): boolean {
@@ -234,7 +234,7 @@ export class MembershipCommands {
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     const own = { id, address: listening.address, up: true };
     const others = members
-      .filter((member) => member.id !== id && isCurrentMember(member))
+      .filter((member) => member.id !== id && !isFormerMember(member))
       .map(({ id, address }) => ({ id, address, up: up.has(id) }));
     const by = members.find(({ key }) => key === this.#deps.identity.publicKey)?.name ?? '';
     const { roster } = this.#deps.group;
@@ -256,7 +256,7 @@ export class MembershipCommands {
 
 /** The member count and names for an invite, inviter first. Members with a default name are counted but not listed. */
 function peopleIn(members: readonly MemberDevice[], inviter: PersonKey): InvitePeople | null {
-  const persons = personsOf(members).filter(isActiveMember);
+  const persons = personsOf(members).filter(isCurrentMember);
   const names = persons
     .filter(({ id, name }) => name !== defaultNameOf(id))
     .toSorted((a, b) => Number(b.key === inviter) - Number(a.key === inviter))

@@ -5,7 +5,7 @@
  * are dropped when the peer closes.
  */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
-import { isCurrentMember, type MessageId, type PeerStatus } from '../../../shared/model.ts';
+import { isFormerMember, type MessageId, type PeerStatus } from '../../../shared/model.ts';
 import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../shared/record/attachment.ts';
 import { encodeReducedPicture } from '../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
@@ -78,7 +78,7 @@ function isWorthWriting({ established, key, mailbox, members, peers }: PeerStatu
   // The first release, which also lacks link previews, shows a placeholder row for a pending amendment. A peer without
   // the history knows nobody's features, but a member with mail keys has a newer app.
   if (!established && !membersWithout(FEATURE.linkPreviews, members).every(hasMail)) return false;
-  const current = members.filter(isCurrentMember);
+  const current = members.filter((member) => !isFormerMember(member));
   const connected = new Set([
     key,
     ...peers.filter((peer) => peer.connected).map((peer) => peer.key),

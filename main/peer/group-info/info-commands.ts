@@ -20,7 +20,7 @@ import {
   type PeerError,
   type Rejection,
   type SendOutcome,
-  isActiveMember,
+  isCurrentMember,
 } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
@@ -188,7 +188,7 @@ export class InfoCommands {
     if (established) return false;
     const connected = new Set(online.connected.values());
     return all
-      .filter(isActiveMember)
+      .filter(isCurrentMember)
       .filter(
         ({ features, key, learner }) =>
           features === undefined && !learner && directories.mail.deviceOf(key) === null,

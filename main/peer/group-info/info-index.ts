@@ -47,7 +47,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
   #currentPeople(): ReadonlySet<PersonKey> {
     const { directories, group } = this.#deps;
     const devices = [...group.roster.admittedDevices.keys()];
-    const current = devices.filter((key) => directories.isActiveMember(key));
+    const current = devices.filter((key) => directories.isCurrentMember(key));
     return new Set(current.map((key) => group.personOf(key)));
   }
 

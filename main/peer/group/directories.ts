@@ -45,7 +45,7 @@ export class Directories {
   }
 
   /** Whether a device is admitted, and has neither been removed nor left. Pending records count. */
-  isActiveMember(key: PeerKey): boolean {
+  isCurrentMember(key: PeerKey): boolean {
     return this.#group.roster.isMember(key) && !this.profile.departed.has(key);
   }
 

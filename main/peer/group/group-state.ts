@@ -128,13 +128,14 @@ export class GroupState {
   }
 
   /** Whether a committed voter set has bound this peer's current id to its key. */
-  get isBound(): boolean {
+  get isOwnIdCommitted(): boolean {
     return this.#deps.runner.isBoundTo(this.self, this.#deps.metadata.current.selfId);
   }
 
   /** Whether `key` has never been a voter. Always false while this peer is joining and may lack voter sets. */
   readonly wasNeverVoter = (key: PeerKey): boolean =>
-    (this.isBound || this.learners.isFinal(this.self)) && !this.#deps.runner.isBound(key);
+    (this.isOwnIdCommitted || this.learners.isFinal(this.self)) &&
+    !this.#deps.runner.wasEverVoter(key);
 
   /** Whether `key` was never a voter and is no learner. All such peers share one read budget. */
   readonly isStranger = (key: PeerKey): boolean =>

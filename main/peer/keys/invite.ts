@@ -63,7 +63,7 @@ export interface ParsedInviteLink {
   readonly name: string;
   /** The creator's name. Not authenticated. */
   readonly by?: string;
-  /** The group's id before any fork (`Group.origin`), for signing the messages that accompany a join request. Not authenticated. */
+  /** The group's id before any fork (`GroupIdentity.origin`), for signing the messages that accompany a join request. Not authenticated. */
   readonly origin?: Uint8Array;
   /** Left out of a device link. */
   readonly people?: InvitePeople;

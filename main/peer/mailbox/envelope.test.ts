@@ -94,7 +94,7 @@ describe('fragments', () => {
     readTo: 0,
   };
   const letter = {
-    group: new Uint8Array(16),
+    groupId: new Uint8Array(16),
     sender: { ...memberOf(1), key: ada.identity.publicKey },
     sentAt: 5,
     receipt,

@@ -119,7 +119,7 @@ async function adaAndEve() {
       ...asked,
     };
     const letter = {
-      group,
+      groupId: group,
       sender,
       sentAt: ++sentAt,
       recipients: [],

@@ -5,11 +5,11 @@ import {
   type SignedCheckpoint,
   checkpointSignedBytes,
   encodeLetter,
-  type EntryRun,
+  type LogSegment,
   type Letter,
   recipientOf,
 } from '../../../shared/mailbox/letter.ts';
-import { headsOf } from '../../../shared/mailbox/plan.ts';
+import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
 import type { Decision, Situation } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
@@ -70,7 +70,7 @@ export class LetterComposer {
     const { commitIndex: commit, durablePromised: promised } = log;
     const pending = withoutDeletedContent(uncommittedInReplica(log), detached.all(), group);
     const seen = Math.max(commit, mailStore.data.seen);
-    const heads = headsOf(pending, detached.all(), seen > commit);
+    const heads = ackRangesOf(pending, detached.all(), seen > commit);
     const receipt = {
       commit,
       promised,
@@ -82,7 +82,7 @@ export class LetterComposer {
     const hash = log.entryAt(commit)?.hash;
     const pendingReads = readReceipts.own.pending;
     const blank: Letter = {
-      group: current.id,
+      groupId: current.id,
       sender: network.member,
       sentAt: wallNow(),
       receipt,
@@ -109,7 +109,7 @@ export class LetterComposer {
       stored === null
         ? []
         : [{ ...stored, hash: bytesOfHex(stored.hash), signature: bytesOfHex(stored.signature) }];
-    if (claim === null || !runner.isBound(group.self)) return forwarded;
+    if (claim === null || !runner.wasEverVoter(group.self)) return forwarded;
     const { hash, seq } = claim;
     return [
       ...forwarded,
@@ -134,7 +134,7 @@ export class LetterComposer {
   /** Asks the state machine what to post, and reads the entries that it wants to see. */
   async decide(
     { blank, commit, pending }: ReplicaSnapshot,
-    given: Pick<Situation, 'hasBlobNews' | 'isFlushing' | 'relays' | 'ringDuty'>,
+    given: Pick<Situation, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
   ): Promise<Decision> {
     const { detached, topology, mailStore, store } = this.#deps;
     const heads = (pending.length === 0 && mailStore.data.returnedAt === 0 ? [] : topology.absent)
@@ -173,7 +173,7 @@ export class LetterComposer {
   }
 
   /** Consecutive committed entries with their predecessor's hash. Null if there are none, or the store is closed. */
-  async entryRunOf(entries: readonly Entry[]): Promise<EntryRun | null> {
+  async entryRunOf(entries: readonly Entry[]): Promise<LogSegment | null> {
     const { group, store } = this.#deps;
     const [first] = entries;
     if (first === undefined || group.known === null) return null;
@@ -192,7 +192,7 @@ export class LetterComposer {
   async withEntries(letter: Letter, entries: readonly Entry[]): Promise<Letter> {
     const [run, last] = [await this.entryRunOf(entries), entries.at(-1)];
     if (run === null || last === undefined) return letter;
-    const own = this.checkpointsAt(letter.group, last).filter(
+    const own = this.checkpointsAt(letter.groupId, last).filter(
       ({ by, seq }) => !letter.checkpoints.some((one) => one.by === by && one.seq === seq),
     );
     return { ...letter, run, checkpoints: [...letter.checkpoints, ...own] };

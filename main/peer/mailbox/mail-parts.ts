@@ -18,13 +18,13 @@ import { MailInbox } from './mail-inbox.ts';
 import { MailPoster } from './mail-poster.ts';
 import { MailReader } from './mail-reader.ts';
 import type { MailStore } from './mail-store.ts';
-import { MailSubscription } from './mail-subscription.ts';
+import { MailFeed } from './mail-feed.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { NoticePoster } from './notice-poster.ts';
 import type { Ringing } from './ringing.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
-import { SubscriptionStore } from './subscription-store.ts';
+import { PushSubscriptionStore } from './subscription-store.ts';
 import { composeWelcome } from './joining/welcome.ts';
 
 export interface MailServiceDeps
@@ -75,12 +75,12 @@ interface AdmissionParts {
 
 export interface MailParts extends AdmissionParts {
   readonly keys: MailIdentity;
-  readonly relaySubscription: MailSubscription;
+  readonly relaySubscription: MailFeed;
   readonly inbox: MailInbox;
   readonly reader: MailReader;
   readonly poster: MailPoster;
   readonly blobs: BlobService;
-  readonly pushSubscriptions: SubscriptionStore;
+  readonly pushSubscriptions: PushSubscriptionStore;
   /** Null on a platform without WebRTC. */
   readonly signalling: MailSignalling | null;
 }
@@ -96,9 +96,9 @@ export function assembleMail(
   const sealer = new Sealer(keys);
   const common: CommonDeps = { ...deps, keys, relays, sealer, mailStore, topology };
 
-  const pushSubscriptions = new SubscriptionStore(common);
+  const pushSubscriptions = new PushSubscriptionStore(common);
   const composer = new LetterComposer(common);
-  const relaySubscription = new MailSubscription({
+  const relaySubscription = new MailFeed({
     machine: mailStore.machine,
     relays,
     onEvent: (event) => {
@@ -169,7 +169,7 @@ export function assembleMail(
 function assembleAdmission(
   common: CommonDeps,
   ringing: Ringing,
-  pushSubscriptions: SubscriptionStore,
+  pushSubscriptions: PushSubscriptionStore,
 ): AdmissionParts {
   const { group, network, topology } = common;
   const notices = new NoticePoster(common);

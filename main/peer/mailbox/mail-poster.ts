@@ -160,7 +160,7 @@ export class MailPoster {
   /** A post is planned again once it has taken its tokens. These still count as available, as in its `first` plan. */
   async #plan(first?: Planned): Promise<Planned | null> {
     const { composer, ringing, topology, mailStore, viewOf } = this.#deps;
-    const ringDuty = await ringing.duty();
+    const claimUrgency = await ringing.claimUrgency();
     const snapshot = topology.relays.length === 0 ? null : await composer.snapshot();
     if (snapshot === null || this.#abort.signal.aborted) return null;
     const relays = mailStore.machine.relays.map(viewOf).map((view) => ({
@@ -168,7 +168,7 @@ export class MailPoster {
       tokens: first?.relays.find(({ url }) => url === view.url)?.tokens ?? view.tokens,
     }));
     const job = await composer.decide(snapshot, {
-      ringDuty,
+      claimUrgency,
       hasBlobNews: this.#deps.blobs.isSectionDue,
       isFlushing: this.#flushes > 0,
       relays,
@@ -245,7 +245,7 @@ export class MailPoster {
     const devices = job.kind === 'welcome' ? topology.others : addressed;
     const box = job.kind === 'welcome' ? addressed[0]?.box : null;
     if (box === undefined) return null;
-    const tag = box === null ? null : welcomeTagOf(letter.group, box);
+    const tag = box === null ? null : welcomeTagOf(letter.groupId, box);
     const fragments = fragmentsOf(letter, keys.identity, envelopeCapacity(devices.length + 1));
     return { job, letter, devices, tag, fragments, ring };
   }

@@ -72,7 +72,7 @@ test.each([
       queueAndSchedule: (input: Input) => inputs.push(input),
       drain: nothing,
       whenDurable: nothing,
-      isBound: () => false,
+      wasEverVoter: () => false,
     },
     group: { known: current, self: '', isIntact: () => true, roster: { removed: new Map() } },
     access: { applyRemovals: nothing },

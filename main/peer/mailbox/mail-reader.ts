@@ -6,12 +6,12 @@ import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
 import { EntryBuffer, type VerifiedCheckpoint } from '../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
-  type EntryRun,
+  type LogSegment,
   type Letter,
   recordsIn,
 } from '../../../shared/mailbox/letter.ts';
 import { REFILL_ENTRIES_MAX } from '../../../shared/mailbox/needs.ts';
-import { sizeOf } from '../../../shared/mailbox/plan.ts';
+import { sizeOf } from '../../../shared/mailbox/select-records.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Mail } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
@@ -36,7 +36,7 @@ const ADOPTIONS_AT_ONCE = 64;
 
 export interface MailReaderDeps extends Pick<
   ServiceParts,
-  'access' | 'detached' | 'directories' | 'forkOffers' | 'group' | 'runner' | 'store'
+  'access' | 'detached' | 'directories' | 'forkAnnouncements' | 'group' | 'runner' | 'store'
 > {
   readonly topology: Pick<MailTopology, 'view'>;
   readonly mailStore: MailStore;
@@ -93,22 +93,22 @@ export class MailReader {
 
   /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
   #isOfGroup(letter: Letter): boolean {
-    const { forkOffers, group, mailStore } = this.#deps;
-    if (group.known !== null && bytesEqual(letter.group, group.known.id)) return true;
+    const { forkAnnouncements, group, mailStore } = this.#deps;
+    if (group.known !== null && bytesEqual(letter.groupId, group.known.id)) return true;
     if (
       group.known !== null &&
       letter.fork.length > 0 &&
-      group.known.forkEvidence.refusalFor(letter.group) === null
+      group.known.forkEvidence.refusalFor(letter.groupId) === null
     ) {
       mailStore.keepForkEvidence(letter.fork);
-      forkOffers.receive(letter.fork);
+      forkAnnouncements.receive(letter.fork);
     }
     return false;
   }
 
   #isWithinRate(letter: Letter): boolean {
     const { key } = letter.sender;
-    if (this.#deps.runner.isBound(key)) return true;
+    if (this.#deps.runner.wasEverVoter(key)) return true;
     const bucket = this.#rates.get(key) ?? new TokenBucket(NON_VOTER_RATE, monotonicNow());
     this.#rates.set(key, bucket);
     return bucket.tryTake(
@@ -151,7 +151,7 @@ export class MailReader {
       mail: { kind: 'members', members: [sender, ...(welcome?.members ?? [])] },
     });
     for (const { by, hash, seq, signature } of letter.checkpoints)
-      if (runner.isBound(by))
+      if (runner.wasEverVoter(by))
         mailStore.keepCheckpoint({ by, seq, hash: hexOf(hash), signature: hexOf(signature) });
     for (const checkpoint of [...letter.checkpoints, ...this.checkpointsAmong(recordsIn(letter))])
       this.#entries.addCheckpoint(checkpoint);
@@ -174,7 +174,7 @@ export class MailReader {
   }
 
   /** A peer that lacks more history than mail can bring follows the newest entries without it. */
-  #advanceSeen({ entries, prev }: EntryRun, final: Seq): void {
+  #advanceSeen({ entries, prev }: LogSegment, final: Seq): void {
     const { data } = this.#deps.mailStore;
     const commit = this.#deps.runner.commitIndex;
     const isFollowing = data.seen > commit && prev.seq <= data.seen;
@@ -291,7 +291,7 @@ export class MailReader {
 /** The letter without the checkpoints whose signature is invalid. */
 function withSignedCheckpoints(letter: Letter): Letter {
   const checkpoints = letter.checkpoints.filter((one) =>
-    verifySignature(one.by, checkpointSignedBytes(letter.group, one), one.signature),
+    verifySignature(one.by, checkpointSignedBytes(letter.groupId, one), one.signature),
   );
   return { ...letter, checkpoints };
 }

@@ -53,7 +53,7 @@ export class MailService {
     });
     this.#joiner = joinerOf(deps, owner, this.#parts.keys);
     const { fork } = owner.mailStore.data;
-    if (fork !== '') deps.forkOffers.receive(bytesOfHex(fork));
+    if (fork !== '') deps.forkAnnouncements.receive(bytesOfHex(fork));
     this.#subscribe();
     this.renewSubscription();
     this.wake();
@@ -122,7 +122,7 @@ export class MailService {
     // A post may wait for the rate limit until the caller gives up.
     await Promise.all([ringing.flush(), poster.flush()]);
     await ringing.flush();
-    if ((await ringing.duty()) === 'own') await poster.flush();
+    if ((await ringing.claimUrgency()) === 'own') await poster.flush();
     await Promise.all([notices.flush(), previewPoster.flush()]);
   }
 

@@ -8,8 +8,8 @@ import { runtime, type Timer } from '#platform/runtime';
 import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import { MailMachine } from '../../../shared/mailbox/machine.ts';
 import {
-  CORRESPONDENT,
-  type Correspondent,
+  DEVICE_PROGRESS,
+  type DeviceProgress,
   count,
   type Deposit,
   freshState,
@@ -31,7 +31,7 @@ const FILE = 'mailbox.json';
 const SAVE_MS = 1_000;
 
 const MEMBER = v.object({
-  ...CORRESPONDENT.entries,
+  ...DEVICE_PROGRESS.entries,
   isIn: v.optional(v.boolean()),
   /** Older versions have this in place of `isIn`. */
   hasConnected: v.optional(v.boolean()),
@@ -116,7 +116,7 @@ function fresh(
  */
 function migrated({ posted: times, ...stored }: Stored): MailData {
   const members = Object.entries(stored.members).map(
-    ([who, { hasConnected, isIn, ...known }]): [PeerKey, Correspondent] => [
+    ([who, { hasConnected, isIn, ...known }]): [PeerKey, DeviceProgress] => [
       who,
       isIn === undefined
         ? { ...known, isIn: hasConnected === true || known.letterAt > 0, heardAt: known.letterAt }
@@ -140,7 +140,7 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
 }
 
 /**
- * Each part of the state has one writer: {@link machine} for the fields of `MailState`, `SubscriptionStore` for the push subscriptions,
+ * Each part of the state has one writer: {@link machine} for the fields of `MailState`, `PushSubscriptionStore` for the push subscriptions,
  * file-servers/ for `blobs`, and this class's methods for the rest. The first three rely on a call of {@link scheduleSave}.
  */
 export class MailStore {

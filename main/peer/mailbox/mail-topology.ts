@@ -108,7 +108,7 @@ export class MailTopology {
     const { directories, group } = this.#deps;
     const reachable = new Set([group.self, ...this.devices.map(({ member }) => member.key)]);
     return [...group.roster.admittedDevices.keys()].filter(
-      (key) => !reachable.has(key) && directories.isActiveMember(key),
+      (key) => !reachable.has(key) && directories.isCurrentMember(key),
     );
   }
 

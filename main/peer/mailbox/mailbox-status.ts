@@ -1,7 +1,7 @@
 /** Builds the mailbox's part of a peer's status. */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
 import type { MailboxStatus, RelayStatus } from '../../../shared/mailbox/status.ts';
-import { isCurrentMember } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { MailService } from './mail-service.ts';
@@ -48,7 +48,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
 
 /** Whether some member's browser peer can't send push notifications, according to its HELLO or else its newest letter. */
 function phonesNeedComputer({ online, mailStore, status }: StatusSources): boolean {
-  const members = status.current().members.filter(isCurrentMember);
+  const members = status.current().members.filter((member) => !isFormerMember(member));
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
     if (online.hasAnnouncedLearner(key)) return !hasFeature(features, FEATURE.ringing);

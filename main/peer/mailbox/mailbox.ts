@@ -1,6 +1,6 @@
 /**
  * A peer's mailbox: sealed envelopes on Nostr relays for members that are offline (docs/mailbox.md). This class is its API and reports its
- * status; `MailSwitch` turns it on and off.
+ * status; `MailSupervisor` turns it on and off.
  */
 import type { Timer } from '#platform/runtime';
 import { must } from '../../../shared/assert.ts';
@@ -19,7 +19,7 @@ import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { uncommittedInReplica } from '../group/history.ts';
 import { MailTopology } from './mail-topology.ts';
-import { type MailboxDeps, MailSwitch } from './mail-switch.ts';
+import { type MailboxDeps, MailSupervisor } from './mail-supervisor.ts';
 import { mailboxStatusOf } from './mailbox-status.ts';
 import { ServerCommands } from './server-commands.ts';
 import { VoterCheckpoints } from './voter-checkpoints.ts';
@@ -30,7 +30,7 @@ export class Mailbox implements StatusExtension {
   readonly #deps: MailboxDeps;
   readonly #topology: MailTopology;
   readonly #checkpoints: VoterCheckpoints;
-  readonly #switch: MailSwitch;
+  readonly #supervisor: MailSupervisor;
   #backlogTimer: Timer | null = null;
   #pushSubscription: Subscription | null | undefined;
   /** See `MailboxStatus.isFetching`. */
@@ -45,7 +45,7 @@ export class Mailbox implements StatusExtension {
     this.#topology = new MailTopology(deps);
     this.#checkpoints = new VoterCheckpoints(deps);
     this.servers = new ServerCommands(deps, this.#topology);
-    this.#switch = new MailSwitch(deps, {
+    this.#supervisor = new MailSupervisor(deps, {
       checkpoints: this.#checkpoints,
       servers: this.servers,
       topology: this.#topology,
@@ -61,44 +61,44 @@ export class Mailbox implements StatusExtension {
 
   /** Whether the group uses the mailbox, whether or not this peer takes part. */
   get isOn(): boolean {
-    return this.#switch.isOn;
+    return this.#supervisor.isOn;
   }
 
   /** See `BlobService.reachesAllDevices`. */
   async carriesFile(message: MessageId): Promise<boolean> {
-    return (await this.#switch.service?.blobs.reachesAllDevices(message)) === true;
+    return (await this.#supervisor.service?.blobs.reachesAllDevices(message)) === true;
   }
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */
   async setOptedOut({ isOut }: { readonly isOut: boolean }): Promise<void> {
-    const mailStore = await this.#switch.loadMailStore();
+    const mailStore = await this.#supervisor.loadMailStore();
     if (mailStore === null || mailStore.data.isOut === isOut) return;
     mailStore.updateSettings({ isOut });
     await mailStore.save();
-    await this.#switch.startOrStop();
+    await this.#supervisor.startOrStop();
   }
 
   /** See `Push.publish`. */
   setSubscription(subscription: Subscription | null): void {
     this.#pushSubscription = subscription;
-    this.#switch.service?.renewSubscription();
+    this.#supervisor.service?.renewSubscription();
   }
 
   /** The user has written an early message. It goes out with the join request if it fits. */
   postGreetings(): void {
-    void this.#switch.service?.joiner?.requester.postIfDue();
+    void this.#supervisor.service?.joiner?.requester.postIfDue();
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
   async probe(): Promise<readonly RelayProbe[]> {
-    const urls = this.#switch.service?.relays.map(({ url }) => url) ?? [];
+    const urls = this.#supervisor.service?.relays.map(({ url }) => url) ?? [];
     const relays = urls.length === 0 ? undefined : await this.#deps.options?.relays();
     return relays === undefined ? [] : Promise.all(urls.map((url) => relays.probe(url)));
   }
 
   /** Like {@link probe}, for the group's file servers. */
   async probeFileServers(): Promise<readonly RelayProbe[]> {
-    const urls = this.#switch.service === null ? [] : this.#topology.fileServers;
+    const urls = this.#supervisor.service === null ? [] : this.#topology.fileServers;
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
     const allowed = this.#deps.options?.fileServers?.allowed ?? [];
@@ -110,16 +110,16 @@ export class Mailbox implements StatusExtension {
   }
 
   #deliveryReport(): DeliveryReport {
-    const machine = this.#switch.mailStore?.machine;
+    const machine = this.#supervisor.mailStore?.machine;
     if (machine === undefined) return { deliveries: [], unposted: 0 };
     return machine.deliveryReport(this.#topology.view, wallNow());
   }
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
-    this.#switch.mailStore?.machine.setHidden(isHidden);
-    if (isHidden) this.#switch.service?.onHidden();
-    this.#switch.service?.wake();
+    this.#supervisor.mailStore?.machine.setHidden(isHidden);
+    if (isHidden) this.#supervisor.service?.onHidden();
+    this.#supervisor.service?.wake();
   }
 
   /** The members, their mail keys and the relays, as signed records. A peer that keeps them can reconnect after losing its log. */
@@ -134,26 +134,26 @@ export class Mailbox implements StatusExtension {
 
   /** Whether a device's mail shows that its app takes push subscriptions from letters. */
   readsSubscriptions(key: PeerKey): boolean {
-    const data = this.#switch.mailStore?.data;
+    const data = this.#supervisor.mailStore?.data;
     return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
   }
 
   /** Called when the user's read mark has advanced. The next receipt reports it. */
   trackReadMark(): void {
-    this.#switch.service?.trackReadMark();
+    this.#supervisor.service?.trackReadMark();
   }
 
   /** Resolves once each upload that is due has succeeded or failed. */
   async finishUploads(): Promise<void> {
     if (this.#topology.fileServers.length === 0) return;
     await this.flush();
-    await this.#switch.service?.blobs.flush();
+    await this.#supervisor.service?.blobs.flush();
   }
 
   /** Posts what the rate limit allows, for at most two seconds. */
   async flush(): Promise<void> {
-    if (this.#switch.service === null && !this.#switch.isSwitching) return;
-    await this.#switch.flush();
+    if (this.#supervisor.service === null && !this.#supervisor.isSwitching) return;
+    await this.#supervisor.flush();
     this.#report();
   }
 
@@ -168,16 +168,16 @@ export class Mailbox implements StatusExtension {
     const isWanted =
       options !== null &&
       (inviteRelays.length > 0 || (options.choose ?? []).length > 0 || mayBeJoining);
-    const mailStore = this.isOn || isWanted ? await this.#switch.loadMailStore() : null;
+    const mailStore = this.isOn || isWanted ? await this.#supervisor.loadMailStore() : null;
     if (mailStore === null) return false;
     if (invite !== null && inviteRelays.length > 0) {
       mailStore.beginJoin(invite.ticket.invite.key, inviteRelays);
       // Once the group is stored, a start has no invite link to take the relays from.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
-    this.#isFetching = this.isOn && this.#switch.takesPart;
+    this.#isFetching = this.isOn && this.#supervisor.takesPart;
     this.#report();
-    void this.#switch.startOrStop();
+    void this.#supervisor.startOrStop();
     if (!this.#isFetching) return false;
     this.#backlogTimer = setTimeout(() => this.#releaseReplica(), BACKLOG_MS);
     return true;
@@ -186,12 +186,12 @@ export class Mailbox implements StatusExtension {
   /** Called once the replica has started and the outbox is open. */
   afterStart(): void {
     this.#restoreCheckpoint();
-    if (this.#switch.mailStore !== null) this.servers.applyOptions(this.#switch.mailStore);
+    if (this.#supervisor.mailStore !== null) this.servers.applyOptions(this.#supervisor.mailStore);
   }
 
   /** The replica forgets at a restart that it is behind a checkpoint (M6), and the relays may have lost that letter. */
   #restoreCheckpoint(): void {
-    const stored = this.#switch.mailStore?.data.checkpoint ?? null;
+    const stored = this.#supervisor.mailStore?.data.checkpoint ?? null;
     if (stored === null) return;
     const { by, hash, seq } = stored;
     const checkpoint = { by, seq, hash: bytesOfHex(hash), promised: null, run: null };
@@ -201,12 +201,12 @@ export class Mailbox implements StatusExtension {
 
   /** Called after each turn of the replica. It needs `hasStatusChanged`, because `Ready.status` covers only the replica. */
   afterTurn({ committed, events, status }: Ready, hasStatusChanged: boolean): void {
-    if (this.#deps.directories.mail.isEmpty && this.#switch.mailStore === null) return;
+    if (this.#deps.directories.mail.isEmpty && this.#supervisor.mailStore === null) return;
     // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
     // the next check, because a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
-    const { mailStore, service } = this.#switch;
+    const { mailStore, service } = this.#supervisor;
     const deliveries = mailStore?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
     for (const entry of committed) {
@@ -215,8 +215,8 @@ export class Mailbox implements StatusExtension {
     }
     if (status !== null) mailStore?.trackQuorum(status.established);
     if (status?.stale === true) this.#askForRefill();
-    if (service !== null && this.#switch.shouldRun) service.wake();
-    else if (!this.#switch.isSwitching) void this.#switch.startOrStop();
+    if (service !== null && this.#supervisor.shouldRun) service.wake();
+    else if (!this.#supervisor.isSwitching) void this.#supervisor.startOrStop();
   }
 
   /**
@@ -224,19 +224,19 @@ export class Mailbox implements StatusExtension {
    * not repost them for days.
    */
   #askForRefill(): void {
-    if (this.#switch.mailStore === null || this.#hasAskedForRefill) return;
+    if (this.#supervisor.mailStore === null || this.#hasAskedForRefill) return;
     this.#hasAskedForRefill = true;
-    this.#switch.mailStore.requireReceipt('refill');
+    this.#supervisor.mailStore.requireReceipt('refill');
   }
 
   close(): Promise<void> {
     if (this.#backlogTimer !== null) clearTimeout(this.#backlogTimer);
-    return this.#switch.close();
+    return this.#supervisor.close();
   }
 
   #onBacklogApplied(): void {
     this.#releaseReplica();
-    const { cursors, relays } = must(this.#switch.mailStore, 'the service has a store').machine;
+    const { cursors, relays } = must(this.#supervisor.mailStore, 'the service has a store').machine;
     if (!this.#isFetching || !relays.some((url) => cursors.isSynced(url))) return;
     this.#isFetching = false;
     this.#report();
@@ -253,7 +253,7 @@ export class Mailbox implements StatusExtension {
   /** Emits the status and the deliveries, each only if it has changed. */
   #report(): void {
     const { group, lifecycle, status } = this.#deps;
-    if (this.#switch.isClosed) return;
+    if (this.#supervisor.isClosed) return;
     const { deliveries, unposted } = this.#deliveryReport();
     this.#status = this.#currentStatus(unposted);
     const before = this.#reported;
@@ -270,7 +270,7 @@ export class Mailbox implements StatusExtension {
   }
 
   #currentStatus(unposted: number): MailboxStatus | null {
-    const { isOn, mailStore, service, shouldRun, takesPart } = this.#switch;
+    const { isOn, mailStore, service, shouldRun, takesPart } = this.#supervisor;
     if (mailStore === null || !(isOn || shouldRun)) return null;
     const parts = { ...this.#deps, topology: this.#topology, mailStore, service };
     return mailboxStatusOf({ ...parts, isOn, takesPart, isFetching: this.#isFetching, unposted });

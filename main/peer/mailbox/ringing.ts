@@ -3,7 +3,7 @@ import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { JoinPush } from '../../../shared/push/join-push.ts';
-import type { RingDuty } from '../../../shared/push/ringer.ts';
+import type { ClaimUrgency } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { MailTopology } from './mail-topology.ts';
@@ -29,7 +29,7 @@ export interface Ringing {
   readonly canRing: boolean;
   readonly joinPushes: JoinPushes;
   /** Whether a letter is needed only to announce that this device will, or will no longer, send the pushes for some texts. */
-  readonly duty: () => Promise<RingDuty>;
+  readonly claimUrgency: () => Promise<ClaimUrgency>;
   /** Builds the claim for a letter that is about to be signed: the messages whose push notifications this peer will send. */
   readonly claim: (job: Job, letter: Letter) => Promise<PendingClaim>;
   /** A member's letter has been applied. */
@@ -45,7 +45,7 @@ export interface Ringing {
 export interface RingingOwner {
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
-  /** The duty may have changed. */
+  /** Call when the claim urgency may have changed. */
   readonly wake: () => void;
 }
 

@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import { createIdentity } from '../keys/identity.ts';
-import { SubscriptionStore } from './subscription-store.ts';
+import { PushSubscriptionStore } from './subscription-store.ts';
 
 function device() {
   const [identity, data, removed] = [createIdentity(), { subscriptions: {} }, new Set()];
-  const store = new SubscriptionStore({
+  const store = new PushSubscriptionStore({
     group: { roster: { isMember: () => true, removed } },
     identity,
     directories: { profile: { departed: new Set() } },

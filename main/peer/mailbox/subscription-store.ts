@@ -10,17 +10,17 @@ import type { GroupState } from '../group/group-state.ts';
 import type { Directories } from '../group/directories.ts';
 import type { MailStore } from './mail-store.ts';
 
-export interface SubscriptionStoreDeps {
+export interface PushSubscriptionStoreDeps {
   readonly group: Pick<GroupState, 'roster'>;
   readonly identity: Identity;
   readonly directories: Pick<Directories, 'profile'>;
   readonly mailStore: Pick<MailStore, 'scheduleSave' | 'data'>;
 }
 
-export class SubscriptionStore {
-  readonly #deps: SubscriptionStoreDeps;
+export class PushSubscriptionStore {
+  readonly #deps: PushSubscriptionStoreDeps;
 
-  constructor(deps: SubscriptionStoreDeps) {
+  constructor(deps: PushSubscriptionStoreDeps) {
     this.#deps = deps;
   }
 

@@ -54,7 +54,7 @@ export function describeWorkersContract(workers: Workers, newFolder: () => strin
     const source = {
       folder: newFolder(),
       origin: new Uint8Array(16),
-      self: '00'.repeat(32),
+      selfPerson: '00'.repeat(32),
       wasTruncated: false,
     };
     port.post({ kind: 'open', view: 1, ...source });

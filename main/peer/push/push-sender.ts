@@ -9,7 +9,7 @@ import {
   type Alert,
   type DirectNews,
   type Ring,
-  type RingDuty,
+  type ClaimUrgency,
   Ringer,
 } from '../../../shared/push/ringer.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -105,9 +105,9 @@ export class PushSender implements Ringing {
     return this.#client !== null;
   }
 
-  async duty(): Promise<RingDuty> {
+  async claimUrgency(): Promise<ClaimUrgency> {
     await this.#records.resolveReplies();
-    return this.#ringer.dutyOf(this.#deps.group.self, now());
+    return this.#ringer.claimUrgencyOf(this.#deps.group.self, now());
   }
 
   async claim(job: Job, letter: Letter): Promise<PendingClaim> {

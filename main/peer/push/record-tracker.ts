@@ -2,7 +2,7 @@
  * Tracks the newest records, from letters or from the replica. Turns each chat message among them into an alert (a reason for a push
  * notification), and applies later edits and deletions to it.
  */
-import type { Head } from '../../../shared/mailbox/letter.ts';
+import type { AckRange } from '../../../shared/mailbox/letter.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { TextAlert } from '../../../shared/push/ringer.ts';
@@ -78,7 +78,7 @@ export class PushRecordTracker {
    * Whether a device holds the record `id`. The device has the log up to `seen`, and `head` is its receipt's range for the record's
    * author.
    */
-  isCovered(id: MessageId, seen: Seq, head: Head | undefined): boolean {
+  isCovered(id: MessageId, seen: Seq, head: AckRange | undefined): boolean {
     if ((this.#facts.get(id)?.seq ?? Infinity) <= seen) return true;
     let at: MessageId | null | undefined = head?.last;
     for (let steps = 0; at && at !== id && at !== head?.first && steps < RECORDS_MAX; steps++)

@@ -59,7 +59,7 @@ export class Subscribers {
   /** Null also for a device that may not be notified. */
   #subscriptionOf(key: PeerKey): Subscription | null {
     const { directories, mail, topology } = this.#deps;
-    if (!directories.isActiveMember(key) || topology.isForbiddenBrowser(key)) return null;
+    if (!directories.isCurrentMember(key) || topology.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? directories.push.all.get(key);
     if (source === undefined) return this.requested.get(key) ?? null;
     if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));

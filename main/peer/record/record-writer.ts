@@ -64,7 +64,7 @@ export class RecordWriter {
     const ids: MessageId[] = [];
     const digests = unsigned.map((record, i) => {
       const { sentAt } = records[i] as RecordRequest;
-      const context = { group: this.#origin, author, after: this.#last, sentAt };
+      const context = { origin: this.#origin, author, after: this.#last, sentAt };
       const digest = digestOfUnsigned(sha256, context, record);
       this.#last = recordId(sentAt, digest);
       ids.push(this.#last);

@@ -17,7 +17,7 @@ import {
 } from '../../../shared/record/record.ts';
 
 const saying: RecordContext = {
-  group: new Uint8Array(16).fill(1),
+  origin: new Uint8Array(16).fill(1),
   author: keyOf(1),
   after: '01890a5d-ac96-774b-bcce-b302099a8057',
   sentAt: 1_800_000_000_000,
@@ -56,7 +56,7 @@ describe('an id', () => {
   });
 
   test.each<[string, Partial<RecordContext>, Partial<UnsignedRecord>]>([
-    ['another group', { group: new Uint8Array(16) }, {}],
+    ['another group', { origin: new Uint8Array(16) }, {}],
     ['another author', { author: keyOf(2) }, {}],
     ['another place in the order', { after: null }, {}],
     ['another time', { sentAt: saying.sentAt + 1 }, {}],

@@ -26,7 +26,7 @@ import {
   digestOf,
   isControlRecord,
   isErased,
-  isExclusion,
+  isRemovalOrRetirement,
   recordId,
 } from '../../../shared/record/record.ts';
 import { TokenBucket } from '../../../shared/token-bucket.ts';
@@ -75,7 +75,7 @@ export class DerivedEntry implements Entry {
     const seq = before.seq + 1;
     // The erased form has the same id and hash, so the content is hashed only once. A control record has no such form.
     const erased = isControlRecord(body) ? body : chainedPart(sha256, body);
-    const digest = digestOf(sha256, { group: origin, author, after, sentAt }, erased);
+    const digest = digestOf(sha256, { origin: origin, author, after, sentAt }, erased);
     const id = recordId(sentAt, must(digest, 'the record is well-formed'));
     const unhashed = {
       id,
@@ -148,7 +148,7 @@ export class RecordVerifier {
    */
   withoutForgeries(frame: ProtocolMessage, from: PeerKey): ProtocolMessage | null {
     if (frame.kind === 'tentative') {
-      const removals = frame.messages.filter(({ body }) => isExclusion(body));
+      const removals = frame.messages.filter(({ body }) => isRemovalOrRetirement(body));
       const areProven = removals.every(
         (each) => this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(each),
       );
@@ -171,7 +171,7 @@ export class RecordVerifier {
   }
 
   #hasOwnId({ id, author, after, sentAt, body }: Message): boolean {
-    const digest = digestOf(sha256, { group: this.#origin, author, after, sentAt }, body);
+    const digest = digestOf(sha256, { origin: this.#origin, author, after, sentAt }, body);
     return digest !== null && recordId(sentAt, digest) === id;
   }
 
@@ -193,7 +193,7 @@ export class RecordVerifier {
   /** Whether the message has a valid signature by its author. */
   isSignedByAuthor({ author, after, sentAt, body }: Omit<Message, 'id'>): boolean {
     const record = decodeRecord(body);
-    const digest = digestOf(sha256, { group: this.#origin, author, after, sentAt }, body);
+    const digest = digestOf(sha256, { origin: this.#origin, author, after, sentAt }, body);
     if (record === null || digest === null) return false;
     const { proof } = record;
     const root = merkleRootOf(sha256, digest, proof);

@@ -80,7 +80,7 @@ export class CoreRunner {
   }
 
   /** Whether a committed voter set has bound this key to its id. */
-  isBound(key: PeerKey): boolean {
+  wasEverVoter(key: PeerKey): boolean {
     return this.#knownPeers.get(key)?.bound === true;
   }
 

@@ -4,12 +4,7 @@
  */
 import { network } from '#platform/network';
 import type { AddressProbeResult, Finding } from '../../../shared/diagnostics/findings.ts';
-import {
-  isActiveMember,
-  isAdmittedMember,
-  type PeerId,
-  type PeerKey,
-} from '../../../shared/model.ts';
+import { isCurrentMember, isMember, type PeerId, type PeerKey } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import {
   type Address,
@@ -124,7 +119,7 @@ export class Diagnostics {
 
   #noneMissing(): Finding {
     const { id, members } = this.#deps.status.current();
-    const isAlone = members.every((member) => member.id === id || !isAdmittedMember(member));
+    const isAlone = members.every((member) => member.id === id || !isMember(member));
     return { kind: isAlone ? 'alone' : 'all-linked' };
   }
 
@@ -137,7 +132,7 @@ export class Diagnostics {
     const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     return members
       .filter((member) => member.id !== id && !linked.has(member.id))
-      .filter(isActiveMember)
+      .filter(isCurrentMember)
       .filter(({ address }) => address !== '')
       .map(({ address, name }) => ({ who: name, address }));
   }

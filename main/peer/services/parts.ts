@@ -2,7 +2,7 @@
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { AccessEnforcer } from './access-enforcer.ts';
-import type { ForkOffers } from './fork-offers.ts';
+import type { ForkAnnouncements } from './fork-announcements.ts';
 import type { RecentExchange } from './recent-exchange.ts';
 import type { RecentSource } from './recent-source.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
@@ -16,7 +16,7 @@ export interface ServiceParts extends GroupParts {
   readonly clockMonitor: ClockMonitor;
   readonly diagnostics: Diagnostics;
   readonly files: FileSharing;
-  readonly forkOffers: ForkOffers;
+  readonly forkAnnouncements: ForkAnnouncements;
   readonly readReceipts: ReadReceipts;
   readonly recent: RecentExchange;
   readonly recentSource: RecentSource;

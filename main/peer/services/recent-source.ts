@@ -2,7 +2,7 @@
 import type { Seq } from '../../../shared/model.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
-import { contextSlotOf } from '../../../shared/record/context.ts';
+import { compactionKeyOf } from '../../../shared/record/context.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { isControlRecord } from '../../../shared/record/record.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -34,7 +34,7 @@ export class RecentSource implements MessageListener {
   apply(_: Message, { entry }: Arrival): void {
     if (entry === null) return;
     const { body, seq } = entry;
-    const key = contextSlotOf(entry, 'catch-up');
+    const key = compactionKeyOf(entry, 'catch-up');
     if (key === null) return;
     const replaced = this.#context.get(key);
     const bytes =

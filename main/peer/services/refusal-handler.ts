@@ -218,7 +218,7 @@ export class RefusalHandler {
   }
 
   #bindingState(): BindingState {
-    if (this.#deps.group.isBound) return 'bound';
+    if (this.#deps.group.isOwnIdCommitted) return 'bound';
     const { key, members } = this.#deps.status.current();
     if (this.#deps.group.learners.isFinal(key)) return 'unbound';
     return members.find((member) => member.key === key)?.voter === true ? 'unbound' : 'joining';

@@ -7,7 +7,7 @@ import { assertNever } from '../../../shared/assert.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { runtime, type Timer } from '#platform/runtime';
 import { Alarm } from '../../util/clock.ts';
-import type { WorkerPort } from '#platform/workers';
+import type { WorkerPort } from '../platform/workers.ts';
 import { LogDatabase } from './database.ts';
 import { CHECKED_AT_OPENING, checkInSteps } from './integrity-check.ts';
 import type { TailLimits } from './log-store.ts';

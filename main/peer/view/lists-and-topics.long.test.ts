@@ -195,7 +195,7 @@ test('a topic has its own unread count and search filter, and a muted topic is n
   const view = viewOf(
     ann.says(['lake one', TRIP], ['lake two', FOOD], ['lake three', null], ['lake four', TRIP]),
   );
-  const question = { after: 0, self: ben.key, except: [], readIn: { [TRIP]: 3 } };
+  const question = { after: 0, selfPerson: ben.key, except: [], readIn: { [TRIP]: 3 } };
   expect(view.unreadIn([TRIP, FOOD], question)).toEqual({ [TRIP]: 1, [FOOD]: 1 });
   expect(view.unread({ ...question, topic: TRIP })).toEqual({ count: 1, first: 2, mentions: 0 });
   expect([view.unread(question).count, view.unread({ ...question, muted: [FOOD] }).count]).toEqual([
@@ -218,7 +218,7 @@ test('a move does not mark a message as read, and a mention counts even in a mut
     encodeText({ text: '@Ben', mentions: [{ name: 'Ben', who: ben.key }] }),
   );
   const before = [assignment, call, ...ann.says(['muted', FOOD], ['read', TRIP])];
-  const question = { after: 0, self: ben.key, except: [], readIn: { [TRIP]: 7 } };
+  const question = { after: 0, selfPerson: ben.key, except: [], readIn: { [TRIP]: 7 } };
   expect(viewOf(before).unread({ ...question, muted: [FOOD] })).toEqual({
     count: 1,
     first: 2,

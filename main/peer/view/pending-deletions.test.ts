@@ -26,7 +26,7 @@ test.each([0, 1, 2, 3])(
     const folder = temporaryFolder();
     const told = new Map<string, string>();
     const follower = new Projector(
-      { folder, origin: group, self: ben.key },
+      { folder, origin: group, selfPerson: ben.key },
       {
         requestEntries: () => undefined,
         changed: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),

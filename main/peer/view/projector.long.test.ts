@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { MessageDetails, SearchResult } from '../../../shared/view/results.ts';
-import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import {
@@ -77,7 +77,7 @@ class Reader {
     verdicts = NO_VERDICTS,
   ) {
     this.follower = new Projector(
-      { folder, origin: GROUP, self: keyOf(2) },
+      { folder, origin: GROUP, selfPerson: keyOf(2) },
       {
         requestEntries: (from) => {
           this.wanted.push(from);
@@ -359,7 +359,7 @@ test('a hidden message is absent from rows and search until it is unhidden, even
   expect([reader.texts('vanu'), reader.texts('kiri'), reader.changes.at(-1)?.newest]).toEqual([
     ...[[], [], null],
   ]);
-  const unread = { kind: 'unread', after: 0, except: [], self: keyOf(9) } as const;
+  const unread = { kind: 'unread', after: 0, except: [], selfPerson: keyOf(9) } as const;
   expect(reader.follower.answer(unread)).toMatchObject({ count: 0 });
   length = 7;
   await reader.read(length);
@@ -431,7 +431,7 @@ test('mentions of the user and replies to the user are counted', async () => {
   );
   const reader = await readAll(newFolder(), told);
   const unread = { kind: 'unread', after: 1, except: [] } as const;
-  const count = (self: PeerKey) => reader.follower.answer({ ...unread, self });
+  const count = (selfPerson: PersonKey) => reader.follower.answer({ ...unread, selfPerson });
   expect(count(ada.key)).toEqual({ count: 5, first: 3, mentions: 3 });
   expect(count(ben.key)).toEqual({ count: 1, first: 2, mentions: 0 });
   reader.follower.close();
@@ -503,7 +503,7 @@ test('unread messages are counted while an old history is still being read', asy
     });
   }
   const unreadAfter = (after: Seq): unknown =>
-    reader.follower.answer({ kind: 'unread', after, self: keyOf(2), except: [] });
+    reader.follower.answer({ kind: 'unread', after, selfPerson: keyOf(2), except: [] });
   expect(unreadAfter(5_801)).toMatchObject({ count: 200 });
   expect(unreadAfter(5_301)).toMatchObject({ count: 700 });
   expect(unreadAfter(1)).toMatchObject({ count: 1_000 });
@@ -548,7 +548,7 @@ test('search matches word prefixes, authors and dates', async () => {
   expect(reader.texts('caf after:2026-05-03')).toEqual(['cafés everywhere', 'See you at the Cafe']);
   expect(reader.search('lake').hits).toMatchObject([{ marks: [[16, 20]], row: { rowIndex: 2 } }]);
   expect(reader.search('caf', 4).hits.map(({ row }) => row.rowIndex)).toEqual([3, 2]);
-  const unread = { kind: 'unread', after: 1, self: keyOf(1), except: [idOf(2)] } as const;
+  const unread = { kind: 'unread', after: 1, selfPerson: keyOf(1), except: [idOf(2)] } as const;
   expect(reader.follower.answer(unread)).toEqual({ count: 1, first: 5, mentions: 0 });
   expect(reader.follower.answer({ kind: 'rowIndex', seq: 4 })).toBe(4);
   reader.follower.close();

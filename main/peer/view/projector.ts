@@ -140,7 +140,7 @@ export class Projector {
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
       const listNotices =
-        view.seq > since ? view.listNoticesFor(this.#source.self, changed, since) : [];
+        view.seq > since ? view.listNoticesFor(this.#source.selfPerson, changed, since) : [];
       if (view.seq > before) this.#show(view, changed, listNotices);
       // If the read returned no new entry although some were final at the request, don't read again at once: the next
       // `commitTo` does.
@@ -278,7 +278,7 @@ export class Projector {
   #skippedBefore(view: ViewDatabase, rowIndex: RowIndex): ViewChange['skipped'] {
     if (rowIndex <= this.#counted + 1) return null;
     const after = Math.max(this.#counted, view.rowIndexOf(this.#readTo + 1) - 1);
-    return view.messagesBetween(after, rowIndex, this.#source.self);
+    return view.messagesBetween(after, rowIndex, this.#source.selfPerson);
   }
 
   #query(view: ViewDatabase, query: ViewQuery): ViewAnswers[ViewQuery['kind']] {

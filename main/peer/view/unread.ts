@@ -26,14 +26,14 @@ export class UnreadRows {
    * replies.
    */
   find(
-    { after, sentElsewhere, except, muted = [], readIn = {}, self, topic }: UnreadQuery,
+    { after, sentElsewhere, except, muted = [], readIn = {}, selfPerson, topic }: UnreadQuery,
     limit = UNREAD_MAX,
   ): readonly UnreadColumns[] {
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
     const common = {
       sentElsewhereSeq: sentElsewhere?.seq ?? 0,
       sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
-      self: keyBytes(self),
+      self: keyBytes(selfPerson),
       except: ids,
       from: this.#rowIndexOf(after + 1),
       limit,
@@ -60,7 +60,7 @@ const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
  */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${REFERS} FROM ${rows}
-          WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@self')}
+          WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }

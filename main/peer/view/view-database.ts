@@ -11,7 +11,7 @@ import type {
   SkippedRows,
   Unread,
 } from '../../../shared/view/results.ts';
-import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import { isMentioned } from '../../../shared/mute.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { isControlRecord, isAmendment } from '../../../shared/record/record.ts';
@@ -239,18 +239,18 @@ export class ViewDatabase {
   }
 
   /** Counts the messages by others strictly between two row indexes. */
-  messagesBetween(after: RowIndex, before: RowIndex, self: PeerKey): SkippedRows | null {
-    const found = this.#run.between.get(after, before, keyBytes(self));
+  messagesBetween(after: RowIndex, before: RowIndex, selfPerson: PersonKey): SkippedRows | null {
+    const found = this.#run.between.get(after, before, keyBytes(selfPerson));
     const [count, first] = found as [number, RowIndex | null];
     return first === null ? null : { count, first };
   }
 
   /** Unread messages by others. For a topic, `first` is a position within it. */
   unread(question: UnreadQuery): Unread {
-    const { muted = [], self, topic } = question;
+    const { muted = [], selfPerson, topic } = question;
     const found = this.#unread.find(question).flatMap(([rowIndex, refers]) => {
       const [row] = refers === 1 ? this.rows(rowIndex, 1) : [];
-      const isMention = row !== undefined && this.#isMention(row, self);
+      const isMention = row !== undefined && this.#isMention(row, selfPerson);
       const isMuted = topic === undefined && !isMention && muted.includes(row?.topic ?? '');
       return isMuted ? [] : [{ rowIndex, isMention }];
     });
@@ -305,14 +305,17 @@ export class ViewDatabase {
     return open;
   }
 
-  /** Notifications for `self` about the lists at these row indexes, from their changes after seq `since`. */
-  listNoticesFor(self: PersonKey, rowIndexes: readonly RowIndex[], since: Seq): ListNotice[] {
+  /** Notifications for `selfPerson` about the lists at these row indexes, from their changes after seq `since`. */
+  listNoticesFor(selfPerson: PersonKey, rowIndexes: readonly RowIndex[], since: Seq): ListNotice[] {
     return rowIndexes.flatMap((rowIndex) => {
       const stored = this.#run.list.get(rowIndex) as StoredRow | undefined;
       if (stored === undefined) return [];
       const [before, now] = [this.#read(stored, since), this.#read(stored)];
       if (before.kind !== 'text' || now.kind !== 'text' || !before.list || !now.list) return [];
-      const event = listNotificationFor(self, now.author, { before: before.list, now: now.list });
+      const event = listNotificationFor(selfPerson, now.author, {
+        before: before.list,
+        now: now.list,
+      });
       return event === null ? [] : [{ message: now.id, seq: now.seq, question: now.text, event }];
     });
   }
@@ -396,11 +399,11 @@ export class ViewDatabase {
     return hasValidSignature ? row : { ...row, isUnsigned: true };
   }
 
-  /** Whether a message mentions `self` or replies to one of their messages. */
-  #isMention(row: Row, self: PeerKey): boolean {
+  /** Whether a message mentions `selfPerson` or replies to one of their messages. */
+  #isMention(row: Row, selfPerson: PersonKey): boolean {
     if (row.kind !== 'text' || row.isUnsigned === true) return false;
-    if (isMentioned(row, self)) return true;
-    return row.re !== undefined && this.find([row.re])[0]?.author === self;
+    if (isMentioned(row, selfPerson)) return true;
+    return row.re !== undefined && this.find([row.re])[0]?.author === selfPerson;
   }
 
   #begin(): void {

@@ -26,7 +26,7 @@ export interface ViewSource {
   readonly folder: string;
   readonly origin: Uint8Array;
   /** The local user. */
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
   /** The log was truncated since this view was last open, so its rows may be of another history. */
   readonly wasTruncated?: boolean | undefined;
 }
@@ -159,7 +159,7 @@ export interface UnreadQuery {
   /** Only messages with a higher seq are unread. */
   readonly after: Seq;
   /** The local user, whose own messages are never unread. */
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
   /** Messages that are read despite their seq. */
   readonly except: readonly MessageId[];
   /** Read positions per topic. */

@@ -48,8 +48,8 @@ export class ViewClient {
     this.#numbers += 1;
     const view = this.#numbers;
     this.#open.set(view, options);
-    const { folder, origin, wasTruncated, self } = options;
-    this.#post({ kind: 'open', view, folder, origin, self, wasTruncated });
+    const { folder, origin, wasTruncated, selfPerson } = options;
+    this.#post({ kind: 'open', view, folder, origin, selfPerson, wasTruncated });
     return {
       commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),

@@ -9,7 +9,7 @@ import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { removerIn } from '../../store/selectors.ts';
+import { removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { droppedFilesIn, isImageUrlOnly, pastedFilesIn } from '../../store/files/dropped-files.ts';
 import { insertAtCursor } from '../../ui/insert-text.ts';
@@ -87,7 +87,7 @@ function rejectionIn({ app, phase, status }: ChatState, ref: GroupRef | null): s
   const group = app.groups.find((one) => one.ref === ref);
   if (group === undefined) return t.files.noGroup;
   const isShown = ref === app.selected;
-  if (isShown && removerIn(status) !== null) return t.files.closed;
+  if (isShown && removerName(status) !== null) return t.files.closed;
   const state = isShown ? phase.kind : group.state;
   if (state === 'open') return null;
   return state === 'ended' ? t.files.closed : t.files.notOpenYet;

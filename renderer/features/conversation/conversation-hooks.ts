@@ -87,7 +87,7 @@ const ANNOUNCED_LENGTH = 300;
  * Live region text for new messages from other members; initially empty. A message is announced when it first appears,
  * final or not. A new member's message can precede their name, so the text follows the status until every author is named.
  */
-export function useAnnouncement(self: PersonKey): string {
+export function useAnnouncement(selfPerson: PersonKey): string {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
   const [text, setText] = useState('');
@@ -99,7 +99,7 @@ export function useAnnouncement(self: PersonKey): string {
     // Don't announce the initial load.
     if (totalRowCount(before) === 0) return;
     const added = before === conversation ? [] : newsOf(before, conversation);
-    const byOthers = added.filter(({ author }) => author !== self);
+    const byOthers = added.filter(({ author }) => author !== selfPerson);
     const news = byOthers.length > 0 ? byOthers : awaitingNames.current;
     const lacksName = news.some(({ author }) => knownAuthorName(status, author) === null);
     awaitingNames.current = lacksName ? news : [];
@@ -115,7 +115,7 @@ export function useAnnouncement(self: PersonKey): string {
           .join('. '),
       );
     }
-  }, [conversation, self, status]);
+  }, [conversation, selfPerson, status]);
   return text;
 }
 

@@ -14,7 +14,7 @@ import {
   describeJoin,
   describePendingJoin,
   describeRow,
-  describeRun,
+  describeProtocolSummary,
   newestOwnMessage,
   type SystemRow,
   type RowWithContext,
@@ -31,7 +31,7 @@ import { RowNumber } from './row-number.tsx';
 import { useSeqGap } from './use-seq-gap.ts';
 
 export interface ConversationRowProps extends RowWithContext {
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
   /** Latest timestamp of any row above, ignoring future timestamps; 0 if there is none. */
   readonly newestAbove: number;
   /** Position of the row's picture in an album. */
@@ -61,7 +61,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     row,
     today,
   } = props;
-  const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.self)));
+  const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.selfPerson)));
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
   );
@@ -99,7 +99,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           arrivedAt={isOutOfOrder(row.sentAt, messageAboveAt) ? row.arrivedAt : undefined}
           isLate={isOfOtherDay}
           today={today}
-          self={props.self}
+          selfPerson={props.selfPerson}
           isLast={props.isLast}
           {...props.tile}
           first={isSetApart || !continuesGroup(row, above)}
@@ -123,7 +123,7 @@ function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow 
 }
 
 /** The author's name and colour and the state of a message. Null for other rows. */
-function displayStateOf(chat: ChatState, row: ShownRow, self: PersonKey) {
+function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
   if (row.kind !== 'message') return null;
   const { author, content, id } = row;
   const digest = content.kind === 'text' ? content.file?.digest : undefined;
@@ -132,8 +132,8 @@ function displayStateOf(chat: ChatState, row: ShownRow, self: PersonKey) {
     colour: shownColourOf(chat, author),
     state: stateIn(chat, row),
     isNewestOwn:
-      author === self &&
-      id === newestOwnMessage(chat.conversation, self) &&
+      author === selfPerson &&
+      id === newestOwnMessage(chat.conversation, selfPerson) &&
       !isDeliveryStale(chat, row),
     repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
   };
@@ -192,7 +192,7 @@ function PlaceholderLine() {
 /** One summary line for any number of consecutive elections and voter set changes. `isFirst`: the row above is a message. */
 function RunLine({ isFirst, run }: { readonly run: ProtocolSummary; readonly isFirst: boolean }) {
   const { from, to } = run;
-  const words = useChat((state) => describeRun(state.status, run));
+  const words = useChat((state) => describeProtocolSummary(state.status, run));
   const numbers = from === to ? `#${from}` : t.rows.numbers(from, to);
   return (
     <div

@@ -64,7 +64,7 @@ const OVERSCAN = 12;
 const LOAD_AHEAD = 60;
 
 interface MessageListProps {
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
   /** Another screen hides the list. */
   readonly isCovered: boolean;
   readonly onInvite: () => void;
@@ -91,7 +91,7 @@ function NumberedList(props: MessageListProps) {
   useDestination(list);
   useSearchHighlights(list.scroller);
   useCopying(list.scroller, conversation);
-  const announcement = useAnnouncement(props.self);
+  const announcement = useAnnouncement(props.selfPerson);
   const isOpening = totalRowCount(conversation) === 0;
 
   useEffect(() => setPresent(focused), [focused, setPresent]);
@@ -134,7 +134,7 @@ function NumberedList(props: MessageListProps) {
         onScroll={list.onScroll}
       >
         <MessagePopups>
-          <VirtualRows list={list} conversation={conversation} self={props.self} />
+          <VirtualRows list={list} conversation={conversation} selfPerson={props.selfPerson} />
         </MessagePopups>
         {!isOpening && <EmptyConversation conversation={conversation} onInvite={props.onInvite} />}
       </div>

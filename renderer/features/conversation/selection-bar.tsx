@@ -3,7 +3,7 @@ import { Copy, Forward, type LucideIcon, Trash2, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
-import { forwardOf, isChangeable } from '../../store/conversation/references.ts';
+import { forwardDialogFor, isChangeable } from '../../store/conversation/references.ts';
 import { selectedMessages } from '../../store/conversation/selection.ts';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
 import { otherGroups } from '../../store/selectors.ts';
@@ -59,7 +59,7 @@ export function SelectionBar() {
             Icon={Forward}
             label={t.message.forward}
             isPossible={!isNone}
-            onClick={() => openDialog(forwardOf(chosen, status))}
+            onClick={() => openDialog(forwardDialogFor(chosen, status))}
           />
         )}
         <Act

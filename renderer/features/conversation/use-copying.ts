@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import type { IpcRequests } from '../../store/requests.ts';
 import { type ConversationState, topicFilterOf } from '../../store/conversation/conversation.ts';
-import { totalRowCount, rowsBetween, rowShown } from '../../store/conversation/rows.ts';
+import { totalRowCount, rowsBetween, withPendingChanges } from '../../store/conversation/rows.ts';
 import type { ShownRow, RowRange } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
@@ -68,7 +68,7 @@ async function load(
     const loaded = await loadRows({ from: next, limit, ...topicFilterOf(conversation) });
     for (const row of loaded) if (row.kind === 'text') length += row.text.length;
     if (loaded.length === 0 || length > COPIED_LENGTH_MAX) return null;
-    rows.push(...loaded.map((row) => rowShown(conversation, row)));
+    rows.push(...loaded.map((row) => withPendingChanges(conversation, row)));
   }
   const pending = rowsBetween(conversation, { from: Math.max(from, final + 1), to });
   return pending === null ? null : [...rows, ...pending];

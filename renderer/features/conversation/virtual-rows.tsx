@@ -38,7 +38,7 @@ export function VirtualRows(props: {
     readonly leaveEnd: () => void;
   };
   readonly conversation: ConversationState;
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
 }) {
   const { conversation, list } = props;
   const { items, band, virtualizer } = list;
@@ -83,7 +83,7 @@ export function VirtualRows(props: {
         newestAbove={newest[rowIndex - from] ?? 0}
         tile={tiles[rowIndex - from] ?? SINGLE_TILE}
         today={today}
-        self={props.self}
+        selfPerson={props.selfPerson}
         hasUnreadDivider={rowIndex === dividerIndex}
         protocol={protocol}
         unfolded={id !== null && unfolded.has(id)}

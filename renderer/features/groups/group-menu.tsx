@@ -19,7 +19,7 @@ import type { GroupCard, GroupRef, NotificationLevel } from '../../../shared/ipc
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
-import { isOnlyAdmin, otherMembersPresence, removerIn } from '../../store/selectors.ts';
+import { isOnlyAdmin, otherMembersPresence, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
@@ -211,7 +211,7 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
   // Null until the group's selection has taken effect.
   const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
   const company = status === null ? 'here' : otherMembersPresence(status);
-  const isRemoved = removerIn(status) !== null;
+  const isRemoved = removerName(status) !== null;
   const isOnOtherDevices = useChat(({ app }) =>
     app.devices?.list.some(
       ({ groups, isSelf }) => !isSelf && groups.some(({ ref }) => ref === group.ref),

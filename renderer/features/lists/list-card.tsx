@@ -23,21 +23,26 @@ const NAMED_MAX = 4;
 interface ListCardProps {
   readonly message: TextRow;
   readonly list: List;
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
   /** Whether the card is in the tab order; if not, it is reached through its message. */
   readonly isTabbable: boolean;
 }
 
 export function ListCard(props: ListCardProps) {
-  const { list, message, self } = props;
+  const { list, message, selfPerson } = props;
   const { pick, report } = useActions();
   /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
   const option = list.options.find(({ number }) => number === clicked);
-  const news = option && summarisePick(self, option, { list, finalList: message.finalList }).words;
+  const news =
+    option && summarisePick(selfPerson, option, { list, finalList: message.finalList }).words;
 
   async function toggle({ by, number }: ListOption): Promise<void> {
-    const picked = await pick({ message: message.id, option: number, isOn: !by.includes(self) });
+    const picked = await pick({
+      message: message.id,
+      option: number,
+      isOn: !by.includes(selfPerson),
+    });
     if (picked.ok) setClicked(number);
     else report(picked.error.message);
   }
@@ -71,10 +76,13 @@ export function labelOf({ style }: List, { label }: ListOption): string {
 function OptionButton(
   props: ListCardProps & { readonly option: ListOption; readonly onClick: () => void },
 ) {
-  const { list, message, option, self } = props;
+  const { list, message, option, selfPerson } = props;
   const isFixed = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
-  const { isSoFar, words } = summarisePick(self, option, { list, finalList: message.finalList });
-  const isOn = option.by.includes(self);
+  const { isSoFar, words } = summarisePick(selfPerson, option, {
+    list,
+    finalList: message.finalList,
+  });
+  const isOn = option.by.includes(selfPerson);
   // The check mark already conveys this.
   const isPlain = !dependsOnOrder(list, option);
   const line = waitingListOf(option);
@@ -85,7 +93,7 @@ function OptionButton(
       style={{ '--share': shareOf(list, option) } as CSSProperties}
       aria-pressed={isOn}
       data-single={list.isSingle}
-      data-waits={line.includes(self)}
+      data-waits={line.includes(selfPerson)}
       disabled={isFixed}
       tabIndex={props.isTabbable ? 0 : -1}
       onClick={props.onClick}

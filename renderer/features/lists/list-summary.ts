@@ -13,16 +13,16 @@ export interface PickSummary {
 
 /** `finalList` is the list computed from final entries only; undefined while the list itself is pending. */
 export function summarisePick(
-  self: PersonKey,
+  selfPerson: PersonKey,
   option: ListOption,
   { list, finalList }: { readonly list: List; readonly finalList: List | undefined },
 ): PickSummary {
-  const words = describePlace(self, list, option);
+  const words = describePlace(selfPerson, list, option);
   const final = finalList?.options.find(({ number }) => number === option.number);
   const isSoFar =
     words !== '' &&
     dependsOnOrder(list, option) &&
-    (final === undefined || words !== describePlace(self, list, final));
+    (final === undefined || words !== describePlace(selfPerson, list, final));
   return { words: isSoFar ? t.lists.soFar(words) : words, isSoFar };
 }
 
@@ -31,8 +31,8 @@ export function dependsOnOrder({ style }: List, { seats }: ListOption): boolean 
   return seats > 0 || style === 'queue';
 }
 
-function describePlace(self: PersonKey, { style }: List, { by, seats }: ListOption): string {
-  const place = by.indexOf(self) + 1;
+function describePlace(selfPerson: PersonKey, { style }: List, { by, seats }: ListOption): string {
+  const place = by.indexOf(selfPerson) + 1;
   if (place === 0) return '';
   if (seats === 0) return style === 'queue' ? t.lists.waits(place) : t.lists.picked;
   if (place > seats) return t.lists.waits(place - seats);

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { isText, rowAt, rowShown, type TextRow } from '../../store/conversation/rows.ts';
+import { isText, rowAt, withPendingChanges, type TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -21,7 +21,7 @@ export function OpenLists() {
   const final = useFinalLists();
   const { foldedPending, rowCount } = conversation;
   const pending = foldedPending.rows.map((_, i) => rowAt(conversation, rowCount + i + 1)).reverse();
-  const open = [...pending, ...(final ?? []).map((row) => rowShown(conversation, row))]
+  const open = [...pending, ...(final ?? []).map((row) => withPendingChanges(conversation, row))]
     .filter(isText)
     .flatMap((row) =>
       row.content.list?.isClosed === false ? [{ row, list: row.content.list }] : [],

@@ -7,7 +7,7 @@ import type { MessageDetails as Details, MessageVersion } from '../../../shared/
 import { isOnServer } from '../../../shared/mailbox/status.ts';
 import {
   type FileState,
-  isCurrentMember,
+  isFormerMember,
   type PeerKey,
   type PeerStatus,
 } from '../../../shared/model.ts';
@@ -101,7 +101,7 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const namesOf = (keys: readonly PeerKey[]): readonly string[] => ownerNamesOf(status, keys);
   const holders = t.and(namesOf(stored));
   const isComplete = status?.members
-    .filter(isCurrentMember)
+    .filter((member) => !isFormerMember(member))
     .every(({ key }) => stored.includes(key));
   return (
     <>

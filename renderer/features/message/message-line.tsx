@@ -49,7 +49,7 @@ type MessageLineProps = MessageRow &
     readonly isLate: boolean;
     /** Start of the current day. It also changes with the time zone, which re-renders the times. */
     readonly today: number;
-    readonly self: PersonKey;
+    readonly selfPerson: PersonKey;
     /** Sequence number of the row above; null if that row is pending or not loaded. */
     readonly seqAbove: Seq | null;
     readonly delivery: Delivery | null;
@@ -65,7 +65,7 @@ type MessageLineProps = MessageRow &
   };
 
 export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
-  const { author, columns, first, id, isLate, name, self, sentAt, seq, state } = props;
+  const { author, columns, first, id, isLate, name, selfPerson, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
   const arrived = describeArrival(props);
   const { isActive: isBusy, ...handlers } = useActive(id);
@@ -89,7 +89,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-state={state}
       data-message={id}
       data-author={author}
-      data-own={author === self}
+      data-own={author === selfPerson}
       data-direct={isDirect || undefined}
       data-first={first}
       data-delivery={props.delivery?.kind}
@@ -146,7 +146,8 @@ function MessageParts(
     readonly words: ReturnType<typeof describeState>;
   },
 ) {
-  const { author, captioned, first, isActive, isSelecting, name, self, time, topic, words } = props;
+  const { author, captioned, first, isActive, isSelecting, name, selfPerson, time, topic, words } =
+    props;
   const written = formatFull(props.sentAt);
   const isTouch = useIsTouch();
   // In touch mode, rows show sequence numbers only if the `protocol` setting is on. A message's details always show its number.
@@ -183,7 +184,7 @@ function MessageParts(
       {isSelecting && isText(props) ? (
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
-        first && !(isTouch && author === self) && <MemberAvatar who={author} size="large" />
+        first && !(isTouch && author === selfPerson) && <MemberAvatar who={author} size="large" />
       )}
       {isTouch ? (
         <Bubble colour={props.colour} head={head}>
@@ -289,7 +290,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
         />
       )}
       {list !== undefined && (
-        <ListCard message={props} list={list} self={props.self} isTabbable={isActive} />
+        <ListCard message={props} list={list} selfPerson={props.selfPerson} isTabbable={isActive} />
       )}
       {linkPreview !== undefined && <LinkCard preview={linkPreview} isTabbable={isActive} />}
       {hasText && isEdited && (
@@ -312,7 +313,12 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
         </p>
       )}
       {reactions !== undefined && (
-        <Reactions message={id} reactions={reactions} self={props.self} isTabbable={isActive} />
+        <Reactions
+          message={id}
+          reactions={reactions}
+          selfPerson={props.selfPerson}
+          isTabbable={isActive}
+        />
       )}
       {!isTouch && deliveryLineOf(props)}
     </div>

@@ -39,7 +39,7 @@ import { isErasedOrHidden } from '../../../shared/view/row.ts';
 import { useCanCopyPictures, useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import {
-  editOf,
+  editTargetFor,
   isChangeable,
   isEditable,
   isHideable,
@@ -267,7 +267,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
           <MenuItem
             Icon={PenLine}
             label={t.message.edit}
-            onClick={() => setDraftTarget(editOf(message))}
+            onClick={() => setDraftTarget(editTargetFor(message))}
           />
         )}
         {canForward && (

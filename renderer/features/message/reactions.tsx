@@ -12,19 +12,19 @@ const NAMED_MAX = 12;
 export function Reactions(props: {
   readonly message: MessageId;
   readonly reactions: readonly EmojiReaction[];
-  readonly self: PersonKey;
+  readonly selfPerson: PersonKey;
   /** Whether the buttons are in the tab order. */
   readonly isTabbable: boolean;
 }) {
-  const { isTabbable, message, reactions, self } = props;
+  const { isTabbable, message, reactions, selfPerson } = props;
   const { react } = useActions();
   const status = useChat((state) => state.status);
   const isFixed = !canSendToGroup(status);
   return (
     <ul className="reactions" aria-label={t.message.reactions}>
       {reactions.map(({ by, emoji }) => {
-        const names = namesOf(status, by, self);
-        const isOwn = by.includes(self);
+        const names = namesOf(status, by, selfPerson);
+        const isOwn = by.includes(selfPerson);
         return (
           <li key={emoji}>
             <button
@@ -47,13 +47,17 @@ export function Reactions(props: {
 }
 
 /** “Ann, Ben and you”. */
-function namesOf(status: PeerStatus | null, by: readonly PersonKey[], self: PersonKey): string {
-  const others = by.filter((key) => key !== self).map((key) => authorName(status, key));
+function namesOf(
+  status: PeerStatus | null,
+  by: readonly PersonKey[],
+  selfPerson: PersonKey,
+): string {
+  const others = by.filter((key) => key !== selfPerson).map((key) => authorName(status, key));
   const named = others.slice(0, NAMED_MAX);
   const more = others.length - named.length;
   return t.and([
     ...named,
     ...(more > 0 ? [t.message.moreNames(more)] : []),
-    ...(by.includes(self) ? [t.common.you] : []),
+    ...(by.includes(selfPerson) ? [t.common.you] : []),
   ]);
 }

@@ -1,7 +1,7 @@
 /** Tests of searching messages that the last full-text search did not cover. */
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, status, textRow, waitingMessage } from '../../testing/samples.ts';
-import { conversationIn } from '../../store/conversation/conversation.ts';
+import { conversationFromSnapshot } from '../../store/conversation/conversation.ts';
 import { findNewHits, isGoneSince } from './new-hits.ts';
 
 const written = new Date(2026, 10, 23, 12).getTime();
@@ -9,7 +9,10 @@ const waiting = [
   waitingMessage('Who brings the **big** pot?', { sentAt: written, author: keyOf(2) }),
   waitingMessage('The pot is here', { sentAt: written }),
 ];
-const state = { conversation: conversationIn(conversationOf([]), waiting), status: status() };
+const state = {
+  conversation: conversationFromSnapshot(conversationOf([]), waiting),
+  status: status(),
+};
 
 test.each([
   ['pot', [1, 0]],
@@ -29,7 +32,7 @@ test.each([
 
 test('finds messages that became final since the last search, newest first', () => {
   const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: seq === 3 ? 'lake' : 'a pot' }));
-  const conversation = conversationIn(conversationOf(rows), waiting.slice(0, 1));
+  const conversation = conversationFromSnapshot(conversationOf(rows), waiting.slice(0, 1));
   const found = findNewHits({ ...state, conversation }, 'pot', 1).map(({ row }) => row.id);
   expect(found).toEqual([waiting[0]?.id, 'm4', 'm2']);
 });
@@ -42,7 +45,7 @@ test('a hit disappears once its message is deleted or hidden, even by a pending 
     waitingMessage('', { payload: { kind: 'deletion', message: 'm3' }, author: keyOf(2) }),
   ];
   const now = rows.map((row) => (row.seq === 4 ? { ...row, kind: 'erased' as const } : row));
-  const conversation = conversationIn(conversationOf(now), changes);
+  const conversation = conversationFromSnapshot(conversationOf(now), changes);
   const gone = rows.map((row) => isGoneSince(conversation, { row, marks: [] }));
   expect(gone).toEqual([true, true, false, true]);
 });

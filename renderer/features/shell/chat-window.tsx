@@ -9,7 +9,7 @@ import {
   type GroupHealth,
   healthDisplayDelay,
 } from '../../store/group-health.ts';
-import { describePartnerLastSeen, removerIn } from '../../store/selectors.ts';
+import { describePartnerLastSeen, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
@@ -57,7 +57,7 @@ export function ChatWindow(props: {
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
   const today = useToday();
-  const isRemoved = removerIn(status) !== null;
+  const isRemoved = removerName(status) !== null;
   const { hidesElections, language, protocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, today));
   const activeByMail = useActiveByMail().length;
@@ -87,7 +87,7 @@ export function ChatWindow(props: {
           {/* Protocol rows and the language change row heights, so they remount the list. */}
           <MessageList
             key={`${language} ${protocol} ${hidesElections}`}
-            self={personKeyOf(phase)}
+            selfPerson={personKeyOf(phase)}
             isCovered={sides.isCovering}
             onInvite={() => run('invite')}
           />

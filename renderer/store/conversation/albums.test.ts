@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, textRow } from '../../testing/samples.ts';
 import { tilesIn } from './albums.ts';
-import { conversationIn } from './conversation.ts';
+import { conversationFromSnapshot } from './conversation.ts';
 
 const file = {
   digest: '07'.repeat(32),
@@ -19,7 +19,7 @@ function tiles(...texts: readonly (string | null)[]): readonly string[] {
   const rows = texts.map((text, i) =>
     textRow(i + 1, { author: keyOf(2), text: text ?? '', ...(text !== 'words' && { file }) }),
   );
-  const conversation = conversationIn(conversationOf(rows), []);
+  const conversation = conversationFromSnapshot(conversationOf(rows), []);
   const range = { from: 1, to: rows.length, isApart: () => false };
   return tilesIn(conversation, range).map(({ column, columns, isOpen }) =>
     columns === 1 ? 'alone' : `${columns} ${isOpen ? '› ' : ''}${column}`,

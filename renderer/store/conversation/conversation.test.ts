@@ -8,7 +8,7 @@ import {
   waitingMessage,
 } from '../../testing/samples.ts';
 import {
-  conversationIn,
+  conversationFromSnapshot,
   EMPTY_CONVERSATION,
   finalRowAt,
   isPageComplete,
@@ -23,7 +23,7 @@ import {
 
 /** A conversation of `rowCount` rows, none of them loaded. */
 function long(rowCount: number) {
-  return conversationIn(conversationOf([], { rowCount, seq: rowCount }), []);
+  return conversationFromSnapshot(conversationOf([], { rowCount, seq: rowCount }), []);
 }
 
 test('inserting rows is idempotent and independent of order', () => {

@@ -14,7 +14,7 @@ import {
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { mayLackMessages } from './history-gap.ts';
 
-/** Rows per page, and per `load-rows` request. */
+/** Rows per page, and per `loadRows` request. */
 export const PAGE_SIZE = 100;
 
 /** Cache size in pages: 6,000 rows, a few megabytes. */
@@ -53,7 +53,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
 };
 
 /** Builds the conversation from a snapshot. */
-export function conversationIn(
+export function conversationFromSnapshot(
   { rows, ...view }: ConversationView,
   pending: readonly PendingMessage[],
   order = BY_POSITION,

@@ -3,7 +3,7 @@ import { partnerOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.ts';
 import { isOnServer } from '../../../shared/mailbox/status.ts';
-import { type FileState, isCurrentMember, isLive, type PeerStatus } from '../../../shared/model.ts';
+import { type FileState, isFormerMember, isLive, type PeerStatus } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
 import { canSendToGroup, isSelf, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
@@ -74,7 +74,7 @@ function wasBroadcast({ unsent }: Facts, status: PeerStatus, { id, state }: Mess
 
 function isOnlyDevice(status: PeerStatus): boolean {
   return (
-    status.members.filter((one) => isCurrentMember(one) && isSelf(status, one.key)).length === 1
+    status.members.filter((one) => !isFormerMember(one) && isSelf(status, one.key)).length === 1
   );
 }
 

@@ -12,7 +12,7 @@ import {
   withRows,
   withViewport,
 } from './conversation.ts';
-import { forwardOf, rowIndexOf } from './references.ts';
+import { forwardDialogFor, rowIndexOf } from './references.ts';
 import { isText, rowAt, totalRowCount, type ShownRow, type TextRow } from './rows.ts';
 
 export function createForwarding(
@@ -24,7 +24,8 @@ export function createForwarding(
     const { app, conversation, status } = store.getState();
     const isPicture = message.content.file?.media === 'picture';
     const messages = isPicture ? await albumOf(message, conversation, requests) : [message];
-    if (store.getState().app.selected === app.selected) openDialog(forwardOf(messages, status));
+    if (store.getState().app.selected === app.selected)
+      openDialog(forwardDialogFor(messages, status));
   };
 }
 

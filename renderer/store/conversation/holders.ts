@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   type FileState,
-  isCurrentMember,
+  isFormerMember,
   type PeerStatus,
   type PeerKey,
   type PersonKey,
@@ -63,7 +63,7 @@ export function fileHoldersOf(
   { browsers = [], holders, mail }: FileState,
 ): readonly PeerKey[] {
   const receivedBy = mail !== undefined && 'receivedBy' in mail ? mail.receivedBy : [];
-  const gone = (status?.members ?? []).filter((one) => !isCurrentMember(one));
+  const gone = (status?.members ?? []).filter((one) => isFormerMember(one));
   return [...new Set([...holders, ...browsers, ...receivedBy])].filter(
     (holder) => !gone.some(({ key }) => key === holder),
   );
@@ -88,7 +88,7 @@ export function ownerNamesOf(
 /** The persons in the group besides the user. */
 export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
   return personsOf(status?.members ?? [])
-    .filter((person) => isCurrentMember(person) && !isSelf(status, person.key))
+    .filter((person) => !isFormerMember(person) && !isSelf(status, person.key))
     .map(({ key }) => key);
 }
 

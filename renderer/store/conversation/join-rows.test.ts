@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { DAY_MS } from '../../../shared/durations.ts';
 import { conversationOf, joinedRow, keyOf, SAMPLE_NOW, textRow } from '../../testing/samples.ts';
-import { conversationIn } from './conversation.ts';
+import { conversationFromSnapshot } from './conversation.ts';
 import { calendarTimeAt, foldedJoinsAt } from './join-rows.ts';
 import { latestTimestampsAbove } from './rows.ts';
 
@@ -14,7 +14,7 @@ function conversationFrom(letters: string) {
     ...(letter.toLowerCase() === 'j' ? joinedRow(index + 1, [index + 1]) : textRow(index + 1)),
     sentAt: letter === letter.toLowerCase() ? TODAY : YESTERDAY,
   }));
-  return conversationIn(conversationOf(rows), []);
+  return conversationFromSnapshot(conversationOf(rows), []);
 }
 
 test.each([

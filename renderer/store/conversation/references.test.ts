@@ -1,17 +1,17 @@
 /** Tests of the content of forwarded messages. */
 import { expect, test } from 'vitest';
 import { conversationOf, keyOf, status, textRow } from '../../testing/samples.ts';
-import { conversationIn } from './conversation.ts';
-import { forwardOf } from './references.ts';
+import { conversationFromSnapshot } from './conversation.ts';
+import { forwardDialogFor } from './references.ts';
 import { rowAt, type TextRow } from './rows.ts';
 
 test('another member’s text is forwarded as an attributed quote, an own text unchanged', () => {
   const text = 'Who drives?\n\nI can’t.';
   const rows = conversationOf([textRow(1, { author: keyOf(2), text })]);
-  const message = rowAt(conversationIn(rows, []), 1) as TextRow;
+  const message = rowAt(conversationFromSnapshot(rows, []), 1) as TextRow;
   const quote = '> Ben Okafor wrote:\n> Who drives?\n> \n> I can’t.';
   const said = (words: string) => [{ text: words, file: null, linkPreview: null }];
-  expect(forwardOf([message], status())).toEqual({ kind: 'forward', messages: said(quote) });
+  expect(forwardDialogFor([message], status())).toEqual({ kind: 'forward', messages: said(quote) });
   const self = status({ key: keyOf(2) });
-  expect(forwardOf([message], self)).toEqual({ kind: 'forward', messages: said(text) });
+  expect(forwardDialogFor([message], self)).toEqual({ kind: 'forward', messages: said(text) });
 });

@@ -12,7 +12,7 @@ import {
   type MessageRow,
   rowAt,
   totalRowCount,
-  rowShown,
+  withPendingChanges,
   type ShownRow,
   type TextRow,
 } from './rows.ts';
@@ -51,7 +51,7 @@ export function messageById(
   const pending = foldedPending.rows.findIndex((row) => row.id === id);
   if (pending !== -1) return messageOf(rowAt(conversation, rowCount + pending + 1));
   const row = loadedRow(conversation, id) ?? referenced.get(id);
-  return row === undefined || row === null ? row : messageOf(rowShown(conversation, row));
+  return row === undefined || row === null ? row : messageOf(withPendingChanges(conversation, row));
 }
 
 /** The position of a loaded or pending message; null for others. */
@@ -116,7 +116,7 @@ export function isHideable(status: PeerStatus | null, message: TextRow): boolean
 }
 
 /** The composer target for editing a message, prefilled with its text. */
-export function editOf({ id, content: { text } }: TextRow): DraftTarget {
+export function editTargetFor({ id, content: { text } }: TextRow): DraftTarget {
   return { kind: 'edit', message: id, text, typed: withoutSpoilerMarks(text) };
 }
 
@@ -126,7 +126,10 @@ export function newestMessage({ conversation }: ChatState): TextRow | null {
 }
 
 /** The dialog for forwarding these messages. */
-export function forwardOf(messages: readonly TextRow[], status: PeerStatus | null): DialogState {
+export function forwardDialogFor(
+  messages: readonly TextRow[],
+  status: PeerStatus | null,
+): DialogState {
   return { kind: 'forward', messages: messages.map((message) => forwardedOf(message, status)) };
 }
 

@@ -14,7 +14,7 @@ import {
   waitingMessage,
 } from '../../testing/samples.ts';
 import {
-  conversationIn,
+  conversationFromSnapshot,
   finalRowAt,
   PAGE_SIZE,
   PAGES_MAX,
@@ -24,7 +24,7 @@ import {
 import {
   continuesGroup,
   describeRow,
-  describeRun,
+  describeProtocolSummary,
   latestTimestampsAbove,
   type SystemRowContent,
   rowAt,
@@ -58,7 +58,7 @@ describe('system notes', () => {
     ],
     [{ ...protocolRun(4, 4), elections: 0, leader: null }, /same people/],
   ])('summarise protocol events (%#)', (run, words) => {
-    expect(describeRun(status(), run)).toMatch(words);
+    expect(describeProtocolSummary(status(), run)).toMatch(words);
   });
 });
 
@@ -68,7 +68,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
     waitingMessage('', { payload: { kind: 'deletion', message: 'm2' }, author: keyOf(2) }),
     waitingMessage('b', { id: 'b' }),
   ];
-  const conversation = conversationIn(conversationOf(textRows(1, 2)), waiting);
+  const conversation = conversationFromSnapshot(conversationOf(textRows(1, 2)), waiting);
   const rows = Array.from({ length: totalRowCount(conversation) + 1 }, (_, i) => {
     const row = rowAt(conversation, i + 1);
     if (row.kind !== 'message') return row.kind;
@@ -84,7 +84,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
 });
 
 describe('groups of rows', () => {
-  const conversation = conversationIn(
+  const conversation = conversationFromSnapshot(
     conversationOf([
       ...textRows(1, 2),
       textRow(3, { author: keyOf(3) }),
@@ -114,7 +114,7 @@ describe('the latest timestamp above a row', () => {
     waitingMessage('a', { ...at(4), provisionalSeq: 1 }),
     waitingMessage('b', at(2)),
   ];
-  const conversation = conversationIn(conversationOf(rows), waiting);
+  const conversation = conversationFromSnapshot(conversationOf(rows), waiting);
 
   test.each([
     [1, [0, 1, 3]],
@@ -148,7 +148,7 @@ describe('the latest timestamp above a row', () => {
 });
 
 test('a row keeps its identity when other pages load, so it is not re-rendered', () => {
-  const before = { ...conversationIn(conversationOf(textRows(1, 2)), []), rowCount: 900 };
+  const before = { ...conversationFromSnapshot(conversationOf(textRows(1, 2)), []), rowCount: 900 };
   const after = withRows(before, textRows(500, 501));
   expect(rowAt(after, 500).kind).toBe('message');
   expect(rowAt(after, 2)).toBe(rowAt(before, 2));

@@ -97,7 +97,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
     return messageIn(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, rowIndex);
-  return stored === undefined ? PLACEHOLDER : rowShown(conversation, stored);
+  return stored === undefined ? PLACEHOLDER : withPendingChanges(conversation, stored);
 }
 
 /** A row with the row above it and the system lines around it. */
@@ -150,7 +150,7 @@ const newestOwn = new WeakMap<ConversationState, MessageId | null>();
 /** The user's newest message, if it is among the loaded rows at the end. */
 export function newestOwnMessage(
   conversation: ConversationState,
-  self: PersonKey,
+  selfPerson: PersonKey,
 ): MessageId | null {
   const known = newestOwn.get(conversation);
   if (known !== undefined) return known;
@@ -163,7 +163,7 @@ export function newestOwnMessage(
   ) {
     const row = rowAt(conversation, rowIndex);
     if (row.kind === 'placeholder') break;
-    if (row.kind === 'message' && row.author === self) found = row.id;
+    if (row.kind === 'message' && row.author === selfPerson) found = row.id;
   }
   newestOwn.set(conversation, found);
   return found;
@@ -193,18 +193,18 @@ export function rowsBetween(
 const unchanged = new WeakMap<Row, MessageRow | SystemRow>();
 
 /** A final row with its pending changes applied. */
-export function rowShown(
+export function withPendingChanges(
   { foldedPending }: ConversationState,
   stored: Row,
 ): MessageRow | SystemRow {
   const changes = foldedPending.changes.get(stored.id);
-  if (changes !== undefined) return shownAs(rowAfter(stored, changes), stored);
-  const shown = unchanged.get(stored) ?? shownAs(stored, stored);
+  if (changes !== undefined) return toShownRow(rowAfter(stored, changes), stored);
+  const shown = unchanged.get(stored) ?? toShownRow(stored, stored);
   unchanged.set(stored, shown);
   return shown;
 }
 
-function shownAs(row: Row, stored: Row): MessageRow | SystemRow {
+function toShownRow(row: Row, stored: Row): MessageRow | SystemRow {
   const { id, protocol, sentAt, seq } = row;
   switch (row.kind) {
     case 'text':
@@ -344,7 +344,7 @@ function describeInvited(status: PeerStatus | null, people: readonly PersonKey[]
 }
 
 /** “3 elections · Ben leads · epoch 4 · Ann is away”. */
-export function describeRun(status: PeerStatus | null, run: ProtocolSummary): string {
+export function describeProtocolSummary(status: PeerStatus | null, run: ProtocolSummary): string {
   const { away, back, elections, leader } = run;
   const parts = [
     ...(elections > 1 ? [t.rows.elections(elections)] : []),

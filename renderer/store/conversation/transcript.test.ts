@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { conversationOf, joinedRow, SAMPLE_NOW, status, textRow } from '../../testing/samples.ts';
-import { conversationIn } from './conversation.ts';
+import { conversationFromSnapshot } from './conversation.ts';
 import { rowAt, totalRowCount } from './rows.ts';
 import { transcriptOf } from './transcript.ts';
 import type { Row } from '../../../shared/view/row.ts';
@@ -8,7 +8,7 @@ import type { Row } from '../../../shared/view/row.ts';
 const HOUR_MS = 3_600_000;
 
 function copied(...rows: readonly Row[]): string {
-  const conversation = conversationIn(conversationOf(rows), []);
+  const conversation = conversationFromSnapshot(conversationOf(rows), []);
   const all = Array.from({ length: totalRowCount(conversation) }, (_, i) =>
     rowAt(conversation, i + 1),
   );

@@ -6,7 +6,7 @@ import type { ConversationState } from './conversation.ts';
 
 export interface DividerChange {
   readonly before: Pick<ChatState, 'attention' | 'conversation'>;
-  readonly self: PersonKey | null;
+  readonly selfPerson: PersonKey | null;
   /** The final rows that have just changed. */
   readonly final?: readonly Row[];
   /** Other members' messages that are shown for the first time. The id is null for a batch whose rows are not loaded. */
@@ -47,9 +47,9 @@ export function withDividerPlaced(
 }
 
 /** Other members' pending messages from `first` on, before the change. */
-function othersFrom(first: MessageId, { before, self }: DividerChange): readonly MessageId[] {
+function othersFrom(first: MessageId, { before, selfPerson }: DividerChange): readonly MessageId[] {
   const { rows } = before.conversation.foldedPending;
   return rows
     .slice(rows.findIndex(({ id }) => id === first))
-    .flatMap(({ author, id }) => (author === self ? [] : id));
+    .flatMap(({ author, id }) => (author === selfPerson ? [] : id));
 }

@@ -11,7 +11,7 @@ import {
   MailMachine,
   type PostedEvent,
 } from '../../mailbox/machine.ts';
-import { headsOf } from '../../mailbox/plan.ts';
+import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
 import type { MailGroup, Now } from '../../mailbox/state.ts';
 import type { PeerKey, Seq } from '../../model.ts';
@@ -305,7 +305,7 @@ export class Visit {
       committed: new Set(log.map(({ id }) => id)),
       relays: this.#world.relays.filter(({ url }) => this.#keys.has(url)).map(viewOf),
       canWelcome: true,
-      ringDuty: 'none',
+      claimUrgency: 'none',
       hasBlobNews: false,
       readTo: 0,
     });
@@ -317,7 +317,7 @@ export class Visit {
   #compose(job: Job): LetterFacts {
     const { member, replica } = this.device;
     const { sentAt, wantsRefill } = this.machine.begin(job, this.now);
-    const [commit, heads] = [replica.log.length, headsOf(replica.pending, [], false)];
+    const [commit, heads] = [replica.log.length, ackRangesOf(replica.pending, [], false)];
     const isWelcome = job.kind === 'welcome';
     const context = replica.detached.filter(({ body }) => isControlRecord(body));
     const all = { entries: [...replica.log], messages: [...replica.pending, ...context] };

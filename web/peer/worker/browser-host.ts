@@ -10,9 +10,9 @@ import {
 import { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
 import { answerRequest, type RequestHandlers } from '../../../main/groups/window/request-router.ts';
 import {
-  WindowSession,
-  type WindowSessionDeps,
-} from '../../../main/groups/window/window-session.ts';
+  WindowController,
+  type WindowControllerDeps,
+} from '../../../main/groups/window/window-controller.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
@@ -40,7 +40,7 @@ import { isMetered } from './metered.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
-import { UserState } from '../../../main/groups/user-state.ts';
+import { UserServices } from '../../../main/groups/user-services.ts';
 import { describeBrowser } from './browser-name.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
@@ -73,8 +73,8 @@ export class BrowserHost {
   readonly #post: (message: WorkerMessage) => void;
   readonly #store: SettingsStore;
   readonly #manager: GroupManager;
-  readonly #user: UserState;
-  readonly #session: WindowSession;
+  readonly #user: UserServices;
+  readonly #window: WindowController;
   readonly #handlers: RequestHandlers;
   readonly #histories: LongHistories;
   readonly #connections = new PeerConnections((command) => this.#post({ kind: 'webrtc', command }));
@@ -131,7 +131,7 @@ export class BrowserHost {
           .list()
           .map((session) => (this.#push.needsPage(session) ? 'needed' : demandOf(session))),
     });
-    const windowSession = new WindowSession({
+    const controller = new WindowController({
       user,
       manager,
       store,
@@ -157,19 +157,19 @@ export class BrowserHost {
         post({ kind: 'event', event });
       },
     });
-    this.#session = windowSession;
+    this.#window = controller;
     const applySettings = (): void => {
       applyLanguage();
       manager.applySettings();
       void quota.evictToLimit();
     };
-    const system = createSystemHandlers({ applySettings, manager, quota, store, windowSession });
-    this.#handlers = { groups: manager, user, windowSession, system };
+    const system = createSystemHandlers({ applySettings, manager, quota, store, controller });
+    this.#handlers = { groups: manager, user, controller, system };
     const shown = this.#showFirst(pageInfo, storage.retention);
     this.#shown = shown;
     // An empty form must not show while an accepted invite is being used.
     const hasAccepted = pageInfo.acceptedAs !== null;
-    windowSession.wait(hasAccepted ? shown : withTimeout(shown, FIRST_GROUP_TIMEOUT_MS));
+    controller.wait(hasAccepted ? shown : withTimeout(shown, FIRST_GROUP_TIMEOUT_MS));
     void shown
       .then(() => this.#untilFirstScreen())
       .then(() => setTimeout(() => void manager.openAll()));
@@ -193,11 +193,11 @@ export class BrowserHost {
         this.#mailbox.recheck();
         return;
       case 'invite':
-        void this.#session.startScreen.showInvite(message.link);
+        void this.#window.startScreen.showInvite(message.link);
         return;
       case 'visibility':
         this.#isFocused = message.isFocused;
-        this.#session.setVisible(message.isVisible);
+        this.#window.setVisible(message.isVisible);
         this.#suspender.setVisible(message.isVisible);
         for (const peer of this.#peers.values()) peer.mailbox.setHidden(!message.isVisible);
         if (message.isVisible) return;
@@ -241,20 +241,20 @@ export class BrowserHost {
   async #openShown(ref: GroupRef): Promise<null> {
     await this.#shown;
     const session = this.#manager.get(ref);
-    if (this.#session.selected !== ref) this.#session.select(ref);
+    if (this.#window.selected !== ref) this.#window.select(ref);
     await (session?.opener.isIdle === true
       ? session.opener.reopen()
       : session?.context.attempt?.started);
     return null;
   }
 
-  /** Subscribes before the window session, which passes the events on to the page. */
+  /** Subscribes before the window controller, which passes the events on to the page. */
   #keepLastScreen(file: CacheFile | null, build: string): LastScreenWriter {
     const writer = new LastScreenWriter(file, {
       build,
-      app: () => this.#session.view(),
+      app: () => this.#window.view(),
       groups: () => this.#store.groups().map(({ ref }) => ref),
-      snapshot: (group) => this.#session.peekSnapshot(group),
+      snapshot: (group) => this.#window.peekSnapshot(group),
     });
     this.#manager.subscribe({
       onGroupEvent: (_, event) => writer.onGroupEvent(event),
@@ -268,7 +268,7 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageInfo,
-  ): Pick<WindowSessionDeps, 'manager' | 'user'> & {
+  ): Pick<WindowControllerDeps, 'manager' | 'user'> & {
     peers: SuspendablePeers;
   } {
     const [store, logger, mailbox] = [this.#store, this.#logger, this.#mailbox];
@@ -311,7 +311,7 @@ export class BrowserHost {
     const notifier = new Notifier({
       settings: () => store.settings(),
       isFocused: () => this.#isFocused,
-      isSelected: (group) => this.#session.selected === group,
+      isSelected: (group) => this.#window.selected === group,
       show: ({ body, group, message, title }) =>
         this.#post({ kind: 'notify', body, group, message, title }),
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
@@ -327,7 +327,7 @@ export class BrowserHost {
       forgetInvite,
       relayProvider,
     });
-    const user = new UserState({
+    const user = new UserServices({
       manager,
       store,
       openPeerHandle,
@@ -337,7 +337,7 @@ export class BrowserHost {
       pages: null,
       ...describeBrowser(navigator.userAgent),
       capabilities: { listens: false, retention },
-      window: () => this.#session,
+      window: () => this.#window,
     });
     manager.subscribe(user);
     return { manager, peers, user };
@@ -345,7 +345,7 @@ export class BrowserHost {
 
   /** All groups share this thread, so opening the others would delay the first screen of an open one. */
   async #untilFirstScreen(): Promise<void> {
-    const { selected } = this.#session;
+    const { selected } = this.#window;
     if (selected === null || this.#manager.get(selected)?.phase.kind !== 'open') return;
     const asked = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
     await withTimeout(asked, FIRST_SCREEN_MS);
@@ -355,13 +355,13 @@ export class BrowserHost {
   async #showFirst({ acceptedAs, invite, tapped }: PageInfo, retention: Retention): Promise<void> {
     // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
     if (invite !== null && acceptedAs !== null && retention === 'everything')
-      return this.#session.startScreen.joinWithName(invite, acceptedAs);
-    if (invite !== null) return this.#session.startScreen.showInvite(invite);
+      return this.#window.startScreen.joinWithName(invite, acceptedAs);
+    if (invite !== null) return this.#window.startScreen.showInvite(invite);
     const groups = this.#store.groups();
     const known = groups.find(({ group, ref }) => tapped === ref || tapped === group) ?? groups[0];
     const first = known ?? this.#store.joins()[0];
-    if (first === undefined) return this.#session.startScreen.showForm({});
-    this.#session.select(first.ref);
+    if (first === undefined) return this.#window.startScreen.showForm({});
+    this.#window.select(first.ref);
     if (first === known) await this.#manager.get(first.ref)?.opener.reopen();
   }
 }

@@ -5,7 +5,7 @@ import type { SettingsStore } from '../../../main/groups/settings/settings-store
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
-import { isCurrentMember } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
 import { groupFragment, type NotificationNews, type PushTargetMessage } from '../push-messages.ts';
@@ -42,7 +42,7 @@ export class PushSubscriptions implements GroupListener {
   needsPage({ ref, status }: Pick<GroupSession, 'ref' | 'status'>): boolean {
     const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
-    const others = status.members.filter((one) => one.key !== status.key && isCurrentMember(one));
+    const others = status.members.filter((one) => one.key !== status.key && !isFormerMember(one));
     const canBeRung =
       this.#page.target !== null && ringAvailabilityOf(status, this.#hasForwarder) !== 'never';
     return others.length > 0 && !canBeRung;

@@ -6,7 +6,7 @@ import { viewableFile } from '../../../main/peer/files/viewable-file.ts';
 import { createDraftFiles } from '../../../main/groups/drafts/draft-files.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
-import type { WindowSession } from '../../../main/groups/window/window-session.ts';
+import type { WindowController } from '../../../main/groups/window/window-controller.ts';
 import { portableFileName } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { type Handlers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';
@@ -16,7 +16,7 @@ type SystemHandlers = Handlers<typeof SYSTEM_REQUESTS>;
 
 export interface SystemHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
-  readonly windowSession: Pick<WindowSession, 'startScreen'>;
+  readonly controller: Pick<WindowController, 'startScreen'>;
   readonly store: SettingsStore;
   readonly quota: Pick<DiskQuota, 'bytes' | 'isFull'>;
   readonly applySettings: () => void;
@@ -31,7 +31,7 @@ const UNANSWERED = Object.fromEntries(
 ) as unknown as SystemHandlers;
 
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
-  const { applySettings, manager, quota, store, windowSession } = options;
+  const { applySettings, manager, quota, store, controller } = options;
   return {
     ...UNANSWERED,
     ...createDraftFiles(store),
@@ -47,7 +47,7 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
     getDiskUsage: () => ({ bytes: quota.bytes, isFull: quota.isFull }),
     // The page opens all other links.
     openLink: async ({ url }) => {
-      await windowSession.startScreen.showInvite(url);
+      await controller.startScreen.showInvite(url);
       return null;
     },
   };

@@ -4,7 +4,7 @@ import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/result.ts';
 import { badCommand } from '../../../peer/command-errors.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
-import type { SessionActions } from '../../user-interface.ts';
+import type { HeadlessActions } from '../../user-interface.ts';
 import type { CommandOutcome, JsonEventWriter } from '../event-writer.ts';
 import type { CorrelationId } from '../correlation-id.ts';
 
@@ -13,7 +13,7 @@ export type CommandFields = Readonly<Record<string, unknown>>;
 
 export interface JsonCommandContext {
   readonly peer: Peer;
-  readonly session: SessionActions;
+  readonly headless: HeadlessActions;
   readonly events: JsonEventWriter;
   readonly correlationId: CorrelationId;
 }

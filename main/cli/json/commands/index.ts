@@ -12,7 +12,7 @@ import { jsonMailboxCommands } from './mailbox.ts';
 import { jsonMembershipCommands } from './membership.ts';
 import { jsonMessageCommands } from './messages.ts';
 import { sendCommand } from './send.ts';
-import { jsonSessionCommands } from './session.ts';
+import { jsonLifecycleCommands } from './lifecycle.ts';
 
 /** Built on first use, to keep the schemas out of the start-up time. */
 export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
@@ -24,7 +24,7 @@ export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
         ...jsonMessageCommands(),
         ...jsonListAndTopicCommands(),
         ...jsonMembershipCommands(),
-        ...jsonSessionCommands(),
+        ...jsonLifecycleCommands(),
         ...jsonMailboxCommands(),
         ...jsonGroupInfoCommands(),
         ...jsonDeviceCommands(),

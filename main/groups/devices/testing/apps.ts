@@ -6,7 +6,7 @@ import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
 import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
 import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
-import { isCurrentMember, type PeerStatus } from '../../../../shared/model.ts';
+import { isFormerMember, type PeerStatus } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
 import { err } from '../../../../shared/result.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../../peer/assembly/peer.ts';
@@ -25,8 +25,8 @@ import { openSettingsStore, type SettingsStore } from '../../settings/settings-s
 import { SuspendablePeers } from '../../peer-handle/suspendable-peer.ts';
 import { openSession } from '../../testing/group-fixture.ts';
 import { localViews } from '../../testing/local-views.ts';
-import type { WindowSession } from '../../window/window-session.ts';
-import { UserState } from '../../user-state.ts';
+import type { WindowController } from '../../window/window-controller.ts';
+import { UserServices } from '../../user-services.ts';
 import type { LazyDeviceService } from '../lazy-device-service.ts';
 
 const HOST = '127.0.0.1';
@@ -38,10 +38,10 @@ export class TestApp {
   readonly ringing = new Map<string | null, DesktopNotification>();
   store!: SettingsStore;
   manager!: GroupManager;
-  session!: WindowSession;
+  session!: WindowController;
   devices!: LazyDeviceService;
-  direct!: UserState['direct'] & { view: () => DirectView | null };
-  recovery!: UserState['recovery'] & { view: () => RecoveryView | null };
+  direct!: UserServices['direct'] & { view: () => DirectView | null };
+  recovery!: UserServices['recovery'] & { view: () => RecoveryView | null };
   /** Applied to each peer that opens from now on. */
   given: Partial<PeerOptions>;
   #kill: () => Promise<void> = () => Promise.resolve();
@@ -88,7 +88,7 @@ export class TestApp {
       notifier,
       forgetInvite: async () => {},
     });
-    const user = new UserState({
+    const user = new UserServices({
       ...base,
       manager,
       notifier,
@@ -163,7 +163,9 @@ export class TestApp {
   }
 
   people(name: string): readonly string[] {
-    const persons = personsOf(this.status(name).members).filter(isCurrentMember);
+    const persons = personsOf(this.status(name).members).filter(
+      (member) => !isFormerMember(member),
+    );
     return persons.map((person) => person.name).sort();
   }
 

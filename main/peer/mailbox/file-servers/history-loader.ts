@@ -7,7 +7,7 @@ import { isHashChain, type VerifiedCheckpoint } from '../../../../shared/mailbox
 import {
   checkpointSignedBytes,
   decodeRun,
-  type EntryRun,
+  type LogSegment,
   type Letter,
   recipientOf,
 } from '../../../../shared/mailbox/letter.ts';
@@ -126,7 +126,7 @@ export class HistoryLoader {
   }
 
   /** Reads a part from the spool, or else from a server. */
-  async #runAt({ key, parts }: HistoryOffer, index: number): Promise<EntryRun | Failure> {
+  async #runAt({ key, parts }: HistoryOffer, index: number): Promise<LogSegment | Failure> {
     const { client, isClosed, topology, spool } = this.#deps;
     const hash = parts[index] ?? '';
     const spooled = await spool.read(hash);
@@ -173,7 +173,7 @@ export class HistoryLoader {
     if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
     checkpoints.push({ by, seq });
     return {
-      checkpoints: checkpoints.filter((one) => voters.has(one.by) || runner.isBound(one.by)),
+      checkpoints: checkpoints.filter((one) => voters.has(one.by) || runner.wasEverVoter(one.by)),
       ends,
     };
   }

@@ -131,11 +131,11 @@ export class HistorySender {
    */
   #shareCheckpoint(isFlushing: boolean): void {
     const { announce, runner, self, topology } = this.#deps;
-    if (!runner.isBound(self) || !topology.isPoster) return;
+    if (!runner.wasEverVoter(self) || !topology.isPoster) return;
     const { absent, others } = topology;
     const { at, seq, to } = this.#lastCheckpointLetter;
     const phones = others
-      .filter((one) => !absent.includes(one) && !runner.isBound(one.member.key))
+      .filter((one) => !absent.includes(one) && !runner.wasEverVoter(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
       .map(({ member }) => member.key);
     const isStale = this.#deps.runner.commitIndex - seq > LAG_ENTRIES_MAX;
@@ -172,7 +172,7 @@ export class HistorySender {
     const { blobs } = mailStore.data;
     const end = Math.min(
       this.#deps.runner.commitIndex,
-      runner.isBound(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
+      runner.wasEverVoter(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
     );
     return topology.absent
       .map(({ member }) => member.key)

@@ -1,5 +1,5 @@
 /** The joining peer's subscription to its invite's preview. Nothing is stored, so each run reads it again. */
-import { isRelayOut } from '../../../../shared/mailbox/status.ts';
+import { isRelayUnavailable } from '../../../../shared/mailbox/status.ts';
 import {
   type DatedInvitePreview,
   isEmptyInvitePreview,
@@ -30,7 +30,7 @@ export class InvitePreviewReader {
     };
     const synced = new Set<string>();
     const isDone = (relay: string): boolean =>
-      synced.has(relay) || isRelayOut(relays.statusOf(relay));
+      synced.has(relay) || isRelayUnavailable(relays.statusOf(relay));
     const check = (): void => {
       if ((synced.size > 0 && this.#latest !== null) || filter.relays.every(isDone))
         this.#onRead?.();

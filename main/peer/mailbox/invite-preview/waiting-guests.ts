@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '../../../../shared/durations.ts';
 import type { GuestGreeting } from '../../../../shared/mailbox/early-message.ts';
-import { isRelayOut } from '../../../../shared/mailbox/status.ts';
+import { isRelayUnavailable } from '../../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
@@ -111,7 +111,7 @@ export class WaitingGuests {
   #update(): void {
     const { onChange, relays } = this.#deps;
     const isDone = (relay: string): boolean =>
-      this.#synced.has(relay) || isRelayOut(relays.statusOf(relay));
+      this.#synced.has(relay) || isRelayUnavailable(relays.statusOf(relay));
     if (this.#synced.size === 0 || !this.#filter.relays.every(isDone)) return;
     const waiting = [...this.#guests.values()].filter(
       ({ welcomeTag }) => !this.#welcomed.has(welcomeTag),

@@ -191,11 +191,11 @@ function requestTermsOf({
  * the group with the id `sought`.
  */
 export function groupOfWelcome(
-  { group, sender, welcome }: Letter,
+  { groupId, sender, welcome }: Letter,
   sought: Uint8Array,
 ): GroupIdentity | null {
   const decoded = welcome === null ? null : decodeCredentials(welcome.credentials);
-  if (decoded?.ok !== true || decoded.value.kind !== 'member' || !bytesEqual(group, sought))
+  if (decoded?.ok !== true || decoded.value.kind !== 'member' || !bytesEqual(groupId, sought))
     return null;
   const isMember = verifyMemberCredentials(decoded.value, sought, sender.key, verifySignature);
   return isMember ? groupOf(decoded.value.roots) : null;

@@ -2,7 +2,7 @@
 import type { InfoChange } from '../../../../shared/group-info/records.ts';
 import type { Attribution } from '../../../../shared/group-info/views.ts';
 import { orderBacklog } from '../../../../shared/mailbox/backlog-order.ts';
-import { sizeOf } from '../../../../shared/mailbox/plan.ts';
+import { sizeOf } from '../../../../shared/mailbox/select-records.ts';
 import type { InvitePreviewPin } from '../../../../shared/mailbox/invite-preview.ts';
 import type { MessageId, PeerKey, PersonKey, Seq } from '../../../../shared/model.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';

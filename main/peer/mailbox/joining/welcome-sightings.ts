@@ -51,7 +51,7 @@ export class WelcomeSightings {
       const key = keys.get(tag ?? '');
       if (key === undefined) continue;
       if (received === null) machine.onSealedWelcome(key, event);
-      else if (bytesEqual(received.letter.group, id))
+      else if (bytesEqual(received.letter.groupId, id))
         machine.onOthersWelcome(
           { ...received.letter, recipients: [recipientOf(key)] },
           received.events,

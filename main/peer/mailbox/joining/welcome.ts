@@ -1,10 +1,10 @@
 /** Composes the welcome for a peer that was admitted by mail: the whole history if it fits, or else what it needs to take part. */
 import { must } from '../../../../shared/assert.ts';
 import { encodeLetter, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
-import { sizeOf } from '../../../../shared/mailbox/plan.ts';
-import { isCurrentMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
+import { sizeOf } from '../../../../shared/mailbox/select-records.ts';
+import { isFormerMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
-import { contextSlotOf, subjectOf } from '../../../../shared/record/context.ts';
+import { compactionKeyOf, subjectOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { MAILBOX, REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
@@ -39,12 +39,12 @@ export async function composeWelcome(
 ): Promise<Letter | null> {
   const { composer, detached, group, status, store } = deps;
   // Without the detached records, the new member could turn to relays that this peer knows to be replaced.
-  const context = detached.all().filter((one) => contextSlotOf(one, 'welcome') !== null);
+  const context = detached.all().filter((one) => compactionKeyOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
   const uncommitted = [...detached.all(), ...attached];
   const credentials = group.admissionControl?.credentialsOf(group.self) ?? null;
   if (credentials === null) return null;
-  const current = status.current().members.filter(isCurrentMember);
+  const current = status.current().members.filter((member) => !isFormerMember(member));
   const members = current
     .toSorted((a, b) => Number(b.voter) - Number(a.voter))
     .slice(0, ADDRESSES_MAX)
@@ -133,10 +133,10 @@ async function membershipRecords(
   const choices = new Set(directories.mail.choices(roster).map(({ id }) => id));
   const latest = new Map<string, Message>();
   const keepLatest = (record: Message): void => {
-    const slot = contextSlotOf(record, 'welcome');
-    if (slot === null || (recordTypeOf(record.body) === MAILBOX && !choices.has(record.id))) return;
-    latest.delete(slot);
-    latest.set(slot, record);
+    const key = compactionKeyOf(record, 'welcome');
+    if (key === null || (recordTypeOf(record.body) === MAILBOX && !choices.has(record.id))) return;
+    latest.delete(key);
+    latest.set(key, record);
   };
   for await (const entries of history.all('control-records', commit)) entries.forEach(keepLatest);
   pending.forEach(keepLatest);

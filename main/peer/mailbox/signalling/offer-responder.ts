@@ -21,7 +21,7 @@ import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from '
 /** An offer whose time differs more from this computer's is stale. */
 const FRESH_MS = 60_000;
 /** The stagger between computers: the nth waits n times this long before it answers. */
-const TURN_MS = 3_000;
+const STAGGER_MS = 3_000;
 /** After this long the browser has given up. */
 const ANSWER_MS = 13_000;
 /** A new subscription looks back this far, to catch an offer that was posted just before the subscription opened. */
@@ -140,7 +140,7 @@ export class OfferResponder {
       void relays.post({ relays: directory.relays(), priority: () => 'answer', signal, build });
     const { of, place } = directory.turn();
     const turn = (place + of - (offer.attempt % of)) % of;
-    const timers = [setTimeout(post, turn * TURN_MS), setTimeout(drop, ANSWER_MS)];
+    const timers = [setTimeout(post, turn * STAGGER_MS), setTimeout(drop, ANSWER_MS)];
     this.#waiting.set(offer, drop);
   }
 }

@@ -9,7 +9,7 @@ import type { PeerStatus } from '../../shared/model.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep } from '../util/clock.ts';
 import { withTimeout } from '../util/with-timeout.ts';
-import type { DeviceHostDeps } from './devices/device-host-deps.ts';
+import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
@@ -22,29 +22,29 @@ const FIRST_SCREEN_MS = 1_000;
 /** Timeout for sending notes before leaving a group. */
 const LEAVING_MS = 5_000;
 
-export interface UserStateOptions
+export interface UserServicesDeps
   extends
-    Omit<DeviceHostDeps, 'onJoining' | 'servePage'>,
+    Omit<DeviceServiceDeps, 'onJoining' | 'servePage'>,
     Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages'> {
   readonly window: () => ReturnType<DirectServiceDeps['window']> & {
     readonly selectIfIdle: (ref: GroupRef) => void;
   };
 }
 
-export class UserState implements GroupListener {
+export class UserServices implements GroupListener {
   readonly devices: LazyDeviceService;
   readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
-  readonly #logger: UserStateOptions['logger'];
-  readonly #manager: UserStateOptions['manager'];
-  readonly #store: UserStateOptions['store'];
+  readonly #logger: UserServicesDeps['logger'];
+  readonly #manager: UserServicesDeps['manager'];
+  readonly #store: UserServicesDeps['store'];
   readonly #direct: OnDemand<DirectService>;
   readonly #recovery: OnDemand<RecoveryService>;
   readonly #afterFirstScreen = lazy(() => sleep(FIRST_SCREEN_MS));
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
 
-  constructor(options: UserStateOptions) {
+  constructor(options: UserServicesDeps) {
     const { logger, manager, pages, store: settings, window } = options;
     const devices = new LazyDeviceService({
       ...options,
@@ -138,7 +138,7 @@ export class UserState implements GroupListener {
     const { failure } = session.opener;
     const link = failure?.deviceLink ?? null;
     if (failure === null || link === null) return;
-    void this.#manager.drop(session);
+    void this.#manager.removeAndStop(session);
     this.devices.loaded?.linking.onOpenFailed(link, failure.error);
     void this.#recovery.tryLoad(this.#logger).then((recovery) => recovery?.onOpenFailed(link));
   }

@@ -27,12 +27,12 @@ import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { MessageListings } from '../overview/message-listings.ts';
-import { ComposerState } from './composer-state.ts';
+import { DraftManager } from './draft-manager.ts';
 import { warningText } from '../error-text.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 
-export interface WindowSessionDeps extends StartScreenDeps {
+export interface WindowControllerDeps extends StartScreenDeps {
   readonly discovery: Handlers<typeof NEARBY_REQUESTS> & Pick<AppDiscovery, 'view'>;
   /** The available update, if any. */
   readonly update: () => AvailableUpdate | null;
@@ -67,12 +67,12 @@ const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'rows-changed',
 ]);
 
-export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupListener {
-  readonly composer: ComposerState;
+export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, GroupListener {
+  readonly composer: DraftManager;
   readonly listings: MessageListings;
   readonly nearby: Handlers<typeof NEARBY_REQUESTS>;
   readonly startScreen: StartScreen;
-  readonly #deps: WindowSessionDeps;
+  readonly #deps: WindowControllerDeps;
   readonly #events: EventBatcher;
   /** Errors that came while their group was not on screen. */
   readonly #unseenErrors = new Map<GroupRef, PeerError>();
@@ -86,11 +86,11 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
   readonly #cardsDue = new Alarm(() => this.#emitAppView());
   readonly #pollDue = new Alarm(() => this.#pollStatus());
 
-  constructor(deps: WindowSessionDeps) {
+  constructor(deps: WindowControllerDeps) {
     const { store, manager, send } = deps;
     this.#deps = deps;
     this.#events = new EventBatcher(send);
-    this.composer = new ComposerState({
+    this.composer = new DraftManager({
       manager,
       store,
       onDraftChanged: () => this.onGroupsChanged(),
@@ -193,7 +193,7 @@ export class WindowSession implements Handlers<typeof WINDOW_REQUESTS>, GroupLis
       return null;
     }
     const group = this.#deps.store.groups().find((one) => one.group === named)?.ref ?? named;
-    if (group !== null) this.#deps.manager.get(group)?.overview.onOpened();
+    if (group !== null) this.#deps.manager.get(group)?.listPreferences.onOpened();
     this.select(group);
     return null;
   }

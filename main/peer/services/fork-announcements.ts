@@ -1,23 +1,23 @@
 /** Tracks members' claims that the group has forked without this peer, and reports a claim once shared/fork-policy.ts accepts it. */
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import { type ForkOffer, reactionToFork } from '../../../shared/fork-policy.ts';
+import { type ForkAnnouncement, reactionToFork } from '../../../shared/fork-policy.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { forkIn } from '../data-folder/fork.ts';
 
-export type ForkOffersDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'status'>;
+export type ForkAnnouncementsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'status'>;
 
-export class ForkOffers {
-  readonly #deps: ForkOffersDeps;
+export class ForkAnnouncements {
+  readonly #deps: ForkAnnouncementsDeps;
   readonly #disconnectedAt = new Map<PeerKey, number>();
   /** Null while there is a quorum. */
   #withoutQuorumSince: number | null = monotonicNow();
-  #offer: (ForkOffer & { readonly roots: Uint8Array }) | null = null;
+  #offer: (ForkAnnouncement & { readonly roots: Uint8Array }) | null = null;
   /** The members whose forks have been reported. */
   readonly #reported = new Set<PeerKey>();
 
-  constructor(deps: ForkOffersDeps) {
+  constructor(deps: ForkAnnouncementsDeps) {
     this.#deps = deps;
   }
 

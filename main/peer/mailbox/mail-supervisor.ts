@@ -18,14 +18,14 @@ export interface MailboxDeps extends MailServiceDeps {
   readonly openRinging: OpenRinging;
 }
 
-interface MailSwitchOwner extends Omit<MailServiceOwner, 'mailStore' | 'relays' | 'ringing'> {
+interface MailSupervisorOwner extends Omit<MailServiceOwner, 'mailStore' | 'relays' | 'ringing'> {
   readonly checkpoints: VoterCheckpoints;
   readonly servers: ServerCommands;
 }
 
-export class MailSwitch {
+export class MailSupervisor {
   readonly #deps: MailboxDeps;
-  readonly #owner: MailSwitchOwner;
+  readonly #owner: MailSupervisorOwner;
   #mailStore: MailStore | null = null;
   #service: MailService | null = null;
   #isSwitching = false;
@@ -33,7 +33,7 @@ export class MailSwitch {
   #switching: Promise<void> = Promise.resolve();
   #hasWithdrawn = false;
 
-  constructor(deps: MailboxDeps, owner: MailSwitchOwner) {
+  constructor(deps: MailboxDeps, owner: MailSupervisorOwner) {
     this.#deps = deps;
     this.#owner = owner;
   }

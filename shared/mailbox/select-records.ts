@@ -4,7 +4,7 @@ import type { PeerKey } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
 import { REDUCED_PICTURE } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
-import type { Head } from './letter.ts';
+import type { AckRange } from './letter.ts';
 
 /** The maximum encoding overhead of one record or entry in a letter, on top of its body. */
 const FRAMING_BYTES = 128;
@@ -94,12 +94,12 @@ export function selectMail(
  * that this peer has a gap that mail can't fill. Then the head of an author with `detached` records is the contiguous range that ends
  * with the newest of those.
  */
-export function headsOf(
+export function ackRangesOf(
   attached: readonly Message[],
   detached: readonly Message[],
   isPartial: boolean,
-): readonly Head[] {
-  const heads = new Map<PeerKey, Head>();
+): readonly AckRange[] {
+  const heads = new Map<PeerKey, AckRange>();
   for (const { author, id } of attached) heads.set(author, { author, first: null, last: id });
   if (!isPartial) return [...heads.values()];
   const byId = new Map(detached.map((message) => [message.id, message]));

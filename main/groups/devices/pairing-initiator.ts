@@ -24,7 +24,7 @@ import { type Pairing, PAIRING_MS } from './pairing.ts';
 /** How long the new device has to acknowledge its groups. By mail that takes several seconds. */
 const ACKNOWLEDGE_MS = 2 * 60_000;
 
-export interface LinkOfferDeps {
+export interface PairingInitiatorDeps {
   readonly pairing: Pairing;
   readonly route: LinkRoute;
   /** `anywhere`: the pairing uses the DHT. `relays`: the relays of its mailbox. */
@@ -38,14 +38,14 @@ export interface LinkOfferDeps {
   readonly changed: () => void;
 }
 
-export class LinkOffer {
-  readonly #deps: LinkOfferDeps;
+export class PairingInitiator {
+  readonly #deps: PairingInitiatorDeps;
   readonly #deadline = new Alarm(() => this.#onDeadline());
   #step: LinkOfferStep = { kind: 'preparing' };
   #requester: { readonly key: PeerKey; readonly device: DeviceProfile } | null = null;
   #hasEnded = false;
 
-  constructor(deps: LinkOfferDeps) {
+  constructor(deps: PairingInitiatorDeps) {
     this.#deps = deps;
   }
 

@@ -19,19 +19,19 @@ import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 
-export interface ComposerStateDeps {
+export interface DraftManagerDeps {
   readonly manager: Pick<GroupManager, 'get'>;
   readonly store: SettingsStore;
   readonly onDraftChanged: () => void;
   readonly onEarlyMessagesChanged: () => void;
 }
 
-export class ComposerState implements Handlers<typeof COMPOSER_REQUESTS> {
-  readonly #deps: ComposerStateDeps;
+export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
+  readonly #deps: DraftManagerDeps;
   /** By {@link draftKey}. */
   readonly #drafts = new Map<string, ComposerDraft>();
 
-  constructor(deps: ComposerStateDeps) {
+  constructor(deps: DraftManagerDeps) {
     this.#deps = deps;
   }
 

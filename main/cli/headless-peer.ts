@@ -35,7 +35,7 @@ const REFILL_ENTRIES = 500;
 export const EXIT_BAD_OPTION = 2;
 const EXIT_FATAL = 1;
 
-export interface HeadlessSessionOptions {
+export interface HeadlessPeerOptions {
   readonly options: CommandLine;
   readonly output: BufferedStdout;
   /** Null: read no input, and run until stopped. */
@@ -48,13 +48,13 @@ export interface HeadlessSessionOptions {
 }
 
 /** One run of the headless peer; `run` resolves with the exit code. */
-export class HeadlessSession {
+export class HeadlessPeer {
   readonly #options: CommandLine;
   readonly #output: BufferedStdout;
   readonly #input: LineInput | null;
   readonly #logger: Logger;
-  readonly #services: HeadlessSessionOptions['services'];
-  readonly #opened: HeadlessSessionOptions['opened'];
+  readonly #services: HeadlessPeerOptions['services'];
+  readonly #opened: HeadlessPeerOptions['opened'];
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
   #exitCode = 0;
@@ -64,7 +64,7 @@ export class HeadlessSession {
   /** The data folder was an old copy: the peer closes and reopens with a new id. */
   #hasNewId = false;
   /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
-  #offeredFork: Uint8Array | null = null;
+  #announcedFork: Uint8Array | null = null;
   #endingSince: number | null = null;
   #finish: (code: number) => void = () => {};
   readonly #finished: Promise<number>;
@@ -79,7 +79,7 @@ export class HeadlessSession {
   #inputPaused = false;
   #waitsForOutput = false;
 
-  constructor({ options, output, input, logger, services, opened }: HeadlessSessionOptions) {
+  constructor({ options, output, input, logger, services, opened }: HeadlessPeerOptions) {
     this.#options = options;
     this.#output = output;
     this.#input = input;
@@ -130,7 +130,7 @@ export class HeadlessSession {
    */
   fork(how: ForkRequest['kind']): boolean {
     if (this.#ending || this.#pendingFork !== null || this.#peer === null) return true;
-    this.#pendingFork = forkDecisionOf(how, this.#offeredFork);
+    this.#pendingFork = forkDecisionOf(how, this.#announcedFork);
     // Leave rather than close, so that submitted messages are persisted first.
     if (this.#pendingFork !== null) void this.#peer.stop();
     return this.#pendingFork !== null;
@@ -139,7 +139,7 @@ export class HeadlessSession {
   async #reopen(): Promise<void> {
     const fork = this.#pendingFork ?? undefined;
     this.#pendingFork = null;
-    this.#offeredFork = null;
+    this.#announcedFork = null;
     this.#hasNewId = false;
     const error = await this.#open(fork);
     if (error !== null) this.#finish(exitCodeOf(error));
@@ -152,7 +152,7 @@ export class HeadlessSession {
     this.quit();
   }
 
-  /** Leaves the group, temporarily or permanently, and ends the session. */
+  /** Leaves the group, temporarily or permanently, and ends the headless. */
   quit(mode?: StopMode): void {
     if (this.#ending) return;
     this.#ending = true;
@@ -193,7 +193,7 @@ export class HeadlessSession {
       case 'file-holders':
         return;
       case 'fork-offered':
-        this.#offeredFork = event.roots;
+        this.#announcedFork = event.roots;
         if (event.followsAutomatically) this.fork('follow');
         break;
       case 'ready':

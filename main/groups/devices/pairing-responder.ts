@@ -43,7 +43,7 @@ export function readLinksOfDevice(text: string): Result<Links, string> {
 /** Durably makes this device one of the user's, with these groups to join. False if that could not be saved. */
 type OnGranted = (devices: readonly VouchedProfile[], offers: readonly GroupOffer[]) => boolean;
 
-export interface LinkRequestDeps {
+export interface PairingResponderDeps {
   readonly pairing: Pairing;
   /** The pasted text, from which `links` were parsed. */
   readonly text: string;
@@ -51,15 +51,15 @@ export interface LinkRequestDeps {
   readonly changed: () => void;
 }
 
-export class LinkRequest {
-  readonly #deps: LinkRequestDeps;
+export class PairingResponder {
+  readonly #deps: PairingResponderDeps;
   readonly #silence = new Alarm(() => this.#onSilence());
   readonly #deadline = new Alarm(() => this.#fail(t.devices.request.expired));
   readonly #offers: GroupOffer[] = [];
   #view: LinkRequestView | null;
   #grant: Extract<DeviceNote, { kind: 'grant' }> | null = null;
 
-  constructor(deps: LinkRequestDeps) {
+  constructor(deps: PairingResponderDeps) {
     this.#deps = deps;
     const usesInternet = deps.links.some(
       ({ relays, seeds }) => relays !== undefined || seeds.some(hasDhtAddress),

@@ -1,4 +1,4 @@
-/** JSON commands that fork the group, query the peer, or end the session. */
+/** JSON commands that fork the group, query the peer, or stop the program. */
 import * as v from 'valibot';
 import { fieldlessCommand, jsonCommand, type JsonCommand } from './command.ts';
 import type { ForkRequest } from '../../../peer/peer-options.ts';
@@ -9,7 +9,7 @@ const HISTORY_LIMIT = 500;
 const BAD_RANGE = '"from" and "limit" are whole numbers from 1';
 const count = v.pipe(v.number(BAD_RANGE), v.safeInteger(BAD_RANGE), v.minValue(1, BAD_RANGE));
 
-export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonLifecycleCommands(): Readonly<Record<string, JsonCommand>> {
   return {
     'go-on': forkCommand('create'),
     'come-along': forkCommand('follow'),
@@ -31,13 +31,14 @@ export function jsonSessionCommands(): Readonly<Record<string, JsonCommand>> {
       ({ from, limit }, { events, peer, correlationId }) =>
         events.history(peer, from, limit, correlationId),
     ),
-    leave: fieldlessCommand(({ session }) => session.quit('depart')),
-    quit: fieldlessCommand(({ session }) => session.quit()),
+    leave: fieldlessCommand(({ headless }) => headless.quit('depart')),
+    quit: fieldlessCommand(({ headless }) => headless.quit()),
   };
 }
 
 function forkCommand(kind: ForkRequest['kind']): JsonCommand {
-  return fieldlessCommand(({ events, correlationId, session }) => {
-    if (!session.fork(kind)) events.reject('no group has gone on without this peer', correlationId);
+  return fieldlessCommand(({ events, correlationId, headless }) => {
+    if (!headless.fork(kind))
+      events.reject('no group has gone on without this peer', correlationId);
   });
 }

@@ -11,7 +11,7 @@ import { createLogger } from '../platform/logger.ts';
 import type { Peer, PeerOptions } from '../peer/assembly/peer.ts';
 import type { LineInput, InputHandlers } from './input.ts';
 import { BufferedStdout } from './output.ts';
-import { HeadlessSession } from './session.ts';
+import { HeadlessPeer } from './headless-peer.ts';
 import type { HeadlessInterface } from './user-interface.ts';
 
 vi.mock(import('../peer/assembly/peer.ts'), () => ({
@@ -81,7 +81,7 @@ let input: InputHandlers | null;
 let flow: string[];
 /** What the interface was asked to show, in order. */
 let shown: string[];
-let session: HeadlessSession;
+let headless: HeadlessPeer;
 /** The interface's unfinished lookup, if any. */
 let behind: Promise<void> | null;
 
@@ -130,7 +130,7 @@ beforeEach(() => {
     keepFiles: null,
     dial: new Map(),
   } as const;
-  session = new HeadlessSession({
+  headless = new HeadlessPeer({
     options,
     output,
     input: source,
@@ -142,10 +142,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Starts a session and waits until the peer is open. `exit` resolves with the exit code. */
+/** Starts a headless and waits until the peer is open. `exit` resolves with the exit code. */
 async function open(): Promise<{ readonly exit: Promise<number> }> {
-  const exit = session.run(shows);
-  await vi.waitFor(() => expect(session.peer()).not.toBeNull());
+  const exit = headless.run(shows);
+  await vi.waitFor(() => expect(headless.peer()).not.toBeNull());
   return { exit };
 }
 
@@ -161,7 +161,7 @@ describe('the exit code', () => {
     ['DISK', 1],
   ] as const)('is, when opening fails with %s, %i', async (code, exit) => {
     peer.refusal = error(code);
-    expect(await session.run(shows)).toBe(exit);
+    expect(await headless.run(shows)).toBe(exit);
     expect(shown).toEqual([code]);
   });
 
@@ -169,12 +169,12 @@ describe('the exit code', () => {
     ['a fatal error', () => peer.emit({ kind: 'error', error: error('DISK') }), 1],
     ['a warning', () => peer.emit({ kind: 'error', error: error('UNREACHABLE', false) }), 0],
     ['nothing else', () => undefined, 0],
-    ['its reader went', () => session.outputGone(true), 0],
-    ['the disk of its reader was full', () => session.outputGone(false), 1],
+    ['its reader went', () => headless.outputGone(true), 0],
+    ['the disk of its reader was full', () => headless.outputGone(false), 1],
   ])('is correct after %s', async (_what, happen, code) => {
     const { exit } = await open();
     happen();
-    session.quit();
+    headless.quit();
     expect(await exit).toBe(code);
     expect(peer.stopped).toBe(1);
   });
@@ -185,17 +185,17 @@ test('quitting during start-up leaves once the peer is open, and reads no input'
   peer.opening = new Promise((resolve) => {
     opened = resolve;
   });
-  const exit = session.run(shows);
-  session.quit();
+  const exit = headless.run(shows);
+  headless.quit();
   expect(peer.stopped).toBe(0);
   opened();
   expect(await exit).toBe(0);
   expect([peer.stopped, input]).toEqual([1, null]);
 });
 
-test('a killed session does not leave the group', async () => {
+test('a killed headless does not leave the group', async () => {
   await open();
-  await session.abandon();
+  await headless.abandon();
   expect([peer.abandoned, peer.stopped]).toEqual([1, 0]);
 });
 
@@ -297,7 +297,7 @@ describe('input', () => {
   });
 });
 
-/** Quits with a stalled reader under fake timers. The returned function reports whether the session has ended. */
+/** Quits with a stalled reader under fake timers. The returned function reports whether the headless has ended. */
 function quitUnread(exit: Promise<number>): () => boolean {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   let over = false;
@@ -305,7 +305,7 @@ function quitUnread(exit: Promise<number>): () => boolean {
     over = true;
   });
   output.line(much);
-  session.quit();
+  headless.quit();
   return () => over;
 }
 
@@ -386,7 +386,7 @@ describe('a slow reader', () => {
       await answered;
       yield '\n';
     });
-    session.quit();
+    headless.quit();
     await turn();
     expect(peer.stopped).toBe(0);
     goOn();
@@ -399,7 +399,7 @@ describe('a slow reader', () => {
     output.line(much);
     peer.stored = conversation;
     peer.onFinal(conversation);
-    session.quit();
+    headless.quit();
     let taken = 0;
     stream.on('data', (bytes: Buffer) => {
       taken += bytes.length;
@@ -407,7 +407,7 @@ describe('a slow reader', () => {
     await exit;
     expect(taken).toBe(much.length + 1);
     await turn();
-    // Only the batch that was due when the session quit, not the whole backlog.
+    // Only the batch that was due when the headless quit, not the whole backlog.
     expect(shown).toHaveLength(500);
   });
 });

@@ -11,7 +11,7 @@ import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { GroupChange } from '../settings/settings-store.ts';
 import type { SessionContext } from '../session-context.ts';
 
-export class OverviewState {
+export class ListPreferences {
   readonly #context: SessionContext;
   readonly #markAllRead: () => void;
 

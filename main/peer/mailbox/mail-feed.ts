@@ -2,12 +2,12 @@
 import type { WatchedKeys } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
-import { isRelayOut } from '../../../shared/mailbox/status.ts';
+import { isRelayUnavailable } from '../../../shared/mailbox/status.ts';
 import { wallNow } from '../../util/clock.ts';
 import { now } from './now.ts';
 import type { RelayEvent, Relays, RelaySubscription } from '../network/nostr-relays.ts';
 
-export interface MailSubscriptionDeps {
+export interface MailFeedDeps {
   readonly machine: MailMachine;
   readonly relays: Relays;
   readonly onEvent: (event: RelayEvent) => void;
@@ -17,12 +17,12 @@ export interface MailSubscriptionDeps {
   readonly onChange: () => void;
 }
 
-export class MailSubscription {
-  readonly #deps: MailSubscriptionDeps;
+export class MailFeed {
+  readonly #deps: MailFeedDeps;
   #watch: WatchedKeys = { relays: [], authors: [], tags: [], invites: [], welcome: null };
   #subscription: RelaySubscription | null = null;
 
-  constructor(deps: MailSubscriptionDeps) {
+  constructor(deps: MailFeedDeps) {
     this.#deps = deps;
   }
 
@@ -37,7 +37,7 @@ export class MailSubscription {
 
   viewOf(url: string): RelayView {
     const { machine, relays } = this.#deps;
-    const isOut = isRelayOut(relays.statusOf(url));
+    const isOut = isRelayUnavailable(relays.statusOf(url));
     const state = isOut ? 'out' : machine.cursors.isSynced(url) ? 'read' : 'unread';
     return { url, state, tokens: relays.tokensOf(url) };
   }

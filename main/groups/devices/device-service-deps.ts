@@ -14,7 +14,7 @@ export const PAIRING_REF: GroupRef = 'pairing.tmp';
 /** The file of the `DeviceStore`, beside the groups' folders. */
 export const DEVICES_FILE = 'devices.json';
 
-export interface DeviceHostDeps {
+export interface DeviceServiceDeps {
   readonly manager: GroupManager;
   readonly store: SettingsStore;
   readonly openPeerHandle: PeerOpener<PeerHandle>;
