@@ -1,7 +1,6 @@
 /**
- * Forwards a file message from one group to another by copying the blob locally. Other members download it in the
- * target group even if they have it in another one; otherwise a member who knows a digest could obtain the file by
- * naming it.
+ * Forwards a file message to another group by copying the blob locally. Members download the file in the target group even if they have it
+ * in another group. If blobs were shared across groups, a member who knows a digest could obtain the file by naming that digest.
  */
 import type { Answer, Args } from '../../shared/ipc/requests.ts';
 import { REQUESTS } from '../../shared/ipc/requests.ts';

@@ -42,7 +42,7 @@ export interface GroupManagerDeps extends Omit<
 const OPENS_AT_ONCE = 8;
 /** A group that takes longer than this to open gives up its concurrency slot. */
 const OPEN_SLOT_MS = 2_000;
-/** The longest wait for {@link GroupListener.beforeShutdown}. */
+/** Timeout for {@link GroupListener.beforeShutdown}. */
 const SHUTDOWN_WAIT_MS = 1_000;
 
 export class GroupManager {
@@ -99,7 +99,7 @@ export class GroupManager {
       .filter(({ files, messages }) => files + messages > 0);
   }
 
-  /** Whether a stored join makes progress only while the app runs: its request is in no mailbox. */
+  /** Whether any pending join has no request in a mailbox. Such a join makes progress only while the app runs. */
   get hasUnpostedJoin(): boolean {
     return this.#deps.store.joins().some(({ ref }) => {
       const phase = this.get(ref)?.phase;

@@ -4,12 +4,12 @@ import { t } from '../../shared/i18n/texts.ts';
 import { isCurrentMember, type PeerStatus } from '../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../shared/persons.ts';
 
-/** Most names in a title; further members are only counted. */
+/** Maximum number of names in a title. Further members appear only as a count. */
 const NAMED_MAX = 3;
 
 /**
- * An unnamed group is titled with the other members' names; null while no other
- * member is known. `equalNames` says whether members of the same name are named `once` (windows) or `each` (files, stored data).
+ * The group's title. An unnamed group is titled with the other members' names, or null while no other member is known. `equalNames` says
+ * whether a name that several members share appears `once` (in windows) or for `each` member (in files and stored data).
  */
 export function groupTitleOf(
   status: Pick<PeerStatus, 'direct' | 'groupName' | 'key' | 'members' | 'person'>,

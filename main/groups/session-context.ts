@@ -82,7 +82,7 @@ export class SessionContext {
     this.#isBehind = isBehind(status);
   }
 
-  /** Call when entries have become final: the peer reports no status when it has caught up. */
+  /** Updates {@link isBehind}. Call when entries have become final, because the peer emits no status event when it has caught up. */
   trackCatchUp(): void {
     if (this.peerHandle !== null) this.#isBehind &&= isBehind(this.peerHandle.status());
   }

@@ -91,7 +91,7 @@ export class UserServices implements GroupListener {
     if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
   }
 
-  /** The user has written in a group or chat that has not admitted them yet. */
+  /** Call when the user's early messages change, in any group or chat that has not admitted the user yet. */
   onEarlyMessagesChanged(): void {
     this.#direct.loaded?.reconcile();
   }
@@ -118,7 +118,7 @@ export class UserServices implements GroupListener {
     service: OnDemand<DirectService> | OnDemand<RecoveryService>,
     untilNeeded?: () => Promise<void>,
   ): Promise<void> {
-    // The screen of a chat that is being joined shows the first texts, which the service holds.
+    // Skip the delay while a direct chat is being joined, because its screen shows the first texts, which the service holds.
     const isShown =
       service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
     if (service.loaded === null && !isShown) await this.#afterFirstScreen();

@@ -25,7 +25,7 @@ export type AttemptStage =
       readonly openGroup: OpenGroup;
     };
 
-/** The longest wait for a peer to stop. The peer promises 3 s; the rest is for closing files. */
+/** Timeout for stopping a peer. `Peer.stop` takes at most 3 s; the rest is for closing files. */
 const STOP_MAX_MS = 3_500;
 
 export class OpeningAttempt {

@@ -20,7 +20,7 @@ export class JoinProgress {
   #obstacle: Obstacle = { notice: null };
   /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
   #ban: Obstacle | null = null;
-  /** Null unless the request goes by mail. Unreachable members are no obstacle then. */
+  /** The join request's state in the mailbox, or null if it is not sent by mail. It replaces `#obstacle` on screen. */
   #byMail: Pick<
     JoiningPhase,
     'mail' | 'notice' | 'notified' | 'otherGreetings' | 'preview'
@@ -66,7 +66,7 @@ export class JoinProgress {
   }
 
   #applyUnreachable(error: PeerError): boolean {
-    // Not reported if the invite also has a DHT address: a local address that leads to an unrelated host fails before the DHT answers.
+    // Ignore a wrong host if the invite also has a DHT address, because a wrong local address fails before the DHT has answered.
     const seeds = this.#params.route.link?.seeds ?? [];
     if (leadsToWrongHost(error.joinFailure) && seeds.some(hasDhtAddress)) return false;
     this.#unreachable.set(error.about ?? '', error);

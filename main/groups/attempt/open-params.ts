@@ -17,7 +17,6 @@ import { type JoinRoute, joinRouteOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
 import type { ForkRequest } from '../../peer/peer-options.ts';
 
-/** How a group is to be opened. */
 export interface OpenParams {
   /** Of kind `address` when founding or reopening. */
   readonly route: JoinRoute;
@@ -49,7 +48,6 @@ export interface ReopenOverrides extends Partial<Pick<PeerProfile, 'name' | 'hos
   readonly fork?: ForkRequest;
 }
 
-/** Founds a new group. */
 export function startParams({ groupName, ...requested }: StartForm): OpenParams {
   return {
     route: joinRouteOf({}),
@@ -61,7 +59,6 @@ export function startParams({ groupName, ...requested }: StartForm): OpenParams 
   };
 }
 
-/** Joins an existing group. */
 export function joinParams(requested: NewIdentity, route: JoinRoute): OpenParams {
   const seeds = [...route.seeds, ...(route.link?.seeds ?? [])];
   return {

@@ -140,7 +140,7 @@ export class Conversation {
   addFinal(entries: readonly Entry[]): void {
     const { unreadAfterSeq } = this.unread;
     for (const entry of entries) {
-      // A malicious leader can give other entries the ids of pending messages.
+      // Match only message entries, because a malicious leader can give any other entry the id of a pending message.
       if (entry.kind !== 'message') continue;
       if (this.#pending.has(entry.id)) this.#pending.markFinal(entry.id, entry.seq);
       else if (entry.seq > unreadAfterSeq)
@@ -289,7 +289,7 @@ export class Conversation {
   }: ViewChange): void {
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
-    // A renderer that switches from a topic back to the all-topics view has none of these rows.
+    // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
     const known = isFresh ? rows : [...this.#emitted, ...rows];

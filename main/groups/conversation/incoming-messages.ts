@@ -1,4 +1,4 @@
-/** Decides which of the other members' records are reported for a notification, and which correct one. */
+/** Selects the other members' records that the notifier needs: new messages, and corrections (edits, deletions and hidings). */
 import type { MessageId, PendingMessage, PersonKey, TopicId } from '../../../shared/model.ts';
 import { isMentioned } from '../../../shared/mute.ts';
 import {
@@ -11,7 +11,7 @@ import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { UnreadTracker, UnreadTrackerDeps } from './unread-tracker.ts';
 
-/** While the peer catches up, a message older than this counts as missed. */
+/** Age threshold: while the peer is catching up, an older message is reported as missed. */
 const MISSED_AFTER_MS = 60_000;
 
 /** A message as the group list and notifications show it. */

@@ -66,12 +66,12 @@ export class UnreadTracker {
   /** The unread messages of the selected topic; null in the all-topics view. */
   #unreadInTopic: Unread | null = null;
   #unreadIn: Readonly<Record<TopicId, number>> = {};
-  /** Detached messages that predate the user's admission, or were shown in an earlier visit. They don't count as unread. */
+  /** Detached messages that are never unread: they predate the user's admission, or were shown before the app last started. */
   readonly #alreadySeen = new Set<MessageId>();
   /** Pending messages that mention or reply to the user. */
   readonly #mentions = new Set<MessageId>();
   readonly #recount = new Alarm(() => void this.recount());
-  /** How many updates with texts have arrived, and how many of them the counts include. */
+  /** The number of view updates that added chat messages (`arrived`), and how many of them the last recount included (`counted`). */
   readonly #updates = { arrived: 0, counted: 0 };
   #isClosed = false;
 
@@ -110,7 +110,7 @@ export class UnreadTracker {
     this.#updates.arrived += 1;
   }
 
-  /** Unlike a count of 0, this is false while new texts are not counted yet. */
+  /** Whether nothing is unread. Unlike `total.count === 0`, this is false while new messages await a recount. */
   get isAllRead(): boolean {
     return this.#updates.counted === this.#updates.arrived && this.total.count === 0;
   }
@@ -121,8 +121,8 @@ export class UnreadTracker {
   }
 
   /**
-   * Whether the message was shown in an earlier session: a browser that keeps its log only in memory receives it again. A detached
-   * message has no seq, so its timestamp is compared instead.
+   * Whether the message was shown before the app last started. A browser that keeps its log only in memory receives such messages again. A
+   * detached message has no seq, so its timestamp is compared with `activeAt` instead.
    */
   wasShownEarlier(message: PendingMessage): boolean {
     const { activeAt = 0, commit, readPending, readTo } = this.#deps;
@@ -132,7 +132,7 @@ export class UnreadTracker {
       : wasReadWhilePending(message, readPending);
   }
 
-  /** Whether a detached message predates the user's admission, or was shown in an earlier visit. */
+  /** Whether a detached message predates the user's admission, or was shown before the app last started. */
   isAlreadySeen(id: MessageId): boolean {
     return this.#alreadySeen.has(id);
   }
@@ -219,7 +219,7 @@ export class UnreadTracker {
     const read = this.#source.pending.folded.messages
       .filter((message) => message.topic === topic)
       .map(({ id }) => id);
-    // Earlier ids are kept: they may be final by now, in a topic that the user has not viewed since.
+    // Keep the ids that were read earlier: those messages may have become final in a topic that the user has not viewed since.
     const earlier = [...this.#readPending];
     const final = earlier.filter((id) => !this.#source.pending.has(id)).slice(-UNREAD_MAX);
     this.#readPending = new Set([

@@ -28,6 +28,6 @@ export interface DeviceServiceDeps {
   readonly host?: string;
   /** Serves the web app through which phones connect to a group, and resolves with its URL. Not available in a browser. */
   readonly servePage?: (ref: GroupRef) => Promise<Result<string, PeerError>>;
-  /** This device has begun to join a group by itself. */
+  /** Called when this device starts joining a group that was offered to it, without a form. */
   readonly onJoining: (ref: GroupRef) => void;
 }

@@ -83,7 +83,7 @@ export class DeviceService {
     return this.#store.save();
   }
 
-  /** Gives this device a new id, because its data are a copy of another device's. */
+  /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */
   renewId(): void {
     Object.assign(this.#store.state, newSelf(this.#deps, this.#deps.defaultName));
     this.#commit();
@@ -142,7 +142,7 @@ export class DeviceService {
     this.#deps.manager.changed();
   }
 
-  /** The groups that one of `targets` is not in and can't join, and those that have failed to open here. */
+  /** The groups that can't be shared: a device in `targets` is no member and can't join, or the group has failed to open on this device. */
   #leftOut(
     all: readonly Membership[],
     targets: readonly (Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>)[],

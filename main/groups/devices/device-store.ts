@@ -92,8 +92,8 @@ export function freshDeviceState({ secret, self }: LocalDevice): DeviceState {
 /** Callers change `state` in place, and then call {@link save}. */
 export class DeviceStore extends JsonDocument<DeviceState> {
   /**
-   * Without a readable file the device starts as `self`. It keeps its group keys, so the other devices find it again.
-   * After damage no group is shared, since the file may have withheld any of them.
+   * Without a readable file, the device starts with the new identity `self`. It keeps its group keys, so the other devices find it again.
+   * If the file is damaged, all groups are withheld, because the lost file may have withheld any of them.
    */
   constructor(
     settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,

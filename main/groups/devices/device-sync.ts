@@ -17,7 +17,7 @@ const READ_MARKS_DELAY_MS = 2 * 3_600_000;
 /** Interval at which a retiring device polls whether another device has caught up. */
 const HAND_OVER_MS = 500;
 
-/** The longest that one task blocks the queue, since a group's disk may hang; milliseconds. */
+/** Timeout after which the queue starts the next task, because a group's disk may hang; milliseconds. */
 const TASK_MAX_MS = 10_000;
 
 export class DeviceSync {
@@ -58,12 +58,11 @@ export class DeviceSync {
     });
   }
 
-  /** Schedules a reconciliation. */
   scheduleReconcile(delayMs = RECONCILE_DEBOUNCE_MS): void {
     if (!this.#deps.manager.hasEnded) this.#reconcileDue.within(delayMs);
   }
 
-  /** Runs one piece of work at a time, so that no invite is made twice. */
+  /** Runs `work` in the reconciler's queue, one task at a time, so that no invite is made twice. */
   run<Value>(work: () => Promise<Value>): Promise<Value> {
     return this.#reconciler.command(work);
   }
@@ -112,13 +111,13 @@ export class DeviceSync {
     const membership = memberships.get(ref);
     if (membership === null) return 'later';
     const { own, status } = membership;
-    // Any member can seal a note for this device, so the author must be a device of the user. A departed one still counts.
+    // Accept notes only from the user's devices, departed ones included, because any member can seal a note for this device.
     const author = own.find((one) => one.key === key && one.removed !== true);
     if (author === undefined)
       return status.members.some((one) => one.key === key) ? 'done' : 'later';
     if (memberships.trust().retired.has(author.device)) return 'done';
     if (note.kind === 'state') trackClaim(membership, key, note);
-    // In an untrusted group, notes from a key are applied only once the key is proven to belong to a device known from elsewhere.
+    // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
     if (!memberships.trust().trusts(key)) return 'later';
     if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });
     else if (note.kind === 'groups')

@@ -81,7 +81,7 @@ export async function inviteMissingDevices(
   }
 }
 
-/** Revokes the invites that their device no longer needs or may no longer use. */
+/** Revokes the invites issued to devices that are no longer trusted, have joined with another invite, or have left all groups. */
 export async function revokeUnneededInvites(
   deps: DeviceDeps,
   all: readonly Membership[],
@@ -130,8 +130,8 @@ export async function revokeIssued(
 }
 
 /**
- * Whether this device must invite `device`. That is so if this device is the user's oldest in the group, or has invited `device`
- * before: the oldest device may not know of `device`.
+ * Whether this device is responsible for inviting `device`. True if this device is the user's oldest in the group. Also true if it has
+ * invited `device` before, because the oldest device may not know that `device` exists.
  */
 function isInviter({ own, state, status }: Membership, device: DeviceId): boolean {
   return (

@@ -199,7 +199,7 @@ function isStored(path: string): boolean {
   try {
     return files.documents.read(path) !== null;
   } catch {
-    // `DeviceStore` reports that it can't be read.
+    // Treat an unreadable file as present, so that `DeviceStore` is loaded and reports the error.
     return true;
   }
 }

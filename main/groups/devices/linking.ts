@@ -68,7 +68,7 @@ export class Linking {
       changed: () => manager.changed(),
     });
     this.#offer = offer;
-    // Saving the store lets the next start remove a pairing that a crash has left.
+    // Create `devices.json` now: the next start then loads `DeviceService`, which removes any pairing that a crash has left.
     deviceStore.save();
     await ended;
     if (this.#offer === offer) await offer.start();
@@ -168,7 +168,7 @@ export class Linking {
       .some(({ siblings }) => siblings.length > 0);
   }
 
-  /** Dismisses the error about an opened link or, without one, cancels the linking. */
+  /** Dismisses the notice, and cancels the linking unless that notice was an error about an opened link. */
   async end(): Promise<void> {
     const hadError = this.#notice?.kind === 'failed';
     this.#notice = null;
@@ -203,7 +203,7 @@ export class Linking {
     return page.ok ? ok(`${page.value}#`) : page;
   }
 
-  /** The device is persisted before its invites are sent, so that it can be retired whatever happens next. */
+  /** Records the confirmed device and makes its invites. It is persisted before they are sent, so that it can always be retired. */
   #grant(device: DeviceProfile, route: LinkRoute): ReturnType<PairingInitiatorDeps['grant']> {
     const { deviceStore, memberships, sync } = this.#deps;
     return sync.run(async () => {

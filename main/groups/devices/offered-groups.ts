@@ -10,10 +10,10 @@ import { revokeIssued } from './group-offers.ts';
 import type { DeviceDeps, Membership } from './memberships.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
 
-/** The most spent invites that are remembered, which is more than a person has groups. */
+/** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
 const SPENT_MAX = 1_000;
 
-/** A newer offer replaces an older one, and is used if a join with the older one is refused. */
+/** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
 export function addOffers(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
   const { state } = deps.deviceStore;
   for (const offer of offers) {
@@ -32,7 +32,7 @@ export function addOffersAllowingReuse(deps: DeviceDeps, offers: readonly GroupO
   addOffers(deps, offers);
 }
 
-/** Takes each offer one step further. */
+/** Advances each queued offer by one step, and removes the offers that need no further attempt. */
 export async function advanceOffers(deps: DeviceDeps, all: readonly Membership[]): Promise<void> {
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.state.arrivals)) {

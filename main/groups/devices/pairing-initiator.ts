@@ -21,7 +21,7 @@ import {
 } from './device-note.ts';
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
-/** How long the new device has to acknowledge its groups. By mail that takes several seconds. */
+/** Timeout for the new device's acknowledgement of its groups. By mail, the acknowledgement takes several seconds. */
 const ACKNOWLEDGE_MS = 2 * 60_000;
 
 export interface PairingInitiatorDeps {

@@ -132,7 +132,7 @@ export class PairingResponder {
     else if (note.kind === 'refusal') this.#fail(t.devices.request.refused);
     else if (note.kind === 'groups') this.#offers.push(...note.groups);
     else if (note.kind === 'grant') this.#grant = note;
-    // Mail may arrive out of order.
+    // Wait for the grant and for as many offers as it announces, because mail may arrive out of order.
     if (this.#grant === null || this.#offers.length < this.#grant.groups) return;
     if (!onGranted(this.#grant.devices, this.#offers))
       return this.#fail(t.devices.request.notSaved);
@@ -141,7 +141,7 @@ export class PairingResponder {
     await ended;
   }
 
-  /** An expired link gets no answer, because its pairing group is deleted. */
+  /** Handles the timeout for the confirmation number. Checks expiry locally, because an expired pairing is deleted and can't answer. */
   #onSilence(): void {
     if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
     if (wallNow() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);

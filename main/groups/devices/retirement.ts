@@ -13,7 +13,7 @@ import { personCountOf } from '../user/open-group-snapshot.ts';
 import { type DeviceDeps, hasLeftAllGroups, type Membership } from './memberships.ts';
 import { sendStateIfDue } from './state-notes.ts';
 
-/** An honest read mark is at most this many entries ahead of the local log. */
+/** Threshold for forged read marks: an honest mark is at most this many entries ahead of the local log. */
 const MARK_AHEAD_MAX = 1_000;
 
 export class Retirement {
@@ -89,7 +89,7 @@ export class Retirement {
         stored.people[key]?.storedTo ??
         0;
       const target = this.#targets.get(ref) ?? commit;
-      // A browser's storage may be erased at any time.
+      // A browser (learner) can't be the successor, because its storage may be erased at any time.
       const hasSuccessor = siblings.some(
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
       );
@@ -106,8 +106,8 @@ export class Retirement {
 }
 
 /**
- * The keys of devices that have left all groups, and have handed over their vote here. *My devices* no longer lists them, yet
- * a copy of their data could come back.
+ * The keys of the user's devices that have left every group and are no longer voters in this group. The app retires them automatically: a
+ * copy of their data folder could rejoin, and the user can't retire them because *My devices* no longer lists them.
  */
 export function abandonedKeysIn(
   { own, status }: Membership,
@@ -122,7 +122,7 @@ export function abandonedKeysIn(
     .map(({ key }) => key);
 }
 
-/** A recovery invite outlives its maker's retirement, so a thief could return with one that the lost device has made or used. */
+/** Revokes the recovery invites that the lost devices made or used. They survive a retirement, so a thief could rejoin with them. */
 async function revokeRecoveryOf(
   { own, peer }: Membership,
   ids: readonly DeviceId[],
@@ -171,7 +171,7 @@ function mustFork(membership: Membership): boolean {
   if (!isVoteLost || personCountOf(membership) > 1) return false;
   const peers = siblings.map(({ id }) => ({ id, connected: true, suspected: false }));
   if (viewQuorum({ id: status.id, lists: status.lists, peers }).isQuorum) return false;
-  // One device forks, and the others follow: a voter if one is left, and among those the one with the highest id.
+  // Exactly one device forks, and the others follow. Voters rank before non-voters, and then the highest id wins.
   const rank = (id: number): number => (voters.has(id) ? id : -1 / id);
   return siblings.every(({ id }) => rank(id) < rank(status.id));
 }

@@ -38,8 +38,8 @@ export function marksAndMutesIn(
 }
 
 /**
- * Whether the user has read something here that another device may not know of. A read mark that has advanced only over entries
- * without a chat message does not count: each note is such an entry, and so would trigger another note.
+ * Whether this device has read marks that another device may lack. Updates `state.told` if the others are known to be in sync. Ignores a
+ * mark that has advanced only over entries without a chat message: a note is such an entry, so each note would trigger another.
  */
 export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): boolean {
   const { session, stored, siblings, state, status } = membership;
@@ -56,8 +56,8 @@ export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): bo
 }
 
 /**
- * Writes a note if a device is new, or a choice or this device's name has changed; `includesReadMarks`: also for read marks.
- * Resolves with whether a note was written.
+ * Writes a state note if there is a new device, or the mutes or this device's name have changed. With `includesReadMarks`, unsent read
+ * marks also trigger a note. Resolves with whether a note was written.
  */
 export async function sendStateIfDue(
   deps: DeviceDeps,
@@ -113,7 +113,7 @@ export function applyStateNote(
     const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
     devices[id] = { ...known, ...note.device, linkedAt };
   }
-  // After a fork, a mark from before it may lie beyond the note's own seq.
+  // Cap the read mark at the note's own seq, because a mark from before a fork may lie beyond it.
   const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
   adoptMarksAndMutes(deps, membership, { ...note, marks: { ...note.marks, readTo } });
 }

@@ -30,8 +30,8 @@ interface GroupDevices {
 }
 
 export function trustOf(known: Known, all: readonly GroupDevices[]): Trust {
-  // A device's retirement counts even in an untrusted group if no other device offered that group. This is safe: only that device
-  // could have fabricated the group, so a thief could retire nothing but the stolen device.
+  // Accept the retirement of device D even from an untrusted group, if only D offered that group. Only D's thief could have forged the
+  // group, and all that the thief gains is D's retirement.
   const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
     retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
   );
@@ -46,7 +46,7 @@ function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly Devic
     .flatMap(({ device, removedBy }) => (removedBy === personKeyOf(status) ? device : []));
 }
 
-/** Whether a device is in no group any more. *My devices* does not list it, so the user could not retire it if it were stolen. */
+/** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
 function isGone(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
   return entries.length > 0 && !entries.some((member) => !isFormerMember(member));

@@ -97,8 +97,8 @@ export class ChatFinder {
   }
 
   /**
-   * Whether the chat is with `contact`. The addressee named in the chat's first record is trusted only on the founder's own devices,
-   * and not even there if the thief of a device may have written that record or used the invite.
+   * Whether the chat is with `contact`, by the partner's alias or by the addressee in the chat's first record. That record is trusted only
+   * on the founder's own devices, and only if no thief of a device could have written it or used the invite.
    */
   #isWith({ session, origin, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
@@ -143,8 +143,8 @@ export class ChatFinder {
   }
 
   /**
-   * The invitations that the user is asked about. If the user has begun a chat with the sender too, the app settles the
-   * invitation without asking.
+   * The invitations that prompt the user. Excludes senders with whom the user has also started a chat: the tie-break between the two chats
+   * resolves those invitations without a prompt.
    */
   unanswered(): readonly Received[] {
     const addressees = this.chats.flatMap((chat) =>
@@ -162,7 +162,7 @@ export class ChatFinder {
     );
   }
 
-  /** The blocked people, also in the other groups that their invitations prove them to be in. */
+  /** The blocked people, with one contact for the group of the block and for each group in which their invitations prove an alias. */
   blocked(): readonly Contact[] {
     if (this.#blocks.length === 0) return [];
     return everybodyIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
@@ -178,8 +178,8 @@ export class ChatFinder {
   }
 
   /**
-   * The chat's partner as a contact in up to two groups: the one where the chat began, and the shared group that is most likely to
-   * deliver a note. Outside the former, the partner may not yet have an alias by which to recognise the user.
+   * The chat's partner as a contact in up to two groups: the group where the chat began, and the shared group most likely to deliver a
+   * note. The first is included whenever it is known, because in other groups the partner may lack the alias that identifies the user.
    */
   partnersIn(chat: OpenGroupSnapshot): readonly Contact[] {
     const origin = this.originOf(chat);

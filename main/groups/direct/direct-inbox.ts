@@ -54,7 +54,7 @@ export class DirectInbox {
     inbox.told = [];
   }
 
-  /** Sends the answers to those of the user's devices that lack them. */
+  /** Sends the user's blocks and responses to invitations to the user's other devices that have not been sent them yet. */
   async notifyOwnDevices({ origin, peer, status }: OpenGroupSnapshot): Promise<void> {
     const inbox = this.#store.inboxOf(origin);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
@@ -94,7 +94,7 @@ export class DirectInbox {
     return 'done';
   }
 
-  /** Only the other person of a chat can end it. */
+  /** Records that the partner has left a chat. The note has an effect only if `sender` is that chat's partner. */
   #applyDeparture(id: string, sender: Contact): 'done' | 'later' {
     const finder = this.#finder();
     const chat = finder.chats.find((one) => one.origin === id);
@@ -103,7 +103,7 @@ export class DirectInbox {
       .chatsWith(sender)
       .some((one) => one.origin === id && one.state === 'joined');
     if (isTheirs) chat.session.trackPartnerLeft();
-    // The chat's log may not show yet who the other person is.
+    // Otherwise defer the note, because the chat's log may not identify the partner yet.
     return isTheirs || stateOf(chat) === null ? 'done' : 'later';
   }
 }

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { key } from '../../../shared/ipc/schemas.ts';
 
-/** An invitation names the sender's aliases in this many groups. The chat's log has all of them. */
+/** Maximum number of the sender's aliases, one per group, in an invitation. The chat's log has all of them. */
 export const INVITATION_ALIASES_MAX = 48;
 /** How many of the newest blocks, and of the newest answers to invitations, one sync note carries. */
 export const ANSWERS_MAX = 64;

@@ -8,12 +8,12 @@ import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snaps
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
-/** The least time between two notifications of one person's invitations. */
+/** Minimum interval between two notifications about one person's invitations. */
 export const NOTIFY_MS = 3_600_000;
 
 export class DirectPushes {
   readonly #settings: Pick<SettingsStore, 'early'>;
-  /** When each device was last notified of an invitation. The recipient may have blocked the sender, who is not told. */
+  /** When each device was last sent an invitation push. Pushes are throttled, because a sender is not told about being blocked. */
   readonly #invitedAt = new Map<PeerKey, number>();
 
   constructor(settings: Pick<SettingsStore, 'early'>) {

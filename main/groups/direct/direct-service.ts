@@ -79,7 +79,7 @@ export class DirectService {
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
   /** The chats whose invitations need no notification: already shown, or present at startup. */
   readonly #notifiedChats: Set<string>;
-  /** When each person of each group last caused a notification. A mute does not hold back invitations. */
+  /** When each (group, person) last caused a notification. These notifications are throttled, because mutes don't apply to invitations. */
   readonly #notifiedAt = new Map<string, number>();
   readonly #reconciler: Reconciler;
   #isMerging = false;
@@ -107,7 +107,7 @@ export class DirectService {
     return this.#view;
   }
 
-  /** Whether a chat waits to be replaced by another, until the user has sent their draft. */
+  /** Whether a merge of two chats is unfinished, for example because the user has a draft in the losing chat. */
   get needsReconcile(): boolean {
     return this.#isMerging;
   }
@@ -155,20 +155,20 @@ export class DirectService {
     this.#reconciler.reconcile();
   }
 
-  /** The messages of a group have changed. */
+  /** Call when a group's messages change. Reconciles if the group is a chat whose addressee has not joined, to update its first texts. */
   onMessages(ref: GroupRef): void {
     const id = this.#deps.settings.group(ref)?.group;
     if (id !== undefined && id in this.#store.data.offers) this.reconcile();
   }
 
-  /** A group's deliveries or connections have changed, so a note with a chat's first messages may have been handed off. */
+  /** Call when a group's deliveries or connections change. Reconciles if a first-texts note in that group awaits its handoff. */
   onProgress(ref: GroupRef): void {
     const id = this.#deps.settings.group(ref)?.group;
     const offers = Object.values(this.#store.data.offers);
     if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.reconcile();
   }
 
-  /** Call before the user deletes a chat. The other person may be offline, and would then never receive the chat's own departure record. */
+  /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
     const chat = openSnapshotOf(session);
     if (chat === null || stateOf(chat) !== 'joined') return;
@@ -236,7 +236,10 @@ export class DirectService {
     this.#updateView();
   }
 
-  /** Gets the addressee into a chat that the user has begun, or the user into the addressee's. */
+  /**
+   * Advances a chat that the user has started and the addressee has not joined. Sends the invitation, unless another chat with that person
+   * wins the tie-break: then joins that chat, or merges into it.
+   */
   async #advanceOffer(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
@@ -253,7 +256,7 @@ export class DirectService {
     else await this.#accept(winner);
   }
 
-  /** Invites each of the addressee's devices once, and again if a chat of theirs shows that they have lost the invitation. */
+  /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
   async #invite(
     chat: OpenGroupSnapshot,
     { person, via }: Contact,
@@ -313,7 +316,7 @@ export class DirectService {
 
   async #addAliases(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
     const { direct } = chat.peer;
-    // A peer that catches up may not have its own aliases yet.
+    // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
     if (chat.status.progress !== null) return;
     const known = direct.aliases;
     for (const alias of aliasesFor(chat.origin, personKeyOf(chat.status), finder.groups)) {
@@ -321,7 +324,7 @@ export class DirectService {
     }
   }
 
-  /** Replaces a chat that nobody else has joined. While the user types in it, only its messages move. */
+  /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
   async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
     if (to === null) return;
     const window = this.#deps.window();
@@ -348,8 +351,8 @@ export class DirectService {
   }
 
   /**
-   * Ends the joins whose invitation was withdrawn. Their early messages move to another chat with that person; without such a
-   * chat, a join with early messages stays.
+   * Cancels the joins whose invitation was withdrawn, and moves their early messages to another chat with the same person. If there is no
+   * such chat, a join that has early messages is kept.
    */
   async #dropWithdrawn(finder: ChatFinder): Promise<void> {
     const { manager, settings, window } = this.#deps;

@@ -18,7 +18,7 @@ const invitation = v.object({
   /** This device has accepted it. */
   isAccepted: v.optional(v.boolean()),
   isWithdrawn: v.optional(v.boolean()),
-  /** The invitation's state when this device last asked for a push to the sender's browser; see direct-pushes.ts. */
+  /** The kind of the last push that this device requested for the sender's browser; see direct-pushes.ts. */
   pushed: v.optional(v.picklist(['accepted', 'answered'])),
   /** The sender's first texts, until the chat opens here or the invitation ends. */
   texts: v.optional(v.array(v.string())),
@@ -33,7 +33,7 @@ const inbox = v.object({
   blocks: v.array(block),
   /** The user's other devices that know how the user has answered the chat invitations. */
   told: v.array(key),
-  /** The answers and blocks are lost, so the invitations that are read again count as ignored. */
+  /** Set if damage has lost the user's responses and blocks. Invitations that are reread from the log are then stored as `ignored`. */
   hasLostAnswers: v.optional(v.boolean()),
 });
 
@@ -43,7 +43,7 @@ const offer = v.object({
   person: key,
   /** The addressee's devices that have been sent the invitation. */
   told: v.array(key),
-  /** The addressee's own chats that lose against this one, and have been answered with the invitation. */
+  /** Chats that the addressee started concurrently and that lost the tie-break. Each new rival triggers one resend of the invitation. */
   rivals: v.array(chatId),
   /** The note with the first texts, and the hash of its content and recipients. */
   firstTexts: v.optional(v.object({ note: v.string(), digest: v.string() })),
@@ -55,7 +55,7 @@ const schema = v.object({
   /** By the id of the group that has carried the notes. */
   inboxes: v.record(chatId, inbox),
   offers: v.record(chatId, offer),
-  /** By chat: the messages that have been sent again in the chat that replaces it. */
+  /** For each chat that is being merged, the ids of the messages already resent in the winning chat. */
   moved: v.record(chatId, v.array(v.string())),
 });
 

@@ -59,7 +59,7 @@ export function isHandedOff(
   );
 }
 
-/** Drops the received copies that will not be shown, since the sender's deletions cannot reach them. */
+/** Deletes received first texts that will no longer be shown, because the sender's deletions can't reach these stored copies. */
 export function forgetFirstTexts(finder: ChatFinder): void {
   for (const received of finder.received) {
     const { invitation } = received;

@@ -66,7 +66,7 @@ function sendAgain(
   const whole = source.files.completeFile(id);
   if (file !== undefined && whole !== null) return target.files.forward(file, whole, text);
   if (list !== undefined) return target.run(({ messages }) => messages.sendList({ ...list, text }));
-  // The user has removed the file from this disk.
+  // If the user has removed the file from this disk, send only its name and caption.
   const words = file === undefined ? text : `${file.name} ${text}`.trim();
   return target.run(({ messages }) => messages.forwardText({ text: words }));
 }

@@ -17,7 +17,7 @@ import { ownMemberOf } from '../../../shared/persons.ts';
 
 type Context = Pick<SessionContext, 'onCardChanged' | 'peerHandle' | 'settings' | 'updateSettings'>;
 
-/** The least time between two attempts to replace relays. */
+/** Minimum interval between two attempts to replace relays. */
 const REPLACEMENT_INTERVAL_MS = DAY_MS;
 
 export interface MailboxSetupDeps {
@@ -115,8 +115,8 @@ export class MailboxSetup {
   }
 
   /**
-   * Probes only relays that fail in use, so that an idle group posts nothing. A relay that an admin has named is never
-   * replaced: the group may want no public one.
+   * Replaces failing default relays. Probes only relays that have failed in use, so that an idle group posts nothing. Never replaces an
+   * admin's custom relay, because the group may want to avoid public relays.
    */
   async #replaceFailing(relays: readonly RelayStatus[]): Promise<void> {
     const { logger, provider } = this.#deps;
@@ -124,7 +124,7 @@ export class MailboxSetup {
     const suspects = relays.filter(
       ({ detail, state, url }) => isRelayAtFault(state, detail) && provider.isCandidate(url),
     );
-    // While no relay answers, this computer is probably offline, and the day's attempt is saved for later.
+    // If no relay answers, this computer is probably offline, so don't use up the one attempt per day.
     const isOffline = relays.every(
       ({ state }) => state === 'unreachable' || state === 'connecting',
     );
@@ -194,7 +194,7 @@ export class MailboxSetup {
   }
 }
 
-/** A rate limit is temporary, and a wrong clock is this computer's fault. */
+/** Whether a failure justifies replacing the relay. Excludes rate limits, which are temporary, and this computer's wrong clock. */
 function isRelayAtFault(
   state: RelayStatus['state'] | RelayProbe['result'],
   detail: RelayStatus['detail'],

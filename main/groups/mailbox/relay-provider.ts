@@ -40,7 +40,7 @@ export class RelayProvider implements MailboxOptions {
     });
   }
 
-  /** The network may have changed. */
+  /** Makes the pool recheck its relay connections. Call when the network may have changed, such as after sleep. */
   recheck(): void {
     this.#pool?.recheck();
   }

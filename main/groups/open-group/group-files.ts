@@ -16,7 +16,7 @@ import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export class GroupFiles {
   readonly #peer: PeerHandle;
-  /** One import at a time: a reloaded renderer does not know about an earlier one. */
+  /** The file import in progress. A new import discards it, because a reloaded renderer does not know about its earlier import. */
   #import: FileImport | null = null;
 
   constructor(peer: PeerHandle) {

@@ -20,7 +20,7 @@ export interface FormContext {
 /** The values that an error may name. */
 type Where = Pick<PeerProfile, 'id' | 'host' | 'port'>;
 
-/** The error at its field. `freePort` is offered when the chosen port is taken. */
+/** Maps an error to its form field and text. `freePort` is suggested if the chosen port is in use. */
 export function formErrorFor(
   error: PeerError,
   identity: Where,

@@ -192,7 +192,7 @@ export class GroupOpener {
     return ok(null);
   }
 
-  /** The welcome mail (the reply to a join request) is encrypted for the keys in the data folder, so the folder must survive a quit. */
+  /** Whether a stored join awaits its welcome by mail. The data folder must then survive a quit: its keys decrypt the welcome. */
   #awaitsWelcome(): boolean {
     const joins = this.#context.store.joins();
     return joins.some((join) => join.ref === this.#context.ref && joinRouteOf(join).link?.relays);
@@ -249,9 +249,9 @@ export class GroupOpener {
 
   #onWarning({ joinProgress }: OpeningAttempt, error: PeerError): void {
     const isOpen = this.#context.phase.kind === 'open';
-    // The invite dialog shows this where it matters, and users who are offline know it anyway.
+    // Don't report BLOCKED in an open group: the invite dialog shows it where it matters, and an offline user knows already.
     if (isOpen && error.code === 'BLOCKED') return;
-    // A member has closed their app. The member list already shows who is offline.
+    // Don't report UNREACHABLE either: it means that a member has closed their app, which the member list already shows.
     if (isOpen && error.code === 'UNREACHABLE') return;
     // Clock skew that is found while joining still matters once the group is open.
     if (isOpen || error.code === 'CLOCK')
@@ -314,8 +314,8 @@ export class GroupOpener {
   /** Takes an attempt from `ready` to `shown`, unless it ends meanwhile. */
   async #load(attempt: OpeningAttempt, peer: PeerHandle, ready: PeerReadyEvent): Promise<void> {
     const hasEnded = (): boolean => !this.#isCurrent(attempt) || attempt.fatalError !== null;
-    // A greeting (a text in the join request) can be final before this peer has stored it, and would then also stay in the
-    // pending list.
+    // Wait until this peer has stored its greetings (the messages in its join request). Otherwise a greeting that is already final would
+    // also stay in the pending list.
     await peer.latestInstance.greetings.whenStored();
     if (hasEnded()) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);

@@ -92,7 +92,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
     return bookmarks.flatMap(({ group, message }) => found.get(`${group} ${message}`) ?? []);
   }
 
-  /** A change during the query invalidates its answer only afterwards, so that queries don't pile up. */
+  /** Runs a query and tracks whether its result is current. A change meanwhile invalidates it only afterwards, so queries don't pile up. */
   async #watched(query: () => Promise<MessageListing>): Promise<MessageListing> {
     const before = this.#changes;
     const listing = await query();

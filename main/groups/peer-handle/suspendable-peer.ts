@@ -29,7 +29,6 @@ export class SuspendablePeers {
     this.#open = open;
   }
 
-  /** Opens a peer behind a suspendable handle. */
   readonly openPeerHandle: PeerOpener<PeerHandle> = async (options, onEvent) => {
     let peer: SuspendablePeer | null = null;
     const emit = (event: PeerEvent): void => {

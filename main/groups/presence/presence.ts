@@ -154,7 +154,7 @@ export class PresenceTracker {
       const isDue = !before.has(key) || now - at > LAST_SEEN_STEP_MS;
       this.#update(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
     }
-    // No event says exactly when a member went offline, so the previous set counts as alive until now.
+    // Also treat the previously online members as heard now, because no event says exactly when a member went offline.
     this.trackHeardNow([...this.#online, ...heard]);
     this.#online = heard;
     this.#persist();
@@ -183,18 +183,18 @@ export class PresenceTracker {
       this.#trackStoredByLeader({ ids: [message.id] });
   }
 
-  /** The leader stores every message that it orders, so these still show as delivered after it goes offline. */
+  /** Records that the leader has these messages, as it stores all that it orders. They then show as delivered after it goes offline. */
   #trackStoredByLeader(messages: StoredMessages): void {
     // The last reported status may still name the previous leader.
     const status = this.#context.openGroup?.peer.status();
     if (status === undefined || status.leader === null || status.leader === status.id) return;
-    // A provisional leader may lack final entries.
+    // Credit final entries only to an established leader, because a provisional leader may lack them.
     if (messages.seq !== undefined && !status.established) return;
     const leader = memberWithId(status, status.leader);
     if (leader) this.trackStoredBy(leader.key, messages);
   }
 
-  /** A message shows that its author was active, although it may have been relayed and its timestamp may be wrong. */
+  /** Marks the messages' authors as heard now, even though a message may have been relayed and its timestamp may be wrong. */
   #trackAuthors(messages: readonly Pick<PendingMessage, 'author' | 'device'>[]): void {
     const authors = new Set(messages.map(({ author, device }) => device ?? author));
     const status = this.#context.lastStatus;
@@ -202,7 +202,7 @@ export class PresenceTracker {
     this.trackHeardNow(others.map(({ key }) => key).filter((key) => authors.has(key)));
   }
 
-  /** Any record, such as a text, a vote or a reaction, shows when its author was last seen. */
+  /** Updates each author's last-activity time from its newest record of any type, such as a message, a vote or a reaction. */
   #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
@@ -250,7 +250,10 @@ export class PresenceTracker {
     this.#deps.onViewChanged();
   }
 
-  /** The read mark never decreases: a message that is final for its reader may still be pending here. */
+  /**
+   * Keeps the highest id of the user's pending messages that `who` has read. It never decreases, because a message that is final at the
+   * reader, and so missing from its receipt, may still be pending on this peer.
+   */
   #trackPendingReads(who: PeerKey, reads: PendingReads): void {
     const last = lastReadOf(reads, this.#context.selfPerson ?? '') ?? '';
     if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
@@ -281,7 +284,6 @@ export class PresenceTracker {
     this.#timer ??= runtime.unref(setTimeout(() => this.#sendReadReceipt(), wait));
   }
 
-  /** Applies changed settings. */
   applySettings(): void {
     this.#sendReadReceipt();
     this.#deps.onViewChanged();

@@ -88,7 +88,6 @@ export class TraceSharing {
     this.#updateTracing('window');
   }
 
-  /** Applies changed settings. */
   applySettings(): void {
     this.#updateTracing('members');
     this.#deps.onSubscribersChanged();

@@ -82,7 +82,7 @@ export class ReadMarkSync {
     if (!this.#deps.raise(marks)) return;
     this.wasLastReadElsewhere = true;
     this.#reportsReadElsewhere = true;
-    // Forwarded, because two phones are connected only through a computer.
+    // Forward the mark to the user's other devices, because two phones are connected only through a computer.
     this.#send();
   }
 
@@ -120,12 +120,12 @@ export class ReadMarkSync {
     );
   }
 
-  /** The user has written a text on another device. */
+  /** Call when the user has sent a message from another device. Makes the following recounts call `onReadElsewhere`. */
   onSentElsewhere(): void {
     this.#reportsReadElsewhere = true;
   }
 
-  /** Called after each count of unread messages, since a read mark may arrive before the messages that it covers. */
+  /** Calls `onReadElsewhere` if it is due. Call after every recount, because a read mark may arrive before the messages that it covers. */
   onCounted(count: () => number): void {
     if (!this.#reportsReadElsewhere) return;
     const unread = count();

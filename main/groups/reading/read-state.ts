@@ -34,7 +34,7 @@ export class ReadState {
     this.#onRead = onRead;
   }
 
-  /** While the group is being reopened, the sequence numbers on screen may belong to other messages by now. */
+  /** True while the group is being reopened. Read marks are then ignored, because the seqs on screen may now belong to other messages. */
   get #isRendererStale(): boolean {
     const { attempt } = this.#context;
     return attempt !== null && attempt.stage.kind !== 'shown';

@@ -1,4 +1,4 @@
-/** What the user has read in one group, here or on another device, and who hears of it: other members, own devices and the notifier. */
+/** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
 import type { PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { Notifier } from '../notifier.ts';
@@ -39,7 +39,7 @@ export class ReadTracker {
     if (seq !== undefined) this.state.markRead({ seq });
   }
 
-  /** A text that the user has written on another device shows that the messages before it were read. */
+  /** Treats the messages before the user's newest message from another device as read. */
   trackFinal(entries: readonly Entry[]): void {
     const sentElsewhere = this.sync.lastSentElsewhereIn(entries);
     if (sentElsewhere === undefined) return;

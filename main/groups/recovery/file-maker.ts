@@ -74,7 +74,7 @@ export class FileMaker {
       await revokeRecoveryInvites(running, (key) => holdsInvite(draft, running.origin, key));
   }
 
-  /** Leaves a note with an invite to `newer` in groups that the file opens. */
+  /** Extends the file to the group `newer`: writes a note with an invite to it into some of `opened`, the groups that the file restores. */
   async announce(
     file: KnownRecoveryFile,
     newer: OpenGroupSnapshot,

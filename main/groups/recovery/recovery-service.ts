@@ -40,7 +40,7 @@ export class RecoveryService {
   readonly #maker: () => Promise<FileMaker>;
   readonly #restorer: () => Promise<Restorer>;
   #view: RecoveryView | null = null;
-  /** A new recovery file has been made but not saved yet. A restore would mistake its invites for a thief's. */
+  /** True while a new recovery file is unsaved. A restore pauses meanwhile, because it would revoke the file's invites as a thief's. */
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {

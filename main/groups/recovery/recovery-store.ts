@@ -5,7 +5,7 @@ import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 
 const covered = v.object({
-  /** The keys of the recovery invites that the file has, or can find. */
+  /** The keys of this group's recovery invites that the file contains, or that its key can decrypt from notes. */
   invites: v.array(v.string()),
   /** The groups that carry the note with the newest invite; none if the file itself has it. */
   carriers: v.array(v.string()),
@@ -26,7 +26,7 @@ const restoring = v.object({
   /** The file's X25519 private key, hex. It is kept until every group's notes have been read. */
   secret: v.string(),
   retires: v.boolean(),
-  /** By group id. `invite` is the key of the invite that this device comes with. */
+  /** Each group's restore progress, by group id. `invite` is the key of the invite with which this device joins. */
   groups: v.record(
     v.string(),
     v.object({ title: v.string(), invite: v.string(), isDone: v.boolean() }),
@@ -39,7 +39,7 @@ const schema = v.object({
   /** The titles of the groups that have refused the file, until the user has seen that. */
   refused: v.array(v.string()),
   isOfferDismissed: v.boolean(),
-  /** This data began as a copy of another device's, and has an id of its own by now. */
+  /** This data folder began as a copy of another device's, and its device id has since been renewed. */
   isCopy: v.optional(v.boolean()),
   /** Stands in for `file.withheld` after that was lost to damage: all groups that this device had at that time. */
   withheld: v.optional(v.array(v.string())),

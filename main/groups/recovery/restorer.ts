@@ -19,7 +19,7 @@ import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
 import type { RecoveryStore, Restoring } from './recovery-store.ts';
 
-/** How long the file's private key stays on this device at most, in case a group never answers; milliseconds. */
+/** Timeout of a restore, in case a group never answers. The file's private key is then deleted from this device; milliseconds. */
 const RESTORING_MS = 30 * DAY_MS;
 
 export interface RestorerDeps {
@@ -69,7 +69,7 @@ export class Restorer {
       data.restoring = null;
   }
 
-  /** A group has refused the join with this link. */
+  /** Call when a group has refused the join with `link`. Ends that group's restore, and lists the group as refused. */
   onOpenFailed(link: string): void {
     const { data } = this.#deps.store;
     for (const step of Object.values(data.restoring?.groups ?? {})) {
@@ -83,7 +83,7 @@ export class Restorer {
     const { devices, store } = this.#deps;
     const { file, restoring } = store.data;
     if (restoring === null) return false;
-    // Of several notes about one group, the last has the newest addresses.
+    // Keep only the last entry for each group, because it has the newest addresses.
     const newest = new Map(entries.map((entry) => [entry.group, entry]));
     const offers = [];
     for (const { group, link, name, offeredBy, title } of newest.values()) {
@@ -111,10 +111,11 @@ export class Restorer {
     // A peer's commit index is 0 until it has reported one.
     const hasPeersCommit =
       near.length > 0 && near.every(({ commit }) => commit > 0 && commit <= status.commit);
-    // Without a quorum, a note may still wait at an absent member.
+    // Also require an established leader: without a quorum, a recovery note may still be pending at an offline member.
     const isCaughtUp = hasPeersCommit && status.established;
     await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [origin]);
-    // This device was in the group before, unless its admission is still to come.
+    // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
+    // Finish only once it is caught up and a voter.
     if (self.invitedWith !== cameWith) return isCaughtUp && status.lists.flat().includes(status.id);
     const earlier = devicesOf(personKeyOf(status), status.members).filter(
       ({ key }) => key !== self.key,
@@ -132,7 +133,7 @@ export class Restorer {
     for (const { key } of earlier.filter((device) => isLost(device, self, earlier))) {
       await peer.devices.retire({ device: key, isLost: true });
     }
-    // A thief may have made a file too.
+    // Revoke the invites of all other recovery files, because a thief may have made a file too.
     const own = [cameWith, ...(this.#deps.store.data.file?.groups[origin]?.invites ?? [])];
     await revokeRecoveryInvites(running, (key) => !own.includes(key));
     return isCaughtUp;
@@ -158,7 +159,7 @@ async function newerGroupsIn(
     });
 }
 
-/** A device counts as lost unless it descends from this device, or from a later restore of the same file. */
+/** Whether to retire `device`. Spares descendants of this device, and later restores of the same file with their descendants. */
 function isLost(
   device: MemberDevice,
   self: MemberDevice,

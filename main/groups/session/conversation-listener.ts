@@ -24,7 +24,7 @@ export function createConversationListener(
   const { attempt, emit, ref } = context;
   return {
     onRowsChanged: (change) => {
-      // The windows may show the conversation of an earlier or later attempt.
+      // Emit only for the current attempt, and only once it is shown: otherwise the windows display another attempt's conversation.
       if (attempt !== context.attempt || attempt?.stage.kind !== 'shown') return;
       emit({ kind: 'rows-changed', payload: change });
       listPreferences.onActivity(context.conversation?.newest ?? null);

@@ -37,7 +37,7 @@ export class ListPreferences {
     return null;
   }
 
-  /** The user has opened the group on purpose. */
+  /** Clears the unread mark. Call when the user opens the group, but not when the app selects it. */
   onOpened(): void {
     if (this.#context.settings?.isMarkedUnread === true) this.#set({ isMarkedUnread: false });
   }
@@ -50,7 +50,7 @@ export class ListPreferences {
     this.#context.onCardChanged();
   }
 
-  /** The user has written in the group. */
+  /** Clears the unread mark and unarchives the group. Call when the user sends a message in it. */
   onSent(): void {
     this.onOpened();
     if (this.#context.settings?.isArchived === true) this.#set({ isArchived: false });

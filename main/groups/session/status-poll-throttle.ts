@@ -3,7 +3,7 @@ import type { PeerStatus } from '../../../shared/model.ts';
 
 /** Latencies differ at every poll, even when idle. If nothing else changed, only every tenth status is sent. */
 const POLLS_PER_LATENCY_UPDATE = 10;
-/** Latency changes below the larger of these are noise: milliseconds, and a fraction of the previous value. */
+/** A latency change is noise unless it exceeds both `NOISE_MS` and the fraction `NOISE_SHARE` of the previous value. */
 const NOISE_MS = 5;
 const NOISE_SHARE = 0.25;
 

@@ -125,9 +125,7 @@ function removeUnsent(root: string, logger: Logger): void {
   }
 }
 
-/**
- * Works on raw text, since the JSON may be damaged anywhere. User text cannot match, because its quotes are escaped.
- */
+/** Blanks the unsent text in a settings file. Uses a regex, as the JSON may be damaged. User text can't match: its quotes are escaped. */
 function withoutUnsent(text: string): string {
   return text.replace(
     /"drafts":.*?(?="place":|$)/s,

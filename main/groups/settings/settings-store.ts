@@ -56,7 +56,6 @@ export class SettingsStore {
     return this.#content.groups.find((group) => group.ref === ref) ?? null;
   }
 
-  /** Pending joins. */
   joins(): readonly StoredJoin[] {
     return this.#content.joins;
   }
@@ -94,7 +93,6 @@ export class SettingsStore {
     return this.#content.early[to] ?? [];
   }
 
-  /** A ref for a new group. */
   newRef(): GroupRef {
     return crypto.randomUuid();
   }
@@ -153,7 +151,7 @@ export class SettingsStore {
     );
   }
 
-  /** Shortens the delay of {@link updateGroupLater}, for a host that routinely ends without a flush, as a reloaded page does. */
+  /** Shortens the delay of {@link updateGroupLater}. For browsers, where a reload routinely ends the app without a flush. */
   shortenWriteDelay(): void {
     this.#lazyWriteDelayMs = WRITE_DELAY_MS;
   }

@@ -8,7 +8,7 @@ import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/not
 import { decodeNote, encodeNote } from './note-format.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from './open-group-snapshot.ts';
 
-/** The most deferred notes per group. */
+/** Maximum number of deferred notes per group. Further notes are not held for redelivery. */
 const HELD_MAX = 64;
 
 /** The final notes before `from` have been applied. A fork renumbers entries, so `from` is valid only while the group's id is `fork`. */
@@ -33,7 +33,7 @@ export interface NoteBusDeps<Content> {
   ) => void;
   /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
   readonly handle: (via: OpenGroupSnapshot, note: ParsedNote<Content>) => 'done' | 'later';
-  /** Called after a note that has arrived since its group was opened. */
+  /** Called after each live note is delivered, but not for the notes that were already stored when the subscription began. */
   readonly onNews?: () => void;
   readonly logger: Logger;
 }
@@ -104,7 +104,7 @@ export class NoteBus<Content> {
       held.set(note.id, note);
   }
 
-  /** A note that causes an error must not hide those after it. */
+  /** Decodes and handles a note. A note whose handler throws is logged and dropped, so that it can't block later notes. */
   #handle(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
     const { channel, handle, logger, schema } = this.#deps;
     const content = decodeNote(schema, note.content);

@@ -7,7 +7,7 @@ export interface ReconcilerDeps {
   readonly reconcile: () => Promise<void>;
   /** Called after each command and each reconciliation. */
   readonly save?: () => void;
-  /** The longest that one task blocks the queue, milliseconds; unlimited by default. */
+  /** Timeout after which the queue starts the next task without cancelling the current one, milliseconds; unlimited by default. */
   readonly taskTimeoutMs?: number;
   readonly logger: Logger;
 }

@@ -50,7 +50,7 @@ export class EventBatcher {
   }
 }
 
-/** A backlog brings thousands of pending messages at once, and the renderer sorts and folds all of them for each event. */
+/** Merges adjacent `message-pending` events: a backlog has thousands, and the renderer sorts and folds all pending messages per event. */
 function* mergePendingEvents(events: readonly RendererEvent[]): Generator<RendererEvent> {
   let run: PendingMessage[] = [];
   for (const [at, event] of events.entries()) {
@@ -71,7 +71,7 @@ function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererE
   if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
   const [before, now] = [first.payload, second.payload];
   if (first.group !== second.group || before.rowGeneration !== now.rowGeneration) return null;
-  // The second may contain rows of messages that the first counted as skipped.
+  // Don't merge if rows were skipped: the second change may contain rows that the first counted as skipped.
   if (before.skipped !== null || now.skipped !== null) return null;
   // The first change's rows have moved to other positions.
   if (now.isShifted === true) return null;

@@ -1,6 +1,6 @@
 /**
- * What one window shows: which group is selected, and the snapshots and events that keep its renderer up to date. A second
- * window would get its own session on the same groups.
+ * Controls one window: which group is selected, and the snapshots and events that keep its renderer up to date. A second window would get
+ * its own controller on the same groups.
  */
 import { type Capabilities, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import type {
@@ -234,7 +234,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     this.#emitAppView();
   }
 
-  /** Selects a group that the app has joined by itself, unless the user is in another one. */
+  /** Selects a group that the app has joined automatically, but only if no group is selected and the user has no other group. */
   selectIfIdle(ref: GroupRef): void {
     if (this.#selected === null && this.#deps.store.groups().every((known) => known.ref === ref))
       this.select(ref);
@@ -251,7 +251,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
   /** The status is polled only while the window is visible. */
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
-    // Timers stand still in a frozen page, so a mute may have ended meanwhile.
+    // Refresh the cards, because timers stop in a frozen browser tab and a mute may have ended meanwhile.
     if (isVisible) this.onGroupsChanged();
     this.#pollStatus();
   }
@@ -282,7 +282,6 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }
 
-  /** Schedules a card update. */
   onGroupsChanged(): void {
     this.#cardsDue.within(CARDS_MS);
     this.#deselectEndedInvitation();
@@ -315,7 +314,8 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     const { manager } = this.#deps;
     this.#pollDue.clear();
     if (!this.#isVisible || this.#selected === null || manager.hasEnded) return;
-    // On a whole second, to share a wake-up with the groups' timers. The half skips the second for which a timer has fired early.
+    // Align the poll to a whole second, so that it shares a wake-up with the groups' timers. Adding 0.5 keeps a timer that fired slightly
+    // early from being set for the same second again.
     this.#pollDue.set(Math.ceil(monotonicNow() / POLL_MS + 0.5) * POLL_MS);
     manager.get(this.#selected)?.pollStatus();
   }
