@@ -153,8 +153,8 @@ function verticesOf<Item extends BacklogItem>(
 }
 
 /**
- * Lowers the sort time of an urgent record's predecessors to its own. The record must follow its author's earlier ones, and a timestamp
- * from a fast clock among those must not delay it.
+ * Caps the sort time of an urgent record's predecessors at that record's time. The record must follow its author's earlier records, so
+ * without the cap a predecessor stamped by a fast clock would delay it.
  */
 function hastenPredecessors<Item>(
   vertices: ReadonlyMap<Item, Vertex<Item>>,
@@ -181,8 +181,8 @@ function* dependenciesOf<Item extends BacklogItem>(
     const provided = providedBy(item.payload);
     if (provided !== null) providers.set(provided, item);
   }
-  // A closing or revocation does not overtake the picks or admissions that both arrived and were written before it. Its author
-  // has probably seen them, and they would lose their effect.
+  // Order a list's closing after the earlier picks, and an invite's revocation after the earlier admissions, although both are urgent.
+  // Earlier means by both arrival and timestamp. Otherwise those records, which the author has probably seen, would become void.
   const uses = new Map<string, Item[]>();
   for (const item of items) {
     for (const needed of neededBy(item)) yield [providers.get(needed), item];

@@ -34,7 +34,7 @@ export interface StoredEvent {
   readonly tag: string | null;
 }
 
-/** This run's progress at one relay. */
+/** The read progress at one relay since startup. */
 interface Reading {
   /** When the relay's stored events were requested; null until all of them have arrived. */
   syncedAt: number | null;
@@ -78,7 +78,7 @@ export class Cursors {
   }
 
   served(relay: string, { author, createdAt }: StoredEvent, wall: number): void {
-    // A time far in the future must not move the cursor: the author's clock will be corrected.
+    // Don't advance the cursor to a far-future timestamp: once the author's clock is corrected, its new events would be skipped.
     if (createdAt > wall + CLOCK_ERROR_MS || !this.#watch.authors.includes(author)) return;
     const { newest } = this.#reading(relay);
     newest.set(author, Math.max(createdAt, newest.get(author) ?? 0));

@@ -11,10 +11,9 @@ export const LIFETIME_MS = RETENTION_MS - DAY_MS;
 const CHECK_MS = HOUR_MS;
 /** How many of the newest events are remembered, so that a copy of one on another relay is recognised. */
 const EVENTS_MAX = 5_000;
-/** Beyond this the oldest deposits are forgotten, which costs reposts. */
+/** The maximum number of deposits. The oldest are evicted first, which causes reposts. */
 const DEPOSITS_MAX = 2_000;
 
-/** What a letter holds, and for whom. */
 export type LetterContents = Omit<Deposit, 'createdAt' | 'event' | 'relay'>;
 
 interface Sighting {
@@ -96,7 +95,8 @@ export class Deposits {
       (added.relay === null ||
         (Math.floor(one.createdAt / DAY_MS) === Math.floor(added.createdAt / DAY_MS) &&
           (!added.isWelcome || one.event === added.event) &&
-          // A merge makes the older event the one that `toCheck` asks for. That must not hide a loss of the event that it replaces.
+          // A merged deposit is checked through its oldest event (`toCheck`). Switch to an older event only if the relay is known to have
+          // served the current event since startup; otherwise the current event's loss would go unnoticed.
           (one.createdAt <= added.createdAt ||
             this.#events.get(one.event)?.relays.has(added.relay) === true) &&
           marks.every((mark) => one.sentAt > mark === added.sentAt > mark)));
@@ -127,9 +127,8 @@ export class Deposits {
   }
 
   /**
-   * The id of an event whose presence on the relay should be checked now, or null. Timestamps don't tell what a relay still stores, so two
-   * deposits are sampled. The oldest one shows that none has expired, and the one that was recorded first shows that the relay has not been
-   * wiped since.
+   * The id of the next event to look up on this relay, or null. Timestamps don't show which events a relay still stores, so two deposits
+   * are sampled: the oldest deposit detects early expiry, and the deposit that was recorded first detects a wiped relay.
    */
   toCheck(relay: string, now: Now): string | null {
     const live = this.#state.deposits.filter(

@@ -14,7 +14,7 @@ import type { Roster, RosterChecks } from '../record/roster.ts';
 
 /** The most devices that an envelope is sealed for. */
 export const DEVICES_MAX = 150;
-/** The most relays in use, replaced ones included. Beyond that the oldest lists are given up. */
+/** The maximum number of relays in use, replaced relays included. Above it, the oldest relay lists are dropped. */
 const RELAYS_IN_USE_MAX = 3 * RELAYS_MAX;
 
 export interface MailDevice extends MailKeys {
@@ -30,7 +30,10 @@ export interface MailDevice extends MailKeys {
 export interface RelayChange extends Pick<Message, 'author' | 'sentAt'> {
   /** Null while the record is pending. */
   readonly seq: Seq | null;
-  /** The record's id, and those of its author's later pending records. A receipt with any of them as a head covers the record. */
+  /**
+   * The ids of this record and of its author's later pending records. Acknowledgements are cumulative, so a receipt that acknowledges any
+   * of these ids also acknowledges this record.
+   */
   readonly ids: readonly MessageId[];
 }
 
@@ -55,7 +58,7 @@ export class MailDirectory {
   readonly #pending = new Map<MessageId, Chosen>();
   /** Each device's published keys; null after a withdrawal. */
   readonly #devices = new Map<PeerKey, MailDevice | null>();
-  /** The ids of the key records that were applied while pending. Applying one again would undo a later one. */
+  /** The key records that were applied while pending, by id. They are not applied again on commit, which could undo a later record. */
   readonly #appliedKeys = new Map<MessageId, MailDevice | null>();
 
   constructor(checks: RosterChecks) {

@@ -1,6 +1,6 @@
 /**
- * Holds committed entries that came by mail until a checkpoint covers them. Entries are found from a checkpoint's hash
- * backwards, so one member's forged run can't displace another member's true one.
+ * Buffers committed entries received by mail until a checkpoint covers them. Entries are looked up by following the hash chain back from a
+ * checkpoint, so one member's forged log segment can't displace another member's genuine segment.
  */
 import type { PeerKey, Seq } from '../model.ts';
 import { bytesEqual, type ChainHash, type Entry, type Position } from '../protocol/types.ts';

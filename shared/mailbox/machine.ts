@@ -41,7 +41,7 @@ import {
 } from './state.ts';
 import type { MailDelivery } from './status.ts';
 
-/** A device has missed a letter if its receipt, written this much later, still lacks the letter's records. */
+/** If a device's receipt is dated this long after a letter and does not acknowledge it, assume that the device never got the letter. */
 const MISSED_MS = 2 * DAY_MS;
 /** A device that has posted nothing for this long asks for a refill: its mail may have expired, and is no longer reposted. */
 const SILENCE_MS = 7 * DAY_MS;
@@ -91,8 +91,8 @@ export class MailMachine {
   readonly #state: MailState;
   readonly #deposits: Deposits;
   /**
-   * `lastMailedSeq` is the commit index after the newest mail, and `reportedReadSeq` the read mark in this device's newest receipt. While `reportedReadSeq` is
-   * lower, the mail's authors are waiting for a read receipt, so further reading makes a receipt due.
+   * `lastMailedSeq` is the commit index after the last mailed record was applied, and `reportedReadSeq` is the read mark in the last
+   * receipt that this device posted. While `reportedReadSeq < lastMailedSeq`, a new receipt is due whenever the user reads further.
    */
   readonly #reading = { lastMailedSeq: 0, reportedReadSeq: 0 };
   /** The last pending record that came by mail. Until it is final, `lastMailedSeq` follows the commit index. */
@@ -145,7 +145,7 @@ export class MailMachine {
     return progressOfPeer(this.#state, this.#group, device);
   }
 
-  /** A relay serves an event, whether or not this device can open it. */
+  /** Call it for each event that a relay serves, whether or not this device can decrypt the event. */
   onServed(relay: string, event: StoredEvent, now: Now): void {
     const { author, createdAt, id, tag } = event;
     this.cursors.served(relay, event, now.wall);
@@ -171,16 +171,15 @@ export class MailMachine {
     }
   }
 
-  /** A relay has delivered all that it had stored at the time `at`. */
+  /** Marks a relay as read, and ends any backoff. Call it once the relay has served all events that it had stored at the time `at`. */
   onSynced(relay: string, at: number): void {
     this.cursors.synced(relay, at);
     this.pacing.resume();
   }
 
   /**
-   * Reports a member's letter, or this device's welcome, after the host has applied it. Call it in the order of the letters' `sentAt`.
-   * The letter's entries count only up to the seq `final`, since any member can make up a run. Returns whether the letter has another
-   * device's newest receipt.
+   * Processes a member's letter, or this device's welcome. Call it after the letter is applied, in `sentAt` order. Entries above the seq
+   * `final` are ignored, because any member can forge entries. Returns whether the letter has another device's newest receipt.
    */
   onLetter(letter: LetterFacts, events: readonly string[], final: Seq, now: Now): boolean {
     const { receipt, sender, welcome } = letter;
@@ -221,7 +220,8 @@ export class MailMachine {
     Object.assign(progress, update);
     progress.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
-    // A device that asks for a refill itself may lack the same messages, unless it sends some that had expired.
+    // A newer letter ends this device's wait for expired mail. A letter that itself requests a refill does not, because its sender may have
+    // the same gap, unless it carries records older than the relays' retention.
     const hasExpired = recordsIn(letter).some((one) => one.sentAt < now.wall - RETENTION_MS);
     if ((!wantsRefill || hasExpired) && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) progress.refillAt = now.wall;
@@ -231,7 +231,8 @@ export class MailMachine {
     this.deliveries.received(sender.key, commit, own ?? null);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
-      // Between two devices that keep asking, each receipt would bring the same repair again. The host acknowledges new records.
+      // Don't acknowledge a refill request while this device also awaits expired mail: each receipt would trigger the same retransmission
+      // again. `MailReader` still acknowledges records that are new.
       if (!wantsRefill || !this.#awaitsExpiredMail(now.wall)) this.requireReceipt('due');
       this.pacing.trackText(now.monotonic);
       this.#reading.lastMailedSeq = this.#group.commit;
@@ -268,7 +269,7 @@ export class MailMachine {
     }
   }
 
-  /** A member has posted a welcome for another device. Its contents are trusted only as far as this peer's log reaches. */
+  /** Records a welcome that a member has posted for another device. Its entries are trusted only up to this peer's commit index. */
   onOthersWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
     this.#advanceClock(letter, now);
     const commit = Math.min(letter.receipt.commit, this.#group.commit);
@@ -330,7 +331,10 @@ export class MailMachine {
     ).decide();
   }
 
-  /** Whether this device has all that the unexpired receipts acknowledge, and they are from all other devices, or one asks for nothing. */
+  /**
+   * Whether this device holds every record that the absent devices' unexpired receipts acknowledge. Those receipts must be conclusive:
+   * either every absent device has sent a receipt, or at least one receipt requests no refill.
+   */
   #hasCaughtUp({ committed, now, pending }: Situation): boolean {
     const receipts = this.#group.absent
       .map((device) => this.#progressOf(device))
@@ -371,7 +375,7 @@ export class MailMachine {
     };
   }
 
-  /** The push subscriptions for a job's letter. A welcome has all, and new ones ride along with any letter to everybody. */
+  /** The push subscriptions for a job's letter. A welcome carries all; any other letter except a second copy carries the new ones. */
   subscriptionsFor(job: Job, { wall }: Now): Pick<PushSection, 'held' | 'subscriptions'> {
     const all = subscriptionsOf(this.#state, this.#group);
     const { fresh, repair } = this.#dueSubscriptions(wall);
@@ -397,11 +401,14 @@ export class MailMachine {
     this.#deposits.prune((id) => kept.has(id) || detached.has(id), firstSeq, now.wall);
   }
 
-  /** The letter of a job is about to be signed. Mail that arrives from now on makes another receipt due. */
+  /**
+   * Call it just before a job's letter is signed. Returns the letter's time and refill flag. If the letter goes to all devices, its receipt
+   * is no longer due; mail that arrives afterwards makes another receipt due.
+   */
   begin(job: Job, { wall }: Now): { readonly sentAt: number; readonly wantsRefill: boolean } {
     const state = this.#state;
     if (state.clock > wall + 2 * CLOCK_ERROR_MS) {
-      // This device's clock was far off, and so are the letter times that it has noted.
+      // This device's clock was far ahead, so discard the stored letter times, which are wrong too.
       Object.assign(state, { clock: 0, deposits: [] });
       for (const progress of Object.values(state.members)) progress.missedUpTo = 0;
     }
@@ -418,8 +425,8 @@ export class MailMachine {
   }
 
   /**
-   * The timestamp for this device's next event. It is later than that of all its stored events, because a reader's cursor may have
-   * passed those.
+   * The timestamp for this device's next event. It exceeds the timestamps of all events that this device has stored on relays, because
+   * readers request only events after their cursor.
    */
   stamp(wall: number): number {
     const { stamp } = this.#state;

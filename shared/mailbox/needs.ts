@@ -25,7 +25,7 @@ import {
 const WINDOW_ENTRIES = 2_048;
 /** A device that lacks more entries than this is not sent them in letters. */
 export const REFILL_ENTRIES_MAX = 10_000;
-/** Expired mail is reposted only for devices heard within this window. Other devices get it after their next letter. */
+/** Expired mail is reposted only for devices that were active within this window. Other devices get it after their next letter. */
 const REPOST_WINDOW_MS = 2 * RETENTION_MS;
 
 /**
@@ -81,7 +81,7 @@ const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
  * key record, or the reader has addressed a letter to the sender.
  */
 function knowsSender(reader: MailPeer, progress: DeviceProgress, sender: MailPeer): boolean {
-  // Until a device that was admitted by mail reports, it has only what its welcome holds.
+  // A device that was admitted by mail may have no log yet, so trust its `seen` only after it has reported a commit index above 0.
   const hasLog = reader.publishedBy === reader.member.key || progress.commit > 0;
   return (
     sender.member.key === reader.member.key ||
@@ -179,8 +179,8 @@ export class Needs {
     live: readonly Deposit[],
     wall: number,
   ): Deposit[] {
-    // A device accepts a welcome from an unknown sender only while joining. If its request is old, it may have joined, and its first
-    // letter expired unseen.
+    // A device accepts a welcome from an unknown sender only while joining. Assume that it is still joining only if its join request is
+    // recent: otherwise it may have joined, and its first letter may have expired before this peer read it.
     const isWaiting = !progress.isIn && wall - progress.askedAt < CLOCK_ERROR_MS;
     let strangers = this.#group.devices.filter((one) => !knowsSender(device, progress, one));
     for (;;) {
@@ -210,7 +210,7 @@ export class Needs {
       const { relays, sealedDeposits, sufficientDeposits } = absent;
       const addresses = this.#addressesOf(deposits, sufficientDeposits);
       const isRenewed = absent.wasHeardLately || (absent.wasActiveLately && hasPosted);
-      // Replaced relays get copies only: they may be gone for good, and a repair would wait for them.
+      // Plan only copies for replaced relays, never a repair: those relays may be gone permanently, and a repair would wait for them.
       const isCurrent = relays === this.#group.relays;
       if (isCurrent && addresses.length === 0) {
         if (isRenewed || !deposits.some((one) => sealedDeposits.has(one)))
@@ -300,12 +300,12 @@ export class Needs {
     );
     if (lacking.length === 0) return false;
     const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));
-    // A copy posted as a pending record delivers the message just as well as one posted as a log entry. But only the entry is ever
-    // reposted, so it also suffices that the entry needs no further post.
+    // A message can be on the relays as a pending record or as a log entry, and either copy delivers it. The message is posted if both
+    // kinds of copy together suffice, or if the entry alone needs no further post, since only the entry is ever reposted.
     const either = [...(this.#byId.get(id) ?? []), ...asEntry];
     return [either, asEntry].every((some) => {
       const need = this.#needOf(lacking, some, true);
-      // Relays are mostly replaced because they are gone, so nobody waits for a copy there.
+      // Ignore a missing copy on a replaced relay, because relays are usually replaced after they have stopped working.
       if (need.kind === 'under-replicated')
         return need.relays.some((one) => this.#group.relays.includes(one));
       return need.kind !== 'stored';

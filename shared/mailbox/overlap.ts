@@ -17,8 +17,8 @@ function listsOfLink(group: MailGroup, madeAt: number): RelayList[] {
 }
 
 /**
- * Every list of relays that `device` may be reading. It reads only one, but it may have received later choices than its receipt shows.
- * The first element is always the array `group.relays` itself, which callers recognise by identity.
+ * The relay lists that `device` may be using. The device uses exactly one, but its last receipt may predate a change of relays. Element 0
+ * is always the array `group.relays` itself; callers compare it with `===`.
  */
 export function relayListsOf(
   state: MailState,

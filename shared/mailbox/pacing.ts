@@ -11,7 +11,7 @@ const LOW_LATENCY_MS = 300_000;
 const LIVELY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */
 const RECEIPT_PAUSE_MS = 60_000;
-/** The first pauses of a run are shorter, since a phone's whole visit may take less than a minute. */
+/** The first two delays between receipts after startup are shorter, because a phone may keep the app open for less than a minute. */
 const FIRST_RECEIPT_PAUSES_MS = [4_000, 15_000];
 /** A task's wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
 const RETRY_MS = 20_000;
@@ -55,7 +55,7 @@ export class Pacing {
     this.#dueSince.set(task, since);
     const isText = task === 'entries' || task === 'messages';
     const isPaused = isText && !this.isPageHidden && now >= this.#lowLatencyUntil;
-    // A page that has just been hidden may get no later chance.
+    // A hidden tab may be frozen at any moment, so the first receipt after hiding skips the pause between receipts.
     const isLastChance = this.isPageHidden && !this.#receipts.wasHidden;
     return Math.max(
       since + delayMs,
@@ -73,7 +73,7 @@ export class Pacing {
     this.#lowLatencyUntil = now + LOW_LATENCY_MS;
   }
 
-  /** A relay has been connected and read, so the cause of a failure may be over. */
+  /** Ends every task's backoff. Call it when a relay has been connected and read, since the cause of the failures may be gone. */
   resume(): void {
     for (const retry of this.#retries.values()) retry.at = -Infinity;
   }

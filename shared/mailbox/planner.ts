@@ -27,7 +27,7 @@ const REPAIR_BYTES_A_DAY = 256 * 1024;
 const RESERVE = 2;
 /** How often to plan again while waiting for rate-limit tokens. */
 const TOKEN_MS = 10_000;
-/** Entries before the first due one that are read as candidates for repeats. */
+/** How many entries before the first due entry are also read, to fill spare room in the letter with retransmissions. */
 const REPEATS_MAX = 64;
 
 export interface RelayView {
@@ -94,7 +94,6 @@ export interface PlannerParts {
   readonly pacing: Pacing;
 }
 
-/** Makes one decision. */
 export class Planner {
   readonly #parts: PlannerParts;
   readonly #situation: Situation;
@@ -145,14 +144,14 @@ export class Planner {
     const { group, needs, pacing } = this.#parts;
     const { canWelcome, now, relays } = this.#situation;
     const unwelcomed = canWelcome ? needs.unwelcomed : [];
-    // A post that waits for particular relays would hold up all others.
+    // Skip a welcome for other relays than the group's while none of them has a rate-limit token: it would block all later posts.
     const postable = unwelcomed.filter(
       (one) =>
         one.relays === group.relays ||
         relays.some(({ tokens, url }) => tokens > 0 && one.relays.includes(url)),
     );
     if (postable.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_MS);
-    // Keep one list of relays for each device: its first, or after a failed welcome its last.
+    // A device may have several candidate relay lists. Use its first list, or its last if the previous post of a welcome failed.
     const neighbour = pacing.hasFailed('welcome') ? 1 : -1;
     const all = postable.filter((one, index) => one.device !== postable[index + neighbour]?.device);
     const isNew = ({ device }: { readonly device: MailPeer }): boolean =>
@@ -196,7 +195,7 @@ export class Planner {
       day !== Math.floor(this.#situation.now.wall / DAY_MS) || bytes < REPAIR_BYTES_A_DAY;
     const selection =
       hasBudget && this.#isAnyRead ? yield* this.#select(({ kind }) => kind === 'repair') : null;
-    // A hidden page may be frozen before its turn comes. At worst, two devices post the same repair.
+    // In a hidden tab the poster skips the delay, because the tab may be frozen first. At worst, two devices post the same repair.
     const isLastChance = this.#parts.pacing.isPageHidden && this.#situation.isPoster;
     const isReady = this.#isReady(
       'repair',
@@ -218,7 +217,7 @@ export class Planner {
       return null;
     }
     this.#wakeBy(now.monotonic + TOKEN_MS);
-    // A relay may have a copy that it has not delivered yet.
+    // Wait longer while a relay is unread, because that relay may already store the missing copy.
     const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
     const delayMs = underReplicated.some(({ isResponsible }) => isResponsible)
       ? unreadMs
@@ -290,7 +289,7 @@ export class Planner {
     if (index < 0 && !messages.some(({ urgency }) => urgency === 'due')) return null;
     if (this.#entries.length === 0) return selectMail([], messages, space);
     if (index < 0) index = this.#entries.length - 1;
-    // If no due entry of one read carries a message, nothing is selected, and the loop goes on to the next due entry.
+    // `selectMail` returns null if none of the due entries that were read is a message. In that case, continue at the next due entry.
     while (selection === null && index >= 0) {
       const read = yield* this.#readAround(this.#firstSeq + index);
       const entries = read.map((item) => ({

@@ -90,9 +90,9 @@ export function selectMail(
 }
 
 /**
- * The heads for a receipt. `attached` are the pending records whose predecessors are all present, in author order. `isPartial` means
- * that this peer has a gap that mail can't fill. Then the head of an author with `detached` records is the contiguous range that ends
- * with the newest of those.
+ * The ranges of pending records that a receipt acknowledges, one per author. `attached` are the pending records whose predecessors are all
+ * present, in author order. `isPartial` means that this peer has a gap that mail can't fill; an author with `detached` records then gets
+ * the contiguous range that ends with that author's newest detached record.
  */
 export function ackRangesOf(
   attached: readonly Message[],

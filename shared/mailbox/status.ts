@@ -77,7 +77,7 @@ export interface MailboxStatus {
   readonly isRequestPosted?: boolean;
   /** While `joining`: the names of the members whose join push a push service has accepted. */
   readonly notified?: readonly string[];
-  /** While `joining`: a read of the relays in this run has brought no welcome. */
+  /** While `joining`: the relays have been read since startup, and no welcome was found. */
   readonly isUnanswered?: true;
   /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */
   readonly isRequestRefused?: true;
@@ -142,7 +142,7 @@ export function isUsableWithinGrace(
 }
 
 /**
- * The longest time for which stored mail is collected, before it is applied without the relays that have not answered. A peer that is a
- * quorum alone waits as long for its mail before it gives any message a seq (M7).
+ * The timeout for fetching stored mail. After it, the mail is applied without the relays that have not answered. A peer that alone is a
+ * quorum also waits at most this long for its mail before it assigns any seq (M7).
  */
 export const BACKLOG_MS = 3_000;

@@ -55,8 +55,8 @@ export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt:
   }
 
   /**
-   * Releases this peer's claim on these texts. It does not claim them again in this run, so two peers that fail don't pass them back and
-   * forth.
+   * Releases this peer's claim on these messages, and stops tracking them. Otherwise two peers whose pushes fail would claim and release
+   * the same messages in turn.
    */
   release(texts: readonly Text[]): void {
     const released = texts.map(({ id }) => shortIdOf(id));

@@ -9,7 +9,7 @@ import { decodeRecord, recordTypeOf } from '../record/record.ts';
 export class PushDirectory {
   readonly #hasValidSignature: SignatureCheck;
   readonly #current = new Map<PeerKey, SealedSubscription>();
-  /** Each author's newest pending record. Its older records must not undo it when they are committed. */
+  /** The id of each author's newest pending record. The author's older records are skipped on commit, so that they don't overwrite it. */
   readonly #pending = new Map<PeerKey, MessageId>();
 
   constructor(hasValidSignature: SignatureCheck) {

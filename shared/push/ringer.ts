@@ -17,22 +17,22 @@ import type { Subscription } from './subscription.ts';
  */
 const QUIET_MS = 30_000;
 /**
- * An alert is dropped if its device is still connected this long afterwards. The wait is needed because a page that has just been frozen
- * looks connected for a while.
+ * Timeout after which an alert for a device that is still connected is dropped. It is not dropped at once, because a browser tab that has
+ * just been frozen looks connected for a while.
  */
 const CONNECTED_MS = 15_000;
 /** How long a push is delayed so that the person can read the message on another of their devices that is online. */
 const OTHER_DEVICE_GRACE_MS = 9_000;
 /** The delays before each retry of a failed push. */
 const RETRIES_MS = [3_000, 30_000, 120_000];
-/** Time for an open browser peer's receipt to reach the computer that was elected to send its push notifications. */
+/** The elected computer delays a push by this long, so that the receipt of a browser peer that is open can arrive and cancel it. */
 const RECEIPT_MS = 3_000;
 /**
  * A peer that has claimed messages also notifies the devices whose push subscriptions it receives within this time after the claim, because
  * it may be behind on its mail.
  */
 const LATE_SUBSCRIPTION_MS = 60_000;
-/** How long texts wait for a newly admitted device's welcome, before which it could not show them. */
+/** The maximum time that pushes for a newly admitted device wait for its welcome. Without the welcome it can't show the messages. */
 const WELCOME_MS = 30_000;
 /** The tolerated clock skew. A claim that is dated further ahead is ignored for throttling. */
 const SKEW_MS = 2_000;
@@ -251,7 +251,7 @@ export class Ringer {
   add(device: PeerKey, alert: Alert, now: Now, delayMs = 0): void {
     this.#enqueue(device, [alert], now, { notBefore: now.monotonic + delayMs });
     if (alert.kind !== 'admission' || !this.#awaitingWelcome.delete(device)) return;
-    // The admission's push replaces those for the texts that have waited. Mentions, and the admitter's own texts, follow it.
+    // The admission's push replaces the queued pushes for chat messages. Only mentions and the admitter's own messages are queued again.
     const waited = this.#batches.get(`${device} text`)?.alerts ?? [];
     this.#batches.delete(`${device} text`);
     const subscriber = this.#subscribers().find(({ key }) => key === device);
@@ -263,8 +263,8 @@ export class Ringer {
   }
 
   /**
-   * Removes and returns the rings that are due. With `isStopping`, all delays are skipped. With `mayFreeze`, as in a hidden page, only the
-   * waits for a welcome and before a trailing ring are.
+   * Removes and returns the pushes that are due. `isStopping` skips all delays. `mayFreeze`, for a hidden tab, skips only two: the wait for
+   * a welcome, and the delay before a trailing push.
    */
   takeDue(now: Now, isStopping: boolean, mayFreeze = false): readonly Ring[] {
     const subscribers = new Map(this.#subscribers().map((one) => [one.key, one]));
@@ -301,12 +301,12 @@ export class Ringer {
     return rings;
   }
 
-  /** A push service has accepted this ring. For the rings of one request, call this before {@link failed}. */
+  /** Marks a push as accepted by its push service. For the pushes of one request, call this before any {@link failed}. */
   sent({ alerts }: Ring): void {
     for (const alert of alerts) this.#sent.add(alert);
   }
 
-  /** The push service has ended this subscription. If the device's new one arrives soon by mail, the texts are queued again. */
+  /** Call it when the push service has ended a subscription. The messages are queued again if the device's new one arrives soon. */
   gone({ alerts, subscriber }: Ring, now: Now): void {
     for (const { served, texts } of this.#ownClaims)
       if (texts.some((one) => alerts.includes(one))) served.delete(subscriber.key);
@@ -334,7 +334,7 @@ export class Ringer {
     );
   }
 
-  /** This peer has admitted a device. Texts that were claimed before the admission must not ring it. */
+  /** Call it when this peer admits a device. Its pushes then wait for its welcome, and it gets none for messages claimed earlier. */
   admitted(device: PeerKey, now: Now): void {
     this.#awaitingWelcome.set(device, now.monotonic + WELCOME_MS);
     for (const { served } of this.#ownClaims) served.add(device);

@@ -65,7 +65,7 @@ export class BanNotices {
     const { author, tag } = event;
     if (tag === null || !this.tags().includes(tag)) return false;
     const { group, topology } = this.#deps;
-    // A joining peer knows no member's keys.
+    // A member accepts a notice only from another member. A joining peer accepts any author, because it knows no member's keys.
     if (group.known === null || topology.others.some(({ nostr }) => nostr === author))
       this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(event));
     return true;
@@ -103,7 +103,7 @@ export class BanNotices {
     const id = groupId();
     if (id === null || monotonicNow() - this.#postedAt < NOTICE_INTERVAL_MS) return;
     this.#postedAt = monotonicNow();
-    // In a burst of posts the Nostr event's timestamp runs ahead of the clock, so it can't be compared with a letter's `sentAt`.
+    // Put the time into the content, because in a burst of posts the event's timestamp runs ahead and can't be compared with `sentAt`.
     const w = new ByteWriter();
     w.u53(Math.max(wallNow(), mailStore.data.clock));
     w.bytes(secureRandomBytes(NOTICE_BYTES - w.length));

@@ -18,8 +18,8 @@ const HEADER_BYTES = ID_BYTES + 2;
 /** Enough for the largest record, or a welcome, in a group of the largest size. */
 const FRAGMENTS_MAX = 8;
 /**
- * Fragments of incomplete letters that are held for one sender, and for all: at most 8 and 32 MiB. The oldest letter is evicted.
- * Envelopes go to the relays in rotation, so the first relay to answer leaves most letters of a backlog incomplete.
+ * The maximum number of buffered fragments per sender (8 MiB) and in total (32 MiB); the oldest incomplete letter is evicted. The limits
+ * are high because envelopes are posted round-robin, so the first relay to answer leaves most letters of a backlog incomplete.
  */
 const HELD_EACH_MAX = 256;
 const HELD_MAX = 1_024;
@@ -62,7 +62,7 @@ interface Fragment {
 }
 
 export class LetterAssembler {
-  /** By the sender's keys, the letter's id and its number of fragments. */
+  /** The fragments of incomplete letters, keyed by the sender's keys, the letter's id and its fragment count. */
   readonly #incomplete = new Map<string, Map<number, Fragment>>();
 
   /** Returns the letter that this envelope completes, if that is well-formed and signed. */

@@ -207,8 +207,8 @@ const EMPTY_BLOB_SECTION_BYTES = 9;
 const BLOB_SECTION_BYTES = EMPTY_BLOB_SECTION_BYTES + 4 * (HAS_MAX + WANTS_MAX);
 
 /**
- * The replica holds a deleted pending message whole until it is final. A letter must not carry its text again. An unsigned
- * deletion doesn't count: its tombstone would make readers refuse the whole letter.
+ * Erases the content of deleted pending messages, which the replica keeps until they are final, so that no letter reposts it. A deletion
+ * without a valid signature is ignored, because its tombstone would make readers reject the whole letter.
  */
 function withoutDeletedContent(
   messages: readonly Message[],

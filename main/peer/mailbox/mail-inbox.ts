@@ -26,7 +26,7 @@ export interface MailInboxDeps extends Pick<ServiceParts, 'directories' | 'group
   readonly join: (group: GroupIdentity) => Promise<void>;
   /** Handles an event other than a letter, such as a join request or a notice. Returns false if it is neither. */
   readonly receiveOther: (event: RelayEvent) => boolean;
-  /** Whether this run of the peer has written the letter with that time. */
+  /** Whether this peer wrote its letter with this `sentAt` after its last startup. */
   readonly hasWritten: (sentAt: number) => boolean;
   readonly onLetter: () => void;
   readonly onFull: () => void;
@@ -85,7 +85,7 @@ export class MailInbox {
       if (reader.isFromMember(received)) this.#welcomes.add(event, received);
       return;
     }
-    // A welcome for this device after it has joined counts as an ordinary letter: its sender has missed the join.
+    // Treat a welcome that arrives after this device has joined as an ordinary letter: its sender did not know of the join.
     const letter = isSought ? received.letter : { ...received.letter, welcome: null };
     this.#deps.onLetter();
     if (this.#letters.push({ ...received, letter }) === BATCH_LETTERS_MAX) this.#deps.onFull();

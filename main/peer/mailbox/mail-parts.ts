@@ -49,7 +49,6 @@ export interface MailServiceOwner {
   readonly onBacklogApplied: () => void;
 }
 
-/** What the parts need of the service that runs them. */
 interface Scheduler {
   /** There may be something to do. */
   readonly wake: () => void;
@@ -124,7 +123,7 @@ export function assembleMail(
     composer,
     ringing,
     composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
-    // A relay counts as read only once its mail is applied: that mail may meet the need that a post is planned for.
+    // Report a relay as `unread` until its mail is applied, because that mail may make a planned post unnecessary.
     viewOf: (relay) => {
       const view = relaySubscription.viewOf(relay);
       return view.state === 'read' && inbox.hasUnapplied ? { ...view, state: 'unread' } : view;

@@ -144,7 +144,7 @@ export class MailPoster {
     }
   }
 
-  /** Asks a relay whether it still has what this peer relies on. */
+  /** Checks that a relay still stores a sample of its deposits. A missing event is marked as lost, so that its records are reposted. */
   async #check(relay: string): Promise<void> {
     const { onChange, relays, mailStore } = this.#deps;
     const event = mailStore.machine.toCheck(relay, now());
@@ -157,7 +157,10 @@ export class MailPoster {
     await this.#check(relay);
   }
 
-  /** A post is planned again once it has taken its tokens. These still count as available, as in its `first` plan. */
+  /**
+   * Plans the next post. Each post is planned a second time after it has taken its rate-limit tokens. `first` is then the earlier plan,
+   * whose token counts are reused so that the post does not block itself.
+   */
   async #plan(first?: Planned): Promise<Planned | null> {
     const { composer, ringing, topology, mailStore, viewOf } = this.#deps;
     const claimUrgency = await ringing.claimUrgency();
@@ -241,7 +244,7 @@ export class MailPoster {
       job.task !== 'welcome' && job.task !== 'copy',
     );
     const addressed = topology.others.filter((one) => isAddressed(letter, one));
-    // The other members open a welcome too, and so know what its recipient has.
+    // Encrypt a welcome for all other members too, so that they know which records its recipient has.
     const devices = job.kind === 'welcome' ? topology.others : addressed;
     const box = job.kind === 'welcome' ? addressed[0]?.box : null;
     if (box === undefined) return null;

@@ -83,8 +83,8 @@ export class MailReader {
     this.adopt();
     this.#applyCheckpoints(letters);
     this.#applyRecords(letters);
-    // The state machine learns of the letters before the next await. A plan that saw the records without their deposits would post them
-    // again.
+    // Pass the letters to the state machine before the next await. Otherwise a plan could see the records without their deposits, and post
+    // them again.
     this.#deps.mailStore.machine.onGroup(this.#deps.topology.view);
     for (const one of kept) this.#trackLetter(one);
     await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detached.flush()]);
@@ -160,7 +160,10 @@ export class MailReader {
     if (welcome?.hasHistory === false) mailStore.skipGapTo(receipt.commit);
   }
 
-  /** Any member can forge a run of entries, so its seqs count only as far as this peer's log or a trusted checkpoint reaches. */
+  /**
+   * Passes a letter to the state machine. Any member can forge entries, so they are treated as final only up to this peer's commit index or
+   * a trusted checkpoint.
+   */
   #trackLetter({ events, letter, postedAt }: ReceivedLetter): void {
     const { mailStore, onLetter, runner } = this.#deps;
     const { checkpoints, run } = letter;
@@ -173,7 +176,7 @@ export class MailReader {
     onLetter(letter, isNewest, postedAt);
   }
 
-  /** A peer that lacks more history than mail can bring follows the newest entries without it. */
+  /** If this peer's gap is too large for mail to fill, advances `seen` to the segment's last final entry, skipping the gap. */
   #advanceSeen({ entries, prev }: LogSegment, final: Seq): void {
     const { data } = this.#deps.mailStore;
     const commit = this.#deps.runner.commitIndex;
@@ -191,7 +194,8 @@ export class MailReader {
         recordTypeOf(record.body) === CHECKPOINT && group.hasValidSignature(record)
           ? payloadOf(record.body)
           : null;
-      // A record's signature is bound to the history and not to one fork, so a CHECKPOINT record counts only for seqs before its own.
+      // Record signatures are bound to the origin and not to one fork, so a CHECKPOINT record could come from another fork. Accept it only
+      // as a log entry whose seq is above the seq that it certifies.
       const isFinal =
         'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
       return isFinal && payload.seq >= (group.known?.roots.fork?.from ?? 0)
@@ -218,7 +222,10 @@ export class MailReader {
     }
   }
 
-  /** A replica with an empty log trusts any signer. Its first entries must come from the founder or with its welcome. */
+  /**
+   * Whether a checkpoint signed by `by` may commit entries. A replica with an empty log trusts any signer, so its first checkpoint must be
+   * signed by the founder or by a signer from this peer's welcome.
+   */
   #mayExtendLog(by: PeerKey): boolean {
     const { group, runner } = this.#deps;
     const mayBegin = by === group.known?.roots.founder || this.#welcomeSigners.has(by);
@@ -228,7 +235,7 @@ export class MailReader {
     );
   }
 
-  /** Each signer's highest checkpoint, without entries: the replica compares it with its own history. */
+  /** Gives the replica each signer's highest checkpoint, without entries, so that the replica can compare it with its own log. */
   #applyCheckpoints(letters: readonly Letter[]): void {
     const { self } = this.#deps.group;
     const highest = new Map<PeerKey, Extract<Mail, { kind: 'checkpoint' }>>();
@@ -288,7 +295,6 @@ export class MailReader {
   }
 }
 
-/** The letter without the checkpoints whose signature is invalid. */
 function withSignedCheckpoints(letter: Letter): Letter {
   const checkpoints = letter.checkpoints.filter((one) =>
     verifySignature(one.by, checkpointSignedBytes(letter.groupId, one), one.signature),

@@ -78,8 +78,8 @@ export class MailService {
   }
 
   /**
-   * The user's read mark has advanced. Without a quorum, reading a pending message makes a receipt due here. With one, the message soon
-   * gets a seq, and the state machine makes the receipt due.
+   * Call it when the user's read mark has advanced. Without a quorum, this method makes a receipt due if a pending message was read. With a
+   * quorum, the message soon gets a seq, and the state machine makes the receipt due.
    */
   trackReadMark(): void {
     const { topology, mailStore } = this.#owner;
@@ -89,7 +89,7 @@ export class MailService {
     this.wake();
   }
 
-  /** Sends what waits for a timer, since a hidden page may be stopped before that fires. */
+  /** Sends the delayed join request and pushes now, because the browser may freeze a hidden tab before their timers fire. */
   onHidden(): void {
     void this.#joiner?.flush();
     this.#owner.ringing.onHidden();
@@ -119,7 +119,7 @@ export class MailService {
     runner.drain();
     await this.#joiner?.flush();
     await this.#refresh(true);
-    // A post may wait for the rate limit until the caller gives up.
+    // Flush the pushes in parallel with the letters, because a post may wait for the rate limit until the caller times out.
     await Promise.all([ringing.flush(), poster.flush()]);
     await ringing.flush();
     if ((await ringing.claimUrgency()) === 'own') await poster.flush();
@@ -250,8 +250,8 @@ export class MailService {
     const own = directories.mail.deviceOf(group.self);
     if (topology.relays.length === 0) return;
     this.#parts.pushSubscriptions.prune();
-    // A letter may have brought back a version of this device's own push subscription that it had lost, which the current one must
-    // supersede.
+    // Sign the push subscription again if needed: a letter may have restored a version that this device had lost, and the current
+    // subscription must supersede it.
     this.renewSubscription();
     if (own !== null) mailStore.endJoin();
     else if (!this.#hasPublishedKeys && progress === null && !mailStore.data.isOut) {

@@ -111,8 +111,8 @@ function fresh(
 }
 
 /**
- * Converts the file of an older version. The records that it has posted count as no longer stored until a relay serves them, and the
- * first read asks every relay for them.
+ * Migrates the file of an older version. The records that it lists as posted are treated as not stored until a relay serves them; the first
+ * read requests them from every relay.
  */
 function migrated({ posted: times, ...stored }: Stored): MailData {
   const members = Object.entries(stored.members).map(
@@ -140,8 +140,8 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
 }
 
 /**
- * Each part of the state has one writer: {@link machine} for the fields of `MailState`, `PushSubscriptionStore` for the push subscriptions,
- * file-servers/ for `blobs`, and this class's methods for the rest. The first three rely on a call of {@link scheduleSave}.
+ * {@link machine} writes most fields of `MailState`, `PushSubscriptionStore` writes `subscriptions`, `ClaimLedger` writes `ring`, and
+ * file-servers/ writes `blobs`; these rely on a call of {@link scheduleSave}. This class's methods write the rest.
  */
 export class MailStore {
   readonly machine: MailMachine;
@@ -194,7 +194,7 @@ export class MailStore {
     this.#update({ seen: Math.max(this.#data.seen, seq) });
   }
 
-  /** The history up to `commit` has arrived. Letters can bring what is left of the gap. */
+  /** Call it once the history up to `commit` is loaded. Resets `seen`, and requests a refill if a part of the gap remains. */
   closeGap(commit: Seq): void {
     if (this.#data.seen > commit) this.requireReceipt('refill');
     this.#update({ seen: 0 });

@@ -56,7 +56,7 @@ export class MailSupervisor {
     return this.#isClosed;
   }
 
-  /** Whether the group has relays and mail keys. */
+  /** Whether the group has chosen at least one relay. */
   get isOn(): boolean {
     return !this.#deps.directories.mail.isEmpty && this.#owner.topology.relays.length > 0;
   }

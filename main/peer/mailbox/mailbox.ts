@@ -172,7 +172,7 @@ export class Mailbox implements StatusExtension {
     if (mailStore === null) return false;
     if (invite !== null && inviteRelays.length > 0) {
       mailStore.beginJoin(invite.ticket.invite.key, inviteRelays);
-      // Once the group is stored, a start has no invite link to take the relays from.
+      // Persist the relays now: once the group is stored, a restart has no invite link from which to read them.
       await mailStore.save();
     } else if (mayBeJoining) mailStore.rewind(wallNow());
     this.#isFetching = this.isOn && this.#supervisor.takesPart;
@@ -189,7 +189,10 @@ export class Mailbox implements StatusExtension {
     if (this.#supervisor.mailStore !== null) this.servers.applyOptions(this.#supervisor.mailStore);
   }
 
-  /** The replica forgets at a restart that it is behind a checkpoint (M6), and the relays may have lost that letter. */
+  /**
+   * Gives the stored checkpoint to the replica. A restarted replica forgets that it is behind a checkpoint (M6), and the relays may have
+   * lost the checkpoint's letter.
+   */
   #restoreCheckpoint(): void {
     const stored = this.#supervisor.mailStore?.data.checkpoint ?? null;
     if (stored === null) return;
@@ -202,8 +205,8 @@ export class Mailbox implements StatusExtension {
   /** Called after each turn of the replica. It needs `hasStatusChanged`, because `Ready.status` covers only the replica. */
   afterTurn({ committed, events, status }: Ready, hasStatusChanged: boolean): void {
     if (this.#deps.directories.mail.isEmpty && this.#supervisor.mailStore === null) return;
-    // Commands depend on `status.state`, so the change from `joining` to `on` can't wait for the service's next refresh. This comes before
-    // the next check, because a welcome changes nothing in `Ready`.
+    // Report the change from `joining` to `on` at once, not at the service's next refresh, because commands check `status.state`. This must
+    // precede the early return below: applying a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
     const { mailStore, service } = this.#supervisor;
@@ -220,8 +223,8 @@ export class Mailbox implements StatusExtension {
   }
 
   /**
-   * Requests a refill, once per run. The other devices hold this peer's receipt for the records that it has lost, and would
-   * not repost them for days.
+   * Requests a refill, at most once per startup. Otherwise the other devices would not repost the lost records for days, because this
+   * peer's earlier receipt has acknowledged them.
    */
   #askForRefill(): void {
     if (this.#supervisor.mailStore === null || this.#hasAskedForRefill) return;
@@ -265,7 +268,7 @@ export class Mailbox implements StatusExtension {
       lifecycle.emit({ kind: 'mail-deliveries', deliveries });
     if (this.#reported.status === before.status) return;
     status.invalidate();
-    // A joining peer has no replica, and so no turns.
+    // Emit the status directly for a joining peer, which has no replica whose turn would emit it.
     if (group.known === null) lifecycle.emit({ kind: 'status', status: status.current() });
   }
 

@@ -1,4 +1,7 @@
-/** A reader of mail trusts only the checkpoints of voters that it knows. So the leader writes a CHECKPOINT record for each voter set that adds one. */
+/**
+ * Makes the leader write a CHECKPOINT record for each voter set that adds a voter, because a peer that gets the log by mail trusts only the
+ * checkpoints of voters that it knows.
+ */
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { encodeCheckpointRecord } from '../../../shared/record/mailbox.ts';

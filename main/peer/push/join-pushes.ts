@@ -45,8 +45,8 @@ export function createJoinPushes({
   }
 
   /**
-   * One phone per person: the inviter's, then those of the most recently active members who want every notification, since any member
-   * can admit. Activity counts in days, since each change costs a post.
+   * The recipients of join pushes, one device per person: the inviter first, then the most recently active members whose level is `all`,
+   * since any member can admit. Activity is rounded to days, because each change of the list costs a post.
    */
   function addressees(): readonly Addressee[] {
     // A direct chat's acceptance has its own push.

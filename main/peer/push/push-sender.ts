@@ -122,7 +122,7 @@ export class PushSender implements Ringing {
       kind: 'admission',
       id: null,
       author: letter.sender.key,
-      // Who has accepted a direct chat is in it already, as far as they can tell.
+      // Send no admission push in a direct chat: a user who has accepted the chat already sees it as joined.
       isValid: () => this.#deps.group.roster.direct === null,
     };
     return {
@@ -177,7 +177,7 @@ export class PushSender implements Ringing {
   }
 
   async flush(): Promise<void> {
-    // A push under way may fail, and then gets its last try.
+    // Wait for the pushes in flight first, so that a failed push gets its last retry below.
     await Promise.all(this.#sending);
     this.#poll(true);
     await Promise.all(this.#sending);

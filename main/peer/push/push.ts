@@ -41,8 +41,8 @@ export class Push {
   }
 
   /**
-   * Whether the subscription in this device's join request is due to be replaced, since all holders of the invite can read that request.
-   * It is kept while the invite is open, unless that has no expiry.
+   * Whether to replace the push subscription that this device's join request exposed to all holders of the invite. True once the invite has
+   * ended, and at once if the invite never expires.
    */
   isJoinSubscriptionDue(): boolean {
     const { ownAdmission: admission, roster } = this.#deps.group;

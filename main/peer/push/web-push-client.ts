@@ -131,7 +131,7 @@ export class WebPushClient {
     }
   }
 
-  /** Apple wants at most one new token an hour. With the expiry rounded, all senders of a subscription make the same one. */
+  /** Apple allows one new VAPID token an hour, so round the expiry to the hour: all senders then make the same token for a subscription. */
   #tokenFor(vapidKey: string, aud: string, sub: string, now: number): string {
     const exp = (Math.floor(now / HOUR_MS) + TOKEN_HOURS) * 3_600;
     if (exp !== this.#expiry) this.#tokens.clear();

@@ -21,7 +21,7 @@ export interface BlobContext extends JobPoolOwner {
   readonly isClosed: () => boolean;
   /** Whether a transfer of this size that the user has not asked for should wait for an unmetered connection. */
   readonly isTooCostly: (bytes: number) => boolean;
-  /** The other members should get this device's blob section soon. */
+  /** Makes a letter due, so that the other members receive this device's blob section soon. */
   readonly announce: () => void;
 }
 

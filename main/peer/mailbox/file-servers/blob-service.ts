@@ -129,7 +129,7 @@ export class BlobService implements FileMailer {
     return hasAny && this.#deps.topology.others.length > 0;
   }
 
-  /** Call it whenever the mail is applied. Nothing starts before the first call, because that mail may have met the need. */
+  /** Call it after each batch of mail is applied. No transfer starts before the first call, because unread mail may make it unnecessary. */
   wake(): void {
     this.#hasReadMail = true;
     this.#wakeWithin(0);
@@ -146,7 +146,7 @@ export class BlobService implements FileMailer {
       offer: isForAll ? this.#historySender.offer : null,
     };
     this.#news.composed = isForAll ? this.#news.made : this.#news.posted;
-    // The welcome of an older app does not name the servers.
+    // Send the FILE_SERVERS record with a history offer, because a welcome from an older app does not name the servers.
     const choice = blobs.offer === null ? [] : (topology.fileServerChoice?.record ?? []);
     return { ...letter, blobs, messages: letter.messages.concat(choice) };
   }

@@ -18,7 +18,7 @@ const TOKEN_MARGIN_MS = 300_000;
 const SILENCE_MS = 10_000;
 /** The minimum throughput, 80 kbit/s. A slower request is aborted. */
 const BYTES_PER_MS_MIN = 10;
-/** After this much silence the next server is asked as well (a hedged request): a phone may be open only for seconds. */
+/** The delay without data before a hedged request to the next server. It is short because a phone may be open only for seconds. */
 export const HEDGE_MS = 2_000;
 /** After a timeout the server is skipped for this long, so that not every file waits for it. */
 const COOLDOWN_MS = 30_000;
@@ -129,7 +129,8 @@ export class BlossomClient {
    */
   async #authorised(server: string, hash: string, request: Fields): Promise<HttpOutcome> {
     const verb = request.method === 'PUT' ? 'upload' : 'delete';
-    // A key per server makes a token worthless at any other. A `server` tag would too, but servers that don't know their name refuse it.
+    // Sign with a separate key per server, so that a token is useless at any other server. A `server` tag would do the same, but servers
+    // that don't know their own name reject it.
     const signer = hmac(this.#secret, encodeUtf8(`lockstep blossom key\0${server}\0${hash}`));
     const send = (now: number, marginMs: number): Promise<HttpOutcome> => {
       const expiration = String(secondsOf(now + marginMs));

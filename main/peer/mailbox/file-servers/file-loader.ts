@@ -16,7 +16,7 @@ import { fileKeyOf, openPart } from './sealed-blob.ts';
 
 /** One file may be in many messages, each with its own blob. */
 const MESSAGES_MAX = 4;
-/** A file without a blob counts as missing only at this age, or once the user asks for it. Until then its upload is probably running. */
+/** A file without a blob pointer is assumed to be uploading until this age, or until the user requests it. Then it is reported missing. */
 const UPLOAD_MS = 10 * 60_000;
 
 /** `stopped`: the user, the quota or the disk has ended the download. */
@@ -107,7 +107,7 @@ export class FileLoader {
   }
 
   async #load(digest: string): Promise<boolean> {
-    // After a restart, a partial blob counts as absent until it has been scanned.
+    // Wait for the file store: after a restart, it reports a partly downloaded file as absent until it has scanned the file.
     await this.#deps.files.blobs.idle(digest);
     let outcome: Outcome = 'gone';
     for (const candidate of this.#candidatesOf(digest))
@@ -116,7 +116,7 @@ export class FileLoader {
     return outcome === 'whole';
   }
 
-  /** A false pointer counts as `gone`. */
+  /** Downloads a file through one pointer. Resolves with `gone` also if the pointer names the wrong parts. */
   async #loadFrom({ file, parts }: Candidate): Promise<Outcome> {
     const { client, files, isClosed, topology } = this.#deps;
     const { digest, size } = file;

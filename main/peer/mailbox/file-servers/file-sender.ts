@@ -56,7 +56,7 @@ export class FileSender {
     const absent = this.#absent;
     return recent.filter((file) => {
       if (file.author !== this.#deps.self || !this.#isLacked(file, absent)) return false;
-      // Once another person has it, a failed upload is no reason to stay open: every holder retries.
+      // Don't keep the app open for a failed upload once another person has the file, because every holder retries the upload.
       if (this.#wasTried(file) && this.isDelivered(file)) return false;
       const needed = this.#wasTried(file) ? 1 : this.#deps.uploader.copiesNeeded;
       return this.#copiesOf(file) < needed || !this.#hasPointer(file);
@@ -252,7 +252,7 @@ export class FileSender {
     });
     if (upload.checkedAt !== checkedAt) {
       upload.servedWant = wantedAt;
-      // The device that asked for the file retries its download when it gets a new letter.
+      // Post a letter, because the device that requested the file retries its download when it receives a new letter.
       if (wantedAt > 0 && upload.sentTo.length > 0) announce();
     }
     return (await pointing) !== false && isStored;

@@ -87,7 +87,7 @@ export class HistoryLoader {
     );
     const [next] = blobs.offers;
     if (next === undefined && spool.mayHaveParts) this.jobs.offer(JOB, '', () => spool.clear());
-    // A catch-up over a connection brings the same entries.
+    // Don't load an offer during a catch-up over a connection, which fetches the same entries.
     if (next === undefined || !runner.isCaughtUp) return;
     const inputs =
       servers +
@@ -218,9 +218,9 @@ export class HistoryLoader {
   }
 
   /**
-   * Commits entries that a trusted checkpoint covers, by giving the replica an intermediate checkpoint for the last of them. That is
-   * sound, because a checkpoint covers every earlier hash of its chain. It is attributed to any voter that the replica trusts at this
-   * point, since the real signer may have become a voter only later. After a fork there may be no such voter until a later part.
+   * Commits entries that a trusted checkpoint covers, by giving the replica a synthetic checkpoint for the last entry. This is sound,
+   * because a checkpoint covers every earlier hash of its chain. The synthetic checkpoint names any voter that the replica already trusts,
+   * since the real signer may become a voter only later in the log. After a fork there may be no such voter until a later part.
    */
   #commitEntries(entries: readonly Entry[]): 'committed' | 'no-voter' | 'refused' {
     const { runner } = this.#deps;

@@ -29,7 +29,7 @@ import { BLOB_KEY_BYTES, sealPart } from './sealed-blob.ts';
 
 /** A device that lags by up to this many entries catches up from letters. */
 const LAG_ENTRIES_MAX = 200;
-/** The least time between two histories from this peer for one device. Any member can claim to lack everything. */
+/** The minimum interval between two histories from this peer for one device, because any member can claim to lack the whole log. */
 const PAUSE_MS = 6 * HOUR_MS;
 /** The least time between two letters that are posted only for their checkpoint. */
 const CHECKPOINT_MS = 60_000;
@@ -71,7 +71,7 @@ export class HistorySender {
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
-    // A day later, a device that has not tried an offer has probably missed its letter.
+    // Close the offer once the device has tried it, or still hasn't a day later: it has then probably missed the offer's letter.
     if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
   }
 

@@ -20,7 +20,7 @@ import { type HighlightDeps, pinnedMessages } from '../joining/welcome-highlight
 import type { ServiceParts } from '../../services/parts.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
-/** The newest invites get a preview. Each costs a token of the relays' rate limit for every change. */
+/** The maximum number of invites with a preview; the newest are chosen. Every change costs one rate-limit token per invite. */
 const INVITES_MAX = 4;
 /** Relays expire events, so an unchanged preview is posted again after this long. */
 const REPOST_MS = 2 * DAY_MS;
@@ -48,7 +48,10 @@ export class InvitePreviewPoster {
     this.#deps = deps;
   }
 
-  /** Reading the pins' texts scans the log, so an edited pin reaches the preview only at the next check or flush. */
+  /**
+   * Updates the previews if their inputs have changed. An edit of a pinned message is detected only after {@link CHECK_MS} or by a flush,
+   * because reading the pinned messages scans the log.
+   */
   wake(): void {
     const { description, pins } = this.#deps.status.current();
     const invites = this.#invites.map(({ key }) => key);
@@ -86,7 +89,7 @@ export class InvitePreviewPoster {
     return this.#ownInvites.filter((one) => isInviteUsable(one, wall)).slice(-INVITES_MAX);
   }
 
-  /** The used-up invites whose preview may still have a join push. A link shows its expiry, but not its remaining uses. */
+  /** The used-up invites whose preview may still hold a join push, and must be withdrawn: a link doesn't show its remaining uses. */
   get #usedUp(): readonly OwnInvite[] {
     const { joinPushes, topology, mailStore } = this.#deps;
     if (topology.relays.length === 0 || joinPushes.cacheKey() === null) return [];

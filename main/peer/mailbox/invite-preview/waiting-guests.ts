@@ -83,7 +83,7 @@ export class WaitingGuests {
     this.#alarm.clear();
   }
 
-  /** The event's signature covers the greetings, and the guest has signed the event's key. */
+  /** The greetings need no signature check: the Nostr event's signature covers them, and the guest has signed the event's key. */
   #addRequest({ author, content }: RelayEvent): void {
     const { invite, self } = this.#deps;
     const request = openJoinRequest(content, this.#rendezvous.key);

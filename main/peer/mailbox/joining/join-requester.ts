@@ -50,7 +50,7 @@ export class JoinRequester {
   constructor(deps: JoinRequesterDeps) {
     this.#deps = deps;
     const requestedAt = deps.mailStore.data.joining?.requestedAt ?? 0;
-    // The greetings may have been posted with an earlier invite.
+    // No request with this invite is posted yet, so reset the greetings: they may be marked as posted with an earlier invite.
     if (requestedAt === 0) deps.greetings.markUnposted();
     const waitMs = deps.greetings.isDue
       ? 0
@@ -64,8 +64,8 @@ export class JoinRequester {
   }
 
   /**
-   * The invite has expired before any request was posted. A request that was posted in time may have been granted, and then asking again
-   * brings a new welcome.
+   * Whether the invite expired before any join request was posted. If a request was posted in time, it is still reposted after the expiry:
+   * it may have been granted, and a repost triggers a new welcome.
    */
   get hasExpiredUnposted(): boolean {
     const { deadline, mailStore } = this.#deps;

@@ -23,7 +23,7 @@ import type { MailStore } from '../mail-store.ts';
 
 /** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;
-/** The most watched invites that no longer admit, such as revoked ones. They are watched only to refuse their join requests. */
+/** The maximum number of ended invites, such as revoked ones, that are watched. They are watched only to refuse their join requests. */
 const ENDED_INVITES_MAX = 16;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
@@ -46,7 +46,7 @@ export interface MailAdmitterDeps extends Pick<
 
 type ReceivedRequest = JoinRequest & { readonly createdAt: number; readonly dueAt: number };
 
-/** A joining peer posts again with each greeting and with a subscription, and relays serve events in any order. */
+/** Merges two requests of one peer. A joining peer reposts for each greeting or subscription, and relays serve events in any order. */
 function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
   const [newer, older] = a.createdAt >= b.createdAt ? [a, b] : [b, a];
   const { greetings } = newer.greetings.length >= older.greetings.length ? newer : older;
@@ -67,7 +67,7 @@ export class MailAdmitter {
   #open: ReadonlySet<InviteKey> = new Set();
   readonly #requests = new Map<PeerKey, ReceivedRequest>();
   #isAdmitting = false;
-  /** A request that was waiting when this peer started gets no delay: its push may be why the user has opened the app. */
+  /** False until the first `admit`. Requests read before then get no delay, because a join push may be why the user opened the app. */
   #hasReadBacklog = false;
 
   constructor(deps: MailAdmitterDeps) {
@@ -80,7 +80,7 @@ export class MailAdmitter {
     const { known, roster } = group;
     const hasHistory = runner.commitIndex >= Math.max(1, mailStore.data.seen);
     const wall = wallNow();
-    // An invite's maker keeps watching it, because a joining peer repeats its request until it is answered.
+    // An invite's maker watches it even after the grace period, because a joining peer repeats its request until it is answered.
     const invites = [...roster.invites.values()].filter(
       ({ maker, until }) => until === 0 || maker === group.self || until > wall - INVITE_GRACE_MS,
     );
@@ -178,7 +178,7 @@ export class MailAdmitter {
     return nextDueAt;
   }
 
-  /** A member that has lost its connection before it could publish its mail keys gets no welcome without them. */
+  /** Whether a member disconnected before it could publish its mail keys. This peer then publishes them, because a welcome needs them. */
   #lacksKeys(who: PeerKey): boolean {
     const { directories, group, online } = this.#deps;
     return !online.isConnected(who) && !directories.mail.hasKeys(who) && group.roster.isMember(who);

@@ -70,7 +70,7 @@ export class MailJoiner {
     this.#previewReader = invite && new InvitePreviewReader(relays, invite, onChange);
     const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
-    // A guest who is still waiting after days rings the members again.
+    // Allow another join push if the last request is older than `REPOST_MS` and this peer is still waiting.
     if (!this.#isFirstRequest && wallNow() - requestedAt > REPOST_MS)
       mailStore.updateJoin({ notified: undefined });
     this.requester = new JoinRequester({ ...deps, ...requestTermsOf(deps), onPosted: onChange });
@@ -89,7 +89,7 @@ export class MailJoiner {
     return this.#isUnanswered;
   }
 
-  /** An earlier run was admitted, and the relays have no welcome any more. */
+  /** Whether this peer was admitted before its last restart, and the relays no longer have its welcome. */
   get hasMissedWelcome(): boolean {
     return this.#isUnanswered && this.#deps.stage.kind === 'admitted';
   }
@@ -100,7 +100,7 @@ export class MailJoiner {
     await this.#sendJoinPush();
   }
 
-  /** A relay has been connected and read, so the cause of a failed post may be over. */
+  /** Retries a failed post of the join request. Call it when a relay has been connected and read, since the failure's cause may be gone. */
   resume(): void {
     if (!this.requester.hasFailed) return;
     if (this.#deps.mailStore.machine.pacing.isPageHidden) void this.flush();

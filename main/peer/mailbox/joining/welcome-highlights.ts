@@ -76,7 +76,7 @@ export async function highlightRecords(
         description,
       ),
     );
-  // Without the restriction, the new member would be offered changes that the group ignores.
+  // Include the restriction record. Otherwise the new member's UI would offer changes that the group ignores.
   if (infoRestricted === true) keep(index.lastInfo((one) => one.verb === 'restrict' && one.isOn));
   for (const pin of pins) {
     const message = await index.find(pin.message);
@@ -196,7 +196,10 @@ class RecordIndex {
     return open;
   }
 
-  /** The records that show a message as it is now. Empty if it is deleted, hidden or too large, or if the new member would refuse one. */
+  /**
+   * The records needed to show a message's current state. Empty if the message is deleted or hidden, if the records exceed `room`, or if
+   * the new member would reject any of them.
+   */
   async stateOf(message: Message, room: number): Promise<readonly Message[]> {
     const { group, history } = this.#deps;
     // Signature checks take most of the time, so the size is estimated without them.

@@ -28,7 +28,7 @@ interface Sighting extends Pick<RelayEvent, 'id' | 'tag'> {
 
 export class WelcomeSightings {
   readonly #deps: WelcomeSightingsDeps;
-  /** A welcome may arrive before the admission of its recipient. */
+  /** The sightings that are not reported yet. They are buffered because a welcome may arrive before its recipient's admission. */
   #waiting: readonly Sighting[] = [];
 
   constructor(deps: WelcomeSightingsDeps) {

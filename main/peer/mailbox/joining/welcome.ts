@@ -16,7 +16,7 @@ import type { LetterComposer, ReplicaSnapshot } from '../letter-composer.ts';
 import { byLogOrder, bytesOf, highlightRecords } from './welcome-highlights.ts';
 
 const WELCOME_BYTES_MAX = 64 * 1024;
-/** Without the history, this much of a welcome stays free for the newest messages. In a large group the highlights get up to half. */
+/** The bytes reserved for the newest messages in a welcome without the history. In a large group, highlights may take up to half. */
 const NEWEST_BYTES = 12 * 1024;
 const NEWEST_ENTRIES_MAX = 400;
 /** Enough for about twenty members. */
@@ -38,7 +38,7 @@ export async function composeWelcome(
   { blank, commit, pending: attached }: ReplicaSnapshot,
 ): Promise<Letter | null> {
   const { composer, detached, group, status, store } = deps;
-  // Without the detached records, the new member could turn to relays that this peer knows to be replaced.
+  // Include the detached context records. Otherwise the new member could use relays that this peer knows to be replaced.
   const context = detached.all().filter((one) => compactionKeyOf(one, 'welcome') !== null);
   const pending = [...attached, ...context];
   const uncommitted = [...detached.all(), ...attached];
@@ -121,8 +121,8 @@ interface Scope {
 }
 
 /**
- * The records from which the roster, the names, the topics and the mailbox's directory follow, in log order. If they exceed
- * `room`, the newest members are left out, but never a removal, or the chains of admissions of the two peers.
+ * The records that define the roster, the names, the topics and the mailbox's directory, in log order. If they exceed `room`, the newest
+ * members are left out first. Removals, and the admission chains of this peer and of `who`, get their room before those.
  */
 async function membershipRecords(
   { directories, group, history }: Pick<WelcomeDeps, 'directories' | 'group' | 'history'>,
@@ -157,7 +157,7 @@ async function membershipRecords(
   return all.filter((record) => kept.has(record));
 }
 
-/** Fills what `chosen` leaves of `room`. Reduced pictures get only the room that the other records leave. */
+/** Selects the newest records that fit into `room` bytes together with `chosen`. Reduced pictures have the lowest priority. */
 async function newestRecords(
   history: History,
   { commit, pending }: Scope,
@@ -169,7 +169,7 @@ async function newestRecords(
     NEWEST_ENTRIES_MAX,
   );
   const ids = new Set(chosen.map(({ id }) => id));
-  // A list in `chosen` already comes with its current picks. Any other pick could give a seat to a member who has left.
+  // Skip picks for a list in `chosen`, which has its current picks already. Any other pick could give a seat to a member who has left.
   const isCovered = ({ body, id }: Message): boolean => {
     const payload = payloadOf(body);
     return ids.has(id) || (payload.kind === 'pick' && ids.has(payload.message));

@@ -16,7 +16,6 @@ const CONTENT_BYTES = 1_024;
 
 type Outcome = Omit<RelayProbe, 'url'>;
 
-/** One run of a probe. */
 export class Prober {
   readonly #relay: RelayConnection;
   #session: RelaySession | null = null;

@@ -105,7 +105,7 @@ export class RelayReader {
     this.#fetchBacklogs(state);
   }
 
-  /** Keys keep their order and new ones go last, so a key only moves to an earlier subscription, which is replaced first. */
+  /** Leaves no gap: keys keep their order and new keys go last, so a key only moves to an earlier subscription, which is replaced first. */
   async #subscribeLive({ live, session }: SessionState, field: KeyField): Promise<void> {
     const wanted = new Set(
       [...this.#subscribers.keys()].flatMap(({ keys }) => [...keys[field].keys()]),

@@ -231,7 +231,10 @@ export class RelaySession {
     return this.#send('AUTH', authEventOf(this.#endpoint.url, this.#challenge, signer));
   }
 
-  /** A request that the relay has closed may be repeated once, after AUTH under a throwaway key. Otherwise the session ends. */
+  /**
+   * Handles a CLOSED reply, and returns whether to retry the request. If the relay demands AUTH, authenticates with a throwaway key, once
+   * per request. Any other reason, or a failed AUTH, ends the session.
+   */
   async #logInFor(request: Request, reason: string): Promise<boolean> {
     if (asksForAuth(reason) && request.hasAuthenticated !== true) {
       request.hasAuthenticated = true;

@@ -49,7 +49,7 @@ export class Subscriber {
     this.listener.event(event);
   }
 
-  /** A further copy is not verified, so only its id is taken from it. */
+  /** Reports that a relay serves an event. Duplicates are not verified, so the reported fields come from the first, verified copy. */
   trackServed(relay: string, id: string): void {
     const event = this.#seen.get(id);
     if (event !== undefined) this.listener.served(relay, event);

@@ -14,7 +14,7 @@ export type WriteFault =
   | { readonly state: 'refusing'; readonly detail: RelayRefusal }
   | { readonly state: 'dropping' };
 
-/** Events that were in flight together count as one failure, and a success among them does not end the backoff. */
+/** Exponential backoff. Reports during a backoff are ignored, so events in flight together cause one failure, and can't end the backoff. */
 class Backoff {
   resumeAt = 0;
   #failures = 0;

@@ -35,7 +35,7 @@ export class MailSignalling implements Signalling {
     return this.#demand;
   }
 
-  /** A member has written, so a computer may be online, or a file may be waiting. */
+  /** Raises `demand`. Call it when a letter is posted or received, since a computer may then be online, or a file may be waiting. */
   trackActivity(): void {
     this.#demand++;
   }
