@@ -1,4 +1,4 @@
-/** The wait after this many failures in a row: it doubles from `firstMs` up to `maxMs`. */
+/** Exponential backoff: `firstMs` if `failures` is 0, doubled for each failure, and capped at `maxMs`. */
 export function backoffMs(failures: number, firstMs: number, maxMs: number): number {
   return Math.min(maxMs, firstMs * 2 ** failures);
 }

@@ -7,8 +7,8 @@ import type { PeerStatus, PeerKey, Seq } from './model.ts';
 import { viewQuorum } from './quorum-view.ts';
 
 /**
- * After this long without a quorum a peer treats the other voters as missing, milliseconds. A computer that changes
- * networks is back after 4 to 8 seconds.
+ * The time without a quorum after which the other voters are treated as missing, milliseconds. It exceeds the 4 to 8 seconds that a
+ * computer needs to reconnect after changing networks.
  */
 const MISSING_MS = 15_000;
 
@@ -54,8 +54,8 @@ export function reactionToFork(offer: ForkAnnouncement, observed: ForkObservatio
 }
 
 /**
- * True if this peer was connected to the forking voter, the two together are no quorum, and no local final entry would
- * change.
+ * Whether to follow the fork automatically. True if this peer was recently connected to the forking voter, the connected voters would be no
+ * quorum even with that voter, and the fork changes none of this peer's final entries.
  */
 function comesAlong(
   { by, from }: ForkAnnouncement,

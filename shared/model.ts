@@ -52,7 +52,6 @@ export interface TopicView {
 /** [number, leaderId]; ordered by number, then by leader. [0, id] before the first election. */
 export type EpochPair = readonly [number: number, leader: PeerId];
 
-/** Largest peer id. */
 export const PEER_ID_MAX = 2 ** 31 - 1;
 
 /** The founder's id if the user types none. The app draws the other members' ids below it. */
@@ -192,7 +191,7 @@ export interface MemberDevice extends MemberView {
   readonly invitedWith?: InviteKey;
   /** Seq of the entry that first gave the member this name, equal on all peers; absent until it is final. */
   readonly since?: Seq;
-  /** Stands in for `since` while the admission is pending: its time by the admitter's clock, milliseconds since 1970. */
+  /** The timestamp of the admission, by the admitter's clock; milliseconds since 1970. Orders namesakes while `since` is absent. */
   readonly admittedAt?: number;
   /** Seq of the entry with which the member joined, equal on all peers; absent until it is final. */
   readonly joined?: Seq;

@@ -148,7 +148,7 @@ export function namesakesIn(members: readonly MemberDevice[]): ReadonlySet<Perso
   return made;
 }
 
-/** The member whose removal would give `who` their plain name. Null also among three namesakes, where it may be the wrong person. */
+/** The namesake whose removal would give `who` the plain name. Null if there is none, or several, of which any may be meant. */
 export function seniorNamesakeOf(
   members: readonly MemberDevice[],
   who: MemberDevice,

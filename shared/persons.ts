@@ -62,7 +62,7 @@ export function personsOf(members: readonly MemberDevice[]): readonly MemberDevi
   return indexOf(members).persons;
 }
 
-/** A person whose devices are all retired is still a member, since a recovery file can bring them back. */
+/** Merges a person's devices into one entry. A person whose devices are all retired stays a member: a recovery file can restore them. */
 function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberDevice {
   const first = devices.find((device) => device.key === key);
   if (first !== undefined && devices.length === 1 && first.retired !== true) return first;
@@ -103,8 +103,8 @@ function merged(key: PersonKey, devices: readonly MemberDevice[]): MemberDevice 
 }
 
 /**
- * The member for a peer id. Two joining peers may have picked the same id: it belongs to the one that a voter set
- * names, and until then most likely to the one seen last.
+ * The member with a peer id. If two joining peers have picked the same id, returns the voter, or else the peer that was seen last, which
+ * most likely has it.
  */
 export function memberWithId({ members }: PeerStatus, id: PeerId): MemberDevice | undefined {
   const holders = members.filter((member) => member.id === id);

@@ -9,7 +9,6 @@ export const CLOSED_BEFORE_STORED: PeerError = {
   fatal: false,
 };
 
-/** A BAD_COMMAND result. */
 export function badCommand(why: string | Rejection): Result<never, PeerError> {
   const rejection = typeof why === 'string' ? { message: why } : why;
   return err({ code: 'BAD_COMMAND', ...rejection, fatal: false });

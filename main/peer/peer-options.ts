@@ -46,7 +46,7 @@ export interface PeerOptions {
   readonly id: PeerId | null;
   /** Interface to listen on; null: the folder's, or 127.0.0.1. */
   readonly host: string | null;
-  /** 0 picks a free one, which the folder keeps; null: the folder's, or 6001. */
+  /** The port to listen on. 0: the folder's stored port, or else a free port, which is then stored. Null: the stored port, or 6001. */
   readonly port: number | null;
   /**
    * Whether to use HyperDHT for NAT traversal to peers in other networks; null: as stored, or on if a seed is a DHT
@@ -137,7 +137,7 @@ export interface EarlyMessageStore {
   readonly write: (messages: readonly EarlyMessage[]) => void;
 }
 
-/** What a peer asks of the app's session and tells it, outside the log: read marks, ephemeral frames, and signs of life by mail. */
+/** The peer's callbacks into the app's session, for state outside the log: read marks, ephemeral frames, and the times of letters. */
 export interface SessionHooks {
   /** The user's read position, sent to each peer that connects; 0 to keep it private. */
   readonly readTo: () => Seq;
@@ -154,7 +154,7 @@ export interface SessionHooks {
 export interface MailboxOptions {
   /** Shared by all groups of the process. Called only once a group uses the mailbox. */
   readonly relays: () => Promise<Relays>;
-  /** If this peer is an admin, it makes these the group's relays, once for each different list. */
+  /** If this peer is an admin, it sets the group's relays to this list. Each distinct list is set only once. */
   readonly choose?: readonly string[];
   readonly fileServers?: FileServerOptions;
 }
@@ -168,7 +168,6 @@ export interface FileServerOptions {
   readonly isMetered?: () => boolean;
 }
 
-/** The parsed options. */
 export interface CheckedOptions {
   readonly config: ProtocolConfig;
   readonly seeds: readonly string[];

@@ -60,8 +60,8 @@ export function devicePathBetween(
 }
 
 /**
- * Whether the path gives the deleting device and `author` a common ancestor; the caller verifies its signatures. A common
- * descendant would not do: one key can countersign the invites of two people.
+ * Whether the path gives the deleting device and `author` a common ancestor; the caller verifies the path's signatures. A common descendant
+ * would not prove that both belong to one person, because one key can countersign the invites of two people.
  */
 export function isPathTo({ by, path }: DeviceDeletion, author: PeerKey): boolean {
   const makers = new Map(path.map(({ invite, who }) => [who, invite.maker]));

@@ -16,7 +16,7 @@ import { UUID_BYTES } from '../protocol/wire/uuid.ts';
 import { deviceDeletionIn, isPathTo } from './device-deletion.ts';
 import { deletedIdIn, isControlRecord, isErased, chainedLength, chainedPart } from './record.ts';
 
-/** A deletion embedded in an erased record. Its author is that record's, unless its content names another device. */
+/** A deletion embedded in an erased record. Its author is the erased record's author, or the device that a DEVICE_DELETION names. */
 type Deletion = Omit<Message, 'id'>;
 
 /** The device that must have signed `deletion`; null if that is no deletion of this message. */
@@ -45,8 +45,8 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
   if (!isThere || isControlRecord(message.body) || isErased(message.body)) return null;
   const w = new ByteWriter();
   w.bytes(chainedPart(sha256, message.body));
-  // A deletion by another device may be that device's first record, with a null `after`. The deleted message's id
-  // encodes that null: it has another author, so it can never be the real `after`.
+  // `after` is null if the deletion is the deleting device's first record. Encode null as the deleted message's id. That is unambiguous,
+  // because `after` always names a record of the same device, and the deleted message is another device's.
   w.uuid(after ?? message.id);
   w.u53(sentAt);
   w.bytes(body);

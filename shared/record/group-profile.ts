@@ -113,7 +113,7 @@ export class GroupProfile {
     return this.#since.get(key) ?? null;
   }
 
-  /** The sort key among members with the same name. A learner may have neither vote nor name record, so its admission counts. */
+  /** The sort key among members with the same name. Falls back to the admission, because a learner may have no vote and no name record. */
   seniorityOf(person: PersonKey): Pick<MemberDevice, 'admittedAt' | 'since'> {
     const { seq = null, voucher = null } = this.#persons().admittedDevices.get(person) ?? {};
     const since = this.sinceOf(person) ?? seq;
@@ -127,7 +127,7 @@ export class GroupProfile {
   }
 
   #trackJoined(key: PeerKey, seq: Seq): void {
-    // At startup, names are replayed before voter sets, even those that come later in the log.
+    // Keep the lowest seq, because the startup replays all name records before any voter set, regardless of log order.
     this.#joined.set(key, Math.min(seq, this.joinedOf(key) ?? seq));
   }
 

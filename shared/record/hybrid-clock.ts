@@ -10,7 +10,7 @@ export const CLOCK_LEAD_MAX_MS = 24 * 3_600_000;
 export class HybridClock {
   /** The latest time that was observed or given out. */
   #latest = 0;
-  /** The wall time at which `#latest` was given out; null if it was observed. */
+  /** The wall time at which {@link next} last returned `#latest`; null if `#latest` came from {@link observe}. */
   #givenAt: number | null = null;
 
   /** Advances the clock to the timestamp of a stored record. */

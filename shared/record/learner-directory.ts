@@ -110,7 +110,7 @@ export class LearnerDirectory {
     return this.#ids.get(id) ?? null;
   }
 
-  /** The newest decision of an admin, pending or final. */
+  /** Whether learners are forbidden, according to the newest BROWSER_POLICY record by an admin, pending or final. */
   get areForbidden(): boolean {
     const admins = this.#rights().admins;
     const pending = [...this.#pendingPolicies.values()].findLast(({ author }) =>

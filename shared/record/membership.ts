@@ -60,7 +60,6 @@ export type MadeInvite = Omit<Invite, 'maker'> & {
   readonly nonce: Uint8Array;
 };
 
-/** Length of {@link MadeInvite.nonce}. */
 export const INVITE_NONCE_BYTES = 8;
 
 const writer = new ByteWriter();
@@ -119,7 +118,6 @@ export function countersignedBytes({ key, maker }: Pick<Invite, 'key' | 'maker'>
   return writer.take();
 }
 
-/** Verifies a signature against a public key. */
 export type Verify = (key: PeerKey, bytes: Uint8Array, signature: Uint8Array) => boolean;
 
 /** Verifies the maker's signature on the invite, the one made with the invite's private key, and a device's countersignature. */

@@ -15,9 +15,9 @@ type Trait =
   | 'addition'
   /** The app writes it by itself, so the user is not warned before quitting with it unposted. */
   | 'bookkeeping'
-  /** Its timestamp is compared with invite expiries, so it comes from the wall clock: other members can advance the hybrid one. */
+  /** Timestamped with the wall clock, because the time is compared with invite expiries and any member can advance the hybrid clock. */
   | 'wall-time'
-  /** A peer needs it before it has the history, while catching up or after joining by mail (context.ts). */
+  /** A peer without the history needs the record: `catch-up` while it catches up, `welcome` after it has joined by mail (context.ts). */
   | 'catch-up'
   | 'welcome';
 
@@ -121,7 +121,7 @@ export const TOPIC = define(79, 'member', ['catch-up', 'welcome']);
 export const MAILBOX = define(80, 'admin-or-direct', ['welcome']);
 /** Publishes or withdraws a device's mail keys. */
 export const MAILBOX_KEY = define(81, 'member', ['bookkeeping', 'welcome']);
-/** A voter vouches for the log up to a voter set that has a new voter, so that readers of mail can trust that voter. */
+/** A voter's checkpoint up to a voter set that adds a voter. It lets peers that get the log only by mail trust the new voter. */
 export const CHECKPOINT = define(82, 'custom', ['bookkeeping']);
 /** Says whether a member is a learner, and binds its id (learner.ts). */
 export const LEARNER = define(83, 'custom', ['bookkeeping']);

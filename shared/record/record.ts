@@ -223,7 +223,7 @@ export function chainedLength(bytes: Uint8Array): number | null {
   return at === null ? null : at + DIGEST_BYTES;
 }
 
-/** Valid until the next call. */
+/** The digest of salt and content, which start at offset `at`. The result is valid until the next call. */
 function contentDigest(sha256: Sha256, bytes: Uint8Array, at: number): Uint8Array {
   if (isErased(bytes)) return bytes.subarray(at, at + DIGEST_BYTES);
   return sha256(bytes.subarray(at), contentHash);

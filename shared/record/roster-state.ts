@@ -175,7 +175,7 @@ export class RosterState {
   #applyInvite({ author, sentAt }: Message, made: MadeInvite): void {
     const { device, key, nonce, signature, until, uses } = made;
     const known = this.invites.get(key);
-    // No member can take over a device invite, or undo its revocation.
+    // Ignore a record that would overwrite a device invite, so that no member can take the invite over or undo its revocation.
     if (
       known?.device !== undefined &&
       (known.nonce !== null || known.maker !== author || known.isRevoked)
@@ -307,7 +307,7 @@ export class RosterState {
   }
 }
 
-/** A recovery invite must be in the log, because the thief of a retired device could sign a new one at any time. */
+/** Whether this is a recovery invite with a record in the log. The record is required: a thief can sign new invites with a retired key. */
 function isRecordedRecovery({ device, nonce }: InviteState): boolean {
   return device === 'recovery' && nonce !== null;
 }

@@ -47,7 +47,6 @@ export interface RosterChecks {
   readonly verify: Verify;
 }
 
-/** The members of one group. */
 export class Roster {
   readonly #checks: RosterChecks;
   readonly #final: RosterState;
@@ -129,7 +128,10 @@ export class Roster {
     else this.#devices.set(who, { person, from, until: Infinity });
   }
 
-  /** Announcing a name cancels a device's departure, as in `GroupProfile`. Unlike there, pending records don't count, and a repeated departure does. */
+  /**
+   * Tracks departures; a later name record cancels a device's departure. Unlike `GroupProfile`, this ignores pending records, and does not
+   * ignore a second departure of the same device.
+   */
   #applyDeparture(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
     const isDepartureOrReturn =
@@ -254,9 +256,9 @@ export class Roster {
   }
 
   /**
-   * Applies a removal or a retirement that is final at other peers but not yet in this peer's log. It takes precedence
-   * over all pending records but the admission of its author: if two admins removed each other, the first removal wins.
-   * Returns false if it has no effect.
+   * Applies a removal or retirement that other peers have committed but this log lacks. It is ordered before all pending records, except
+   * the admissions that its author depends on. So if two admins remove each other, the committed removal wins. Returns false if it has no
+   * effect.
    */
   applyFinalElsewhere(message: Message): boolean {
     if (!isRemovalOrRetirement(message.body)) return false;
@@ -301,7 +303,7 @@ export class Roster {
     return this.#current.linked.size > 0;
   }
 
-  /** A device stays retired if its person is removed later. */
+  /** Whether the device is retired, by a pending or final record. A final retirement still applies after the person is removed. */
   isRetired(device: PeerKey): boolean {
     return (
       this.isRetirementFinal(device) || recordTypeOf(this.removed.get(device)?.body) === RETIREMENT
@@ -390,8 +392,8 @@ export class Roster {
   }
 
   /**
-   * The records that admitted a linked device, its invite's maker and its admitter, and so on, in the order in which they
-   * apply. Only the newest `limit` are returned. With them a peer that has been away recognises the device.
+   * The admissions that a linked device depends on, in the order in which they apply: its own, and recursively those of each invite's maker
+   * and each admitter. Only the newest `limit` are returned. They let a peer that was offline recognise the device.
    */
   vouchersFor(device: PeerKey, limit: number): readonly Message[] {
     if (this.personOf(device) === device) return [];

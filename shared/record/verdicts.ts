@@ -10,7 +10,6 @@ export interface DeviceSpan {
 
 /** Outcomes that depend on the group's state, and cannot be read from a single entry. */
 export interface Verdicts {
-  /** The group's forks. */
   readonly forks: readonly ForkPoint[];
   /** The removals that took effect. Others came too late, or their authors were not admins. */
   readonly removals: readonly MessageId[];

@@ -218,8 +218,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
         changes.set(payload.message, ofMessage);
         break;
       }
-      // The group's state already reflects the other records while they are pending. Those that have a row get it once
-      // they are final.
+      // Other pending records get no row until they are final. The roster and the directories already reflect them.
       default:
         payload.kind satisfies Exclude<Payload['kind'], MessageChange['kind']>;
     }

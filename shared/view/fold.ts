@@ -257,7 +257,7 @@ function foldAdmission(state: BatchState, entry: Entry, who: PersonKey): Step {
   return withRow(state, entry, { kind: 'joined', people: [who] });
 }
 
-/** An unchanged name gets no row, and neither does replacing the mailbox's relays. */
+/** Adds a row if the group's name changes, or if the mailbox is switched on or off. Replacing the relays adds no row. */
 function foldSetting(
   state: BatchState,
   entry: Entry,

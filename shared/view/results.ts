@@ -40,7 +40,6 @@ export interface MessageVersion {
   readonly sentAt: number;
 }
 
-/** A search result. */
 export interface SearchResult {
   /** The newest first. */
   readonly hits: readonly SearchHit[];

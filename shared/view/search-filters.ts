@@ -18,7 +18,10 @@ export type AnyTextRow = (Row | PendingMessageRow) & { readonly kind: 'text' };
 /** Queries such as `#1042` or a date jump to a single final row. */
 const JUMP_QUERY = /^\s*(?:#\d+|\d{4}-\d\d-\d\d)\s*$/;
 
-/** Tests everything but the query's terms. Null for a query that is empty, or only a number or a date. `startOf` gives a day's local midnight. */
+/**
+ * Builds a predicate for the query's filters, ignoring its terms. Null if the query is empty, or is only a `#number` or a date. `startOf`
+ * returns a day's local midnight.
+ */
 export function searchFilterOf(
   query: string,
   nameOf: (author: PersonKey) => string,

@@ -15,7 +15,6 @@ import { SPACELESS_SCRIPTS } from '../markup/word-boundaries.ts';
 /** The kind of a message's attachment. */
 export type AttachmentKind = Media | 'list';
 
-/** A parsed search. */
 export interface ParsedSearch {
   /** All terms must match. */
   readonly words: readonly SearchTerm[];

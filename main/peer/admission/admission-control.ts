@@ -37,8 +37,8 @@ import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';
 const COMMIT_TIMEOUT_MS = 2_000;
 
 /**
- * After this long with a quorum, milliseconds, all members have submitted their pending admissions. A connected peer that is
- * still missing from the roster then was never admitted.
+ * The time with a quorum after which all members are assumed to have submitted their pending admissions, milliseconds. A connected peer
+ * that is still missing from the roster by then was never admitted.
  */
 const CONFIRMATION_MS = 5_000;
 
@@ -92,7 +92,7 @@ export class AdmissionControl {
     this.#roster = deps.roster;
   }
 
-  /** Whether the group has a linked device or may get one, so that an app without that feature can't join. */
+  /** Whether the group has a linked device or a usable device invite. Apps without multi-device support then can't join. */
   get requiresMultiDevice(): boolean {
     if (this.#roster.hasLinkedDevices) return true;
     const invites = [...this.#roster.invites.values()];
@@ -129,19 +129,19 @@ export class AdmissionControl {
     if (removed !== null || this.#roster.isFinalMember(key)) return removed;
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
-      // A peer that has to reconnect with another id must not use up its invite now.
+      // Don't write the admission of a peer that `refusalFor` is about to refuse: it needs its invite to reconnect under another id.
       const needsAnotherId = admission !== null && this.#deps.wouldBeRefused(peer);
       if (needsAnotherId && this.#roster.problemWith(admission, wallNow()) === null) return null;
       return this.#admitOnce(remote, admission);
     }
     if (this.#roster.isMember(key)) return null;
     const isOtherFork = remoteGroupId !== null && !bytesEqual(remoteGroupId, this.#group.id);
-    // The roster has every admission up to the commit index, so such a claim is false.
+    // Reject a claimed seq at or below the commit index: the roster has every admission up to that index, and lacks this peer.
     const claimsCommittedSeq = credentials.seq !== 0 && credentials.seq <= this.#deps.commitIndex();
     if (claimsCommittedSeq && !isOtherFork) return NOT_INVITED;
     const inviteChain = this.#unknownSuffixOf(credentials.inviteChain);
     const refusal = this.#refusalForChain(key, inviteChain, credentials.voucher);
-    // A peer from before a fork is only told of the fork, and gets no connection.
+    // Check only the chain of a peer from another fork: the handshake will notify it of the fork instead of connecting it.
     return refusal !== null || isOtherFork
       ? refusal
       : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
@@ -217,7 +217,8 @@ export class AdmissionControl {
       this.#unconfirmed.add(who);
       return null;
     }
-    // This peer is about to catch up with the admission, or the member that holds it will submit it.
+    // Have the peer retry if its admission is committed at other peers, or depends on admissions that this log lacks: catch-up or the
+    // admitting member will deliver them. Otherwise admit the peer now.
     return seq !== 0 || first?.who !== who ? WAIT : this.#admitOnce(remote, first);
   }
 
@@ -323,7 +324,7 @@ export class AdmissionControl {
     return problem === null || admission === null ? WAIT : refuse(problem, admission);
   }
 
-  /** A LEARNER record that the admitter writes counts only if it directly follows the admission: see `LearnerDirectory`. */
+  /** Writes the admission and, for a learner, its LEARNER record. `LearnerDirectory` requires that the two are consecutive. */
   #writeAdmission(
     { features = 0, peer }: AuthenticatedPeer,
     admission: Admission,

@@ -7,8 +7,8 @@ import type { Refusal, RefusalCode } from '../network/connections.ts';
 export const WAIT: Refusal = { code: 'WAIT', message: 'the admission is not decided yet' };
 
 /**
- * The refusal of a browser. It uses NOT_INVITED, which older apps know. The evidence is only a marker, which the
- * refused peer reports but does not trust.
+ * The refusal that a browser gets if an admin has forbidden browsers. Its code is NOT_INVITED, which older apps know. The evidence is an
+ * unsigned marker, so the refused peer reports the ban but does not treat it as fatal.
  */
 export const NO_BROWSERS: Refusal = {
   code: 'NOT_INVITED',

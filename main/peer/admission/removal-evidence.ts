@@ -7,7 +7,6 @@ import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry
 /** The most admissions that come with the evidence of a removal. */
 export const VOUCHERS_MAX = 32;
 
-/** The evidence in a REMOVED refusal. */
 export interface RemovalEvidence {
   /** The signed removal or retirement. */
   readonly message: Message;

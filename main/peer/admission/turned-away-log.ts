@@ -39,13 +39,16 @@ export class TurnedAwayLog {
     const why = roster.termsProblemWith(admission, wallNow());
     if (why !== 'used' && why !== 'expired') return;
     const one = { invite: admission.invite.key, why, who: admission.who, name };
-    // The terms are checked before the signatures, so a refusal does not prove that the peer has the link.
+    // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.
     if (!isWorthAdding(this.#all, one) || !verifyAdmission(admission, verifySignature)) return;
     this.#all = ofLatestInvites([...this.#all, one]);
     this.#deps.onChange();
   }
 
-  /** False for join codes, device links and direct chats, and for a link that a removed member has. */
+  /**
+   * Whether the invite is an ordinary link of this user. False for join codes, device links, direct chats, and links that a removed member
+   * has joined with.
+   */
   #isOwnInvitation(roster: ReadonlyRoster, { invite: { key } }: Admission): boolean {
     const invite = roster.invites.get(key);
     if (invite === undefined || invite.nonce === null || invite.device !== undefined) return false;

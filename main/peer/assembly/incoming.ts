@@ -97,7 +97,7 @@ function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: Prot
   runner.queueAndSchedule({ kind: 'message', from, message: verified });
 }
 
-/** False if the frame is malformed. */
+/** Expands a compact ENTRIES frame and handles it like any protocol message. Returns false if the frame is malformed. */
 function onCompactEntries(
   deps: IncomingDeps,
   from: PeerId,

@@ -61,7 +61,7 @@ export async function openPeer(
   }
   const { stale } = metadata.value;
   if (stale) onEvent({ kind: 'error', error: staleWarning(options.data, stale) });
-  // Assigned before the startup, during which the store may fail.
+  // Assign `peer` before the startup, because the store's `failed` handler needs it if the store fails during the startup.
   peer = assemble({
     options,
     checkedOptions: checked.value,
@@ -84,7 +84,7 @@ type Only<Part extends keyof AssembledPeer, Members extends keyof AssembledPeer[
   Members
 >;
 
-/** The commands, and of the other parts what a host may call. */
+/** The command classes in full, and the subset of each other component that the app or the CLI may call. */
 interface PublicParts extends Pick<
   AssembledPeer,
   'devices' | 'direct' | 'info' | 'lists' | 'membership' | 'messages' | 'topics'

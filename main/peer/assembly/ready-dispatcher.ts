@@ -18,17 +18,17 @@ export interface ReadyDispatcherDeps extends FeatureParts {
 export class ReadyDispatcher {
   readonly #deps: ReadyDispatcherDeps;
   /**
-   * Called for each message, in this order, and each sees what the earlier ones have done. `deviceDeletions` and `detached` queue
-   * erasures, so they precede `additions`, which asks the store whether a message is erased.
+   * The listeners are called in this order for each message. `deviceDeletions` and `detached` queue erasures in the store, so they must
+   * precede `additions`, which asks the store whether a message is erased.
    */
   readonly #messageListeners: readonly MessageListener[];
   readonly #textListeners: readonly MessageListener[];
-  /** The parts that react to a turn's records and status, in order, before the host hears of them. */
+  /** Called in this order once a turn's records are applied, and before the `final` and `status` events are emitted. */
   readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
 
   constructor(deps: ReadyDispatcherDeps) {
     this.#deps = deps;
-    // File sharing reads its stored records in the background, after the start.
+    // Skip the replay for file sharing: it loads its stored records in the background, after the startup.
     const files: MessageListener = {
       wantsTexts: false,
       apply: (message, { isReplay }) => {
@@ -56,8 +56,8 @@ export class ReadyDispatcher {
   }
 
   /**
-   * Applies one `Ready`, the replica's output for one batch of inputs. The derived state is complete before the host hears of the final
-   * entries and the status, since its handlers read that state. The mailbox and push come last: they plan from the new status.
+   * Applies one `Ready`, the replica's output for one batch of inputs. All derived state is updated before the `final` and `status` events
+   * are emitted, because their handlers read that state. The mailbox and push run last, because they need the new status.
    */
   apply(ready: Ready): void {
     const { clockMonitor, infoIndex, lifecycle, mailbox, push, status } = this.#deps;
@@ -140,8 +140,8 @@ export class ReadyDispatcher {
   }
 
   /**
-   * Detached records are applied before the pending ones, since they may admit the authors of those. A detached record whose own
-   * author is not a member yet is applied last.
+   * Applies detached records before pending records, because a detached admission may admit the author of a pending record. Detached
+   * records whose author is not a member yet are applied last.
    */
   #replayPending(detached: readonly Message[], pending: readonly Message[]): void {
     const deferred: Message[] = [];

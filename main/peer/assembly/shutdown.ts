@@ -8,7 +8,7 @@ import { rejoinWithNewId } from '../data-folder/rejoin.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { FeatureParts } from './parts.ts';
 
-/** How long a graceful leave waits for the group; closing gets the rest of three seconds. */
+/** Timeout for a graceful leave. `Peer.stop` takes at most three seconds, and the rest of them is reserved for closing. */
 const LEAVE_MS = 2_300;
 
 const OUTCOME_UNKNOWN: PeerError = {
@@ -17,7 +17,7 @@ const OUTCOME_UNKNOWN: PeerError = {
   fatal: false,
 };
 
-/** Whether the peer will come back. */
+/** With `graceful` the peer gives up its vote and stays a member. With `depart` it also leaves the group. */
 export type StopMode = 'graceful' | 'depart';
 
 export class Shutdown {
@@ -32,8 +32,8 @@ export class Shutdown {
   }
 
   /**
-   * Called with the outcome of the startup. If that or the store has failed, it closes the peer without emitting any event, and
-   * returns the error.
+   * Call with the outcome of the startup. If the startup or the store has failed, closes the peer without emitting any event, and returns
+   * the error.
    */
   async closeIfStartupFailed(outcome: Result<null, PeerError>): Promise<Result<null, PeerError>> {
     const { lifecycle } = this.#deps;
@@ -45,7 +45,7 @@ export class Shutdown {
     return err(failure);
   }
 
-  /** The store's earlier acknowledgements are processed first, so a durable message is accepted and not refused. */
+  /** Fails the peer. Runs one last turn first, so that messages that the store has already made durable are reported as accepted. */
   storeFailed(error: PeerError): void {
     const { lifecycle, runner } = this.#deps;
     if (!this.#hasStarted) {
@@ -56,7 +56,7 @@ export class Shutdown {
     lifecycle.fail(error);
   }
 
-  /** An admin has removed this peer. Its data stay readable. */
+  /** Call when this peer is removed or retired. It becomes read-only with `staysReadable`, and otherwise fails with REMOVED. */
   stopAsRemoved(): void {
     const { group, lifecycle, options, status } = this.#deps;
     if (options.staysReadable === true) {

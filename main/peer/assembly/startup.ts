@@ -25,7 +25,7 @@ import { DEFAULT_HOST } from '../peer-options.ts';
 import type { FeatureParts } from './parts.ts';
 import type { ReadyDispatcher } from './ready-dispatcher.ts';
 
-/** A restarting service must not bring back a member that has left permanently. */
+/** The error for starting a peer that has left its group. Without it, a service that restarts automatically would rejoin the group. */
 const LEFT_PERMANENTLY: PeerError = {
   code: 'BAD_OPTION',
   message:
@@ -79,7 +79,7 @@ export class Startup {
     void files.load(durable === null ? [] : this.#fileRecords(durable));
     const { known } = group;
     if (known === null) {
-      // The inviter's address may have changed. This peer need not be announced yet.
+      // Search by mDNS too, because the inviter's address may have changed. Don't announce this peer before it has joined.
       if (checkedOptions.invite !== null) network.discover(checkedOptions.invite.group, null);
     } else if (isFounder) {
       await this.#foundGroup(known);
@@ -216,9 +216,9 @@ export class Startup {
   }
 
   /**
-   * Writes a name record if the log has an outdated name for this device, or the departure of a leave that was interrupted: a
-   * name record supersedes both. A name that another of the user's devices has set since is kept, unless this device's configured
-   * name has changed.
+   * Writes a name record if the log has an outdated name for this device, or has its departure from an interrupted leave. The record
+   * corrects the name and cancels the departure. A name that another of the user's devices has set since is kept, unless this device's
+   * configured name has changed.
    */
   #announceName(): void {
     const { directories, group, metadata, outbox, runner, status } = this.#deps;

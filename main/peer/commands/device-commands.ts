@@ -135,7 +135,7 @@ export class DeviceCommands {
     const { group, membership, status } = this.#deps;
     const lineage = new Set([device]);
     const usedInvites = new Set<string>();
-    // In the order of admission, so a maker comes before the devices that it has linked.
+    // The map is in admission order, so one pass suffices: an invite's maker precedes the devices that it has linked.
     for (const [key, { admission }] of group.roster.admittedDevices) {
       if (admission?.invite.device === undefined || key === group.self) continue;
       if (lineage.has(admission.invite.maker)) lineage.add(key);

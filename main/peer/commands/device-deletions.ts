@@ -9,7 +9,7 @@ import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 
-/** The newest deletions are retained, since a message can arrive after its deletion, and a crash can lose an erasure. */
+/** Maximum number of targets whose deletions are retained: a target can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;
 
 export type DeviceDeletionsDeps = Pick<
@@ -33,7 +33,7 @@ export class DeviceDeletions implements MessageListener {
     this.#deps = deps;
   }
 
-  /** The replica has just stored a new message with its text, so a deletion that arrived before it is applied again. */
+  /** Applies a device deletion. Also reapplies earlier deletions of `message`, because the replica has just stored it with its text. */
   apply(message: Message, { isReplay }: Arrival): void {
     const authorised = this.#retain(message);
     if (isReplay) return;

@@ -71,7 +71,7 @@ export class DirectCommands {
     return createAlias(identity, { origin: hexOf(origin), chat, person });
   }
 
-  /** Resolves with false if it was not stored. */
+  /** Writes an ALIAS record. Resolves with false if the record was not stored. */
   addAlias(alias: Uint8Array): Promise<boolean> {
     return this.#deps.outbox.trySendAutomatic(ALIAS, alias);
   }

@@ -24,7 +24,7 @@ export interface GreetingsDeps {
 
 export class Greetings {
   readonly #deps: GreetingsDeps;
-  /** Null until the replica runs. */
+  /** The promise behind {@link whenStored}; null until {@link submit} is called. */
   #stored: Promise<void> | null = null;
 
   constructor(deps: GreetingsDeps) {
@@ -36,7 +36,7 @@ export class Greetings {
     return this.#fitting().some(({ isPosted }) => !isPosted);
   }
 
-  /** Turns the queued texts that fit into greetings. */
+  /** Converts queued early messages into greetings, as many as fit into a join request. */
   addQueued(): void {
     this.#replaceFirst(this.#fitting());
   }
@@ -59,7 +59,7 @@ export class Greetings {
     this.#replaceFirst(this.#greetings().map((greeting) => ({ ...greeting, isPosted: false })));
   }
 
-  /** The relays have stored a request with this many greetings. */
+  /** Marks the first `count` greetings as posted. Call once the relays have stored a join request that carries them. */
   markPosted(count: number): void {
     this.#replaceFirst(
       this.#greetings()
@@ -68,7 +68,10 @@ export class Greetings {
     );
   }
 
-  /** Called before the outbox opens. A peer that has written any record has submitted its greetings in an earlier run. */
+  /**
+   * Submits the greetings to the outbox, and removes them from the early message store once they are durable. Call before the outbox opens.
+   * If `hasWritten`, this peer submitted them before its last restart, so they are only removed.
+   */
   submit(hasWritten: boolean): void {
     const { early, outbox } = this.#deps;
     this.#stored = outbox
@@ -79,7 +82,7 @@ export class Greetings {
       });
   }
 
-  /** Resolves once the submitted greetings are durable and have left the host's store, or are rejected. */
+  /** Resolves once the submitted greetings are durable and removed from the early message store, or are rejected. */
   async whenStored(): Promise<void> {
     await this.#stored;
   }

@@ -48,8 +48,8 @@ export class ListIndex implements MessageListener {
   readonly wantsTexts = false;
   readonly #deps: ListIndexDeps;
   /**
-   * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, so that validating a pick reads no earlier picks.
-   * Committed ones are entries.
+   * The {@link OPTION_OR_CLOSING} and {@link DELETION_OR_HIDING} records of each list, by list id and record id. They are kept so that
+   * validating a pick need not read earlier picks from the log. Committed records are stored as `Entry`.
    */
   readonly #records = new Map<MessageId, Map<MessageId, Entry | Message>>();
   /**

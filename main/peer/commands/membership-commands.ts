@@ -175,8 +175,8 @@ export class MembershipCommands {
   }
 
   /**
-   * A removed member could rejoin under a new key with the invite that it used, or with any other link that it has
-   * seen. Its own invites end with the removal.
+   * Revokes the invite that `who` joined with, because a removed member could rejoin with it under a new key. `revokesAll` also revokes
+   * other members' invites for new people, whose links `who` may have seen. The removal itself invalidates `who`'s own invites.
    */
   #revokeInvitesOf(who: PersonKey, revokesAll: boolean): void {
     const roster = this.#deps.group.roster;

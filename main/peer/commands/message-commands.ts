@@ -179,7 +179,7 @@ export class MessageCommands {
     ]);
     if (isErased || this.#deps.additions.hasDeleted(message)) return badCommand(IS_DELETED);
     if (outline?.list.isClosed === true) return badCommand(IS_CLOSED);
-    // Gives queued link previews their ids, so that outdated ones can be deleted below.
+    // Flush so that queued link previews get their ids, which `deleteOutdatedLinkPreviews` needs.
     this.#deps.outbox.flush();
     const edited = this.#deps.outbox.send(EDIT, encodeEdit({ message, ...checked.value }));
     this.#deps.additions.deleteOutdatedLinkPreviews(message, text);
@@ -204,7 +204,7 @@ export class MessageCommands {
 
   /** Adds or removes a reaction. */
   async react(reaction: Reaction): Promise<SendOutcome> {
-    // The first release allowed several emoji in one reaction, and those must stay removable.
+    // Allow several emoji when removing a reaction, because the first release could write such reactions.
     const isAllowed = reaction.isOn ? isOneEmoji : isEmoji;
     if (!isAllowed(reaction.emoji)) return badCommand('a reaction is one emoji');
     return this.#deps.outbox.send(REACTION, encodeReaction(reaction));

@@ -33,7 +33,7 @@ function ownDeletionOf(message: MessageId): DeletionRecord {
 export class OwnAdditions implements MessageListener {
   readonly wantsTexts = false;
   readonly #deps: OwnAdditionsDeps;
-  /** By message, then by addition. The value is a link preview's URL, and null for other additions. */
+  /** The user's additions, by message id and then by addition id. The value is the URL for a link preview, and otherwise null. */
   readonly #additions = new Map<MessageId, Map<MessageId, string | null>>();
   /** Messages that the user has deleted in this process, or whose deletion was pending at startup. */
   readonly #deleted = new Set<MessageId>();
@@ -55,7 +55,7 @@ export class OwnAdditions implements MessageListener {
       : this.#deleteAcrossDevices(otherDevices, message);
   }
 
-  /** Also deletes what the user's other devices wrote, since they may never come online to do it. */
+  /** Deletes a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */
   async #deleteAcrossDevices(
     otherDevices: readonly PeerKey[],
     message: MessageId,
@@ -109,7 +109,7 @@ export class OwnAdditions implements MessageListener {
 
   #delete(message: MessageId, { content, type }: DeletionRecord): Promise<SendOutcome> {
     const { outbox } = this.#deps;
-    // A queued edit has no id until it is flushed.
+    // Flush first, because a queued edit has no id yet and could not be deleted.
     outbox.flush();
     this.#deleted.add(message);
     const deleted = outbox.send(type, content);
@@ -139,8 +139,8 @@ export class OwnAdditions implements MessageListener {
   }
 
   /**
-   * After a restore from a backup, this peer may receive its own edits of a message that is
-   * already deleted. They are deleted here.
+   * Tracks the user's additions as they arrive, and deletes any whose message is already erased. That happens when a peer that was restored
+   * from a backup receives its own edits of a deleted message.
    */
   apply(message: Message, { isReplay, stage }: Arrival): void {
     const { author, body } = message;

@@ -16,7 +16,7 @@ import type { OwnAdditions } from './own-additions.ts';
 
 /** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */
 const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
-/** Pictures beyond this many waiting ones keep only their thumbnail. */
+/** Maximum number of reduced pictures that wait for the rate limit. Further ones are dropped, and their messages keep only a thumbnail. */
 const WAITING_MAX = 50;
 
 export interface ReducedPicturesDeps extends Pick<
@@ -75,8 +75,8 @@ function isWorthWriting({ established, key, mailbox, members, peers }: PeerStatu
   if (mailbox?.state !== 'on') return false;
   const hasMail = (member: { readonly key: string }): boolean =>
     !mailbox.unreachable.includes(member.key);
-  // The first release, which also lacks link previews, shows a placeholder row for a pending amendment. A peer without
-  // the history knows nobody's features, but a member with mail keys has a newer app.
+  // Without a quorum, write only if all members can ignore the pending record: the first release shows a placeholder row for it. Link
+  // previews or mail keys prove a newer app. Mail keys are checked too because a peer without the history knows no features.
   if (!established && !membersWithout(FEATURE.linkPreviews, members).every(hasMail)) return false;
   const current = members.filter((member) => !isFormerMember(member));
   const connected = new Set([

@@ -74,8 +74,8 @@ export class TopicCommands {
   }
 
   /**
-   * The id is derived from the name, so that two members who open the same name concurrently get one topic. A renamed
-   * topic keeps its id, and its old name then maps to the next free one.
+   * Derives an unused topic id from the name, so that two members who open the same name concurrently get the same topic. A renamed topic
+   * keeps its id, so reusing its old name yields the id of the next `attempt`.
    */
   #freeId(name: string): TopicId {
     for (let attempt = 0; ; attempt++) {
@@ -126,7 +126,6 @@ export class TopicCommands {
     return outbox.send(isOwn ? MOVE : ADMIN_MOVE, encodeMove({ ...move, topic: topic.value }));
   }
 
-  /** Resolves a reference to the id of an open topic. */
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
     const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;

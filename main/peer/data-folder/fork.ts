@@ -93,7 +93,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
     })),
   ];
   await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
-  // By definition this folder has the fork's whole history.
+  // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
   if (how.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });
   return ok(null);
@@ -113,7 +113,7 @@ function forkAt(
   return groupOf({ ...roots, fork: { ...fork, signature } });
 }
 
-/** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `present`. */
+/** Decodes and verifies the roots in a GONE_ON refusal; null unless they are a fork of `currentGroup`. */
 export function forkIn(
   currentGroup: GroupIdentity,
   encodedRoots: Uint8Array,

@@ -6,7 +6,7 @@ import { crypto } from '#platform/crypto';
 import type { PeerId } from '../../../shared/model.ts';
 import { defaultConfig } from '../../../shared/protocol/config.ts';
 
-/** Always-on peers may have higher ids. */
+/** The founder's default id. Joining peers draw ids below it; an always-on peer may be given a higher id. */
 export const FOUNDER_ID: PeerId = defaultConfig.appFounderId;
 
 /** Random. After an ID_TAKEN refusal the joining peer draws another one. */

@@ -178,9 +178,9 @@ export class InfoCommands {
   }
 
   /**
-   * Whether a new record would appear as a placeholder row on some member's screen. The first release shows one for each pending
-   * record of an unknown type, and without a quorum records stay pending. That release is recognised by announcing no features. A
-   * newer app that has never seen a quorum has announced none either, but it is no voter, or has mail keys.
+   * Whether a new record would appear as a placeholder row on some member's screen. The first release shows such a row for each pending
+   * record of an unknown type, and without a quorum records stay pending. That release is recognised by announcing no features. A newer app
+   * that has never seen a quorum has announced none either, so non-voters and members with mail keys are assumed to be newer.
    */
   #wouldShowPlaceholder(): boolean {
     const { directories, online, status } = this.#deps;

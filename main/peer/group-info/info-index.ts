@@ -17,7 +17,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
   /** A cache; null after a change of the roster. */
   #colours: ReadonlyMap<PersonKey, number> | null = null;
 
-  /** The current members who have a picture, and null if the group has one. */
+  /** The current members who have a picture. The element null stands for the group's own picture. */
   #pictured: ReadonlySet<PersonKey | null> = new Set();
 
   constructor(deps: InfoIndexDeps) {

@@ -17,8 +17,8 @@ export interface CatchUpGateDeps {
 export class CatchUpGate {
   readonly #deps: CatchUpGateDeps;
   /**
-   * The withheld FETCH frames of the latest `Ready` that had any; the replica has given up on earlier ones. Null while the gate
-   * is open.
+   * The withheld FETCH frames of the latest `Ready` that had any; null while the gate is open. Earlier frames are dropped, because the
+   * replica no longer waits for their replies.
    */
   #held: readonly Send[] | null = null;
 
@@ -48,7 +48,7 @@ export class CatchUpGate {
   }
 }
 
-/** A FETCH with an epoch belongs to an election. */
+/** Whether the frame is a catch-up FETCH. A FETCH with an epoch belongs to an election, and is never withheld. */
 function isCatchUp({ message }: Send): boolean {
   return message.kind === 'fetch' && message.epoch === null;
 }

@@ -65,8 +65,8 @@ export class ConnectionAuthoriser {
   }
 
   /**
-   * Remembers a joining peer whose app is too old. It is refused only after this peer has authenticated itself, since it
-   * would not show the reason of an unauthenticated refusal.
+   * Records whether a joining peer's app is too old. {@link refusalFor} refuses it later, once this peer has authenticated itself, because
+   * the joining peer does not show the reason of an unauthenticated refusal.
    */
   #trackOutdated(key: PeerKey, features: number): void {
     const { admissionControl, roster } = this.#deps.group;
@@ -75,7 +75,7 @@ export class ConnectionAuthoriser {
       this.#outdated.delete(key);
       return;
     }
-    // Any holder of an invite can try any number of keys.
+    // Bound the set, because any holder of an invite can connect with any number of keys.
     if (this.#outdated.size >= OUTDATED_MAX) this.#outdated.clear();
     this.#outdated.add(key);
   }
@@ -86,7 +86,7 @@ export class ConnectionAuthoriser {
   }
 }
 
-/** Words the result of {@link refusalByKnownPeers} for the handshake. */
+/** Converts the code from {@link refusalByKnownPeers} into a `Refusal` with a message. */
 export function refusalForIdConflict(
   peer: ConnectedPeer,
   known: ReadonlyMap<PeerKey, KnownPeer>,

@@ -14,10 +14,10 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import { DetachedFile } from './detached-file.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 
-/** Beyond this many messages, or bytes of them, the oldest are evicted. Control records don't count. */
+/** Maximum count and size of the detached messages, excluding control records. The oldest are evicted when either is exceeded. */
 export const DETACHED_MAX = 10_000;
 const BYTES_MAX = 32 * 1024 * 1024;
-/** Control records are never evicted. Beyond this many bytes of them, which only a flood reaches, new ones are refused. */
+/** Maximum size of the detached control records, which only a flood reaches. They are never evicted, so new ones are dropped instead. */
 const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
 
 export interface DetachedMessagesDeps extends Pick<RuntimeParts, 'logger' | 'runner' | 'store'> {
@@ -36,7 +36,7 @@ export class DetachedMessages implements MessageListener {
   readonly #next = new Map<MessageId, MessageId>();
   /** By target and author, so that another member's deletion can't displace the valid one. */
   readonly #deletions = new Map<MessageId, Map<PeerKey, Message>>();
-  /** Messages whose predecessor has arrived, and that the replica has not been offered since. */
+  /** Messages whose predecessor has arrived, and that {@link afterTurn} has yet to pass to the replica. */
   readonly #attachable = new Set<MessageId>();
   /**
    * For each running {@link addUnlessLogged}, the ids that it is looking up in the store. An id is removed if its message arrives

@@ -1,4 +1,4 @@
-/** The state that follows from a group's control records. Each record, pending or final, passes the directories and the roster here. */
+/** Applies each control record, pending or final, to the roster and to the directories: the state derived from control records. */
 import { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../shared/mailbox/directory.ts';
 import type { PeerKey } from '../../../shared/model.ts';

@@ -146,7 +146,7 @@ export class GroupState {
     this.#deps.runner.replica?.status().members.some(({ key, voter }) => voter && key === who) ===
     true;
 
-  /** Whether an admin's ban of browsers applies to this learner. One that is still a voter is exempt: it has to hand over its vote. */
+  /** Whether an admin's ban of browsers applies to this learner. A learner with a vote is exempt, so that it can hand the vote over. */
   bansLearner(key: PeerKey): boolean {
     return this.learners.areForbidden && !this.hasVote(key);
   }
@@ -194,7 +194,6 @@ export class GroupState {
     return this.personOf(key) === this.person;
   }
 
-  /** Verifies the author's signature. */
   readonly hasValidSignature = (message: Message): boolean =>
     this.#known?.verifier.isSignedByAuthor(message) === true;
 

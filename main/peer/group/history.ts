@@ -41,7 +41,6 @@ export class History {
     this.#deps = deps;
   }
 
-  /** Verifies the author's signature. */
   readonly hasValidSignature = (message: Message): boolean =>
     this.#deps.group.hasValidSignature(message);
 

@@ -41,7 +41,7 @@ export class MemberDescriber {
     return this.#deps.online.hasAnnouncedLearner(key) || this.#deps.group.learners.has(key);
   }
 
-  /** Adds what the replica does not know of a member: its newest name, its admission, and indirect reachability. */
+  /** Extends the replica's view of a member with the newest name, the admission, the features and indirect reachability. */
   describe(
     member: MemberDevice,
     { members, peers }: Pick<ReplicaStatus, 'members' | 'peers'>,
@@ -52,7 +52,7 @@ export class MemberDescriber {
     const person = group.personOf(key);
     const first = person === key ? member : members.find((one) => one.key === person);
     const name = profile.nameOf(person) ?? (first ?? member).name;
-    // A learner enters no voter set, and announces no name unless it changes it.
+    // Use the admission's seq as a learner's join: a learner enters no voter set, and writes no name record unless it is renamed.
     const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
     const joined = admitted ?? profile.joinedOf(key);
     const features = this.#featuresOf(key);
@@ -76,14 +76,15 @@ export class MemberDescriber {
     // The HELLO wins over the log: a member may have downgraded, and older apps announce nothing.
     const announced = key === group.self ? features : online.featuresOf(key);
     if (announced !== undefined) return recordFeaturesIn(announced);
-    // A member can record its features only with a quorum, for which one that has joined by mail may wait long.
+    // A member writes its FEATURES record only with a quorum, which can take long after joining by mail. Until then, mail keys or learner
+    // status imply `FEATURES_OF_MAIL_APPS`.
     const implied = directories.mail.hasKeys(key) || this.isLearner(key);
     return directories.profile.featuresOf(key) || (implied ? FEATURES_OF_MAIL_APPS : 0);
   }
 
   /**
-   * Records this build's features in the log, unless they are there. It waits for a quorum: the first release shows a
-   * placeholder row for an unknown record while that is pending.
+   * Writes this build's FEATURES record, unless the log's is up to date. Waits for a quorum, because the first release shows a placeholder
+   * row for a pending record of an unknown type.
    */
   afterTurn({ status }: Ready): void {
     if (status?.established !== true || status.progress !== null) return;
@@ -121,7 +122,7 @@ export class MemberDescriber {
     const device = roster.admittedDevices.get(key);
     const removal = roster.removed.get(key);
     const inviter = roster.admittedDevices.get(roster.personOf(key))?.admission?.invite.maker;
-    // An honest voter was admitted before it entered a voter set.
+    // Flag a voter without an admission: an honest peer is always admitted before it enters a voter set.
     const isUninvited =
       device === undefined && this.#deps.directories.profile.sinceOf(key) !== null;
     return {

@@ -65,7 +65,7 @@ export class PeerNetwork {
     this.#reachability = deps.metadata.current.anywhere ? 'seeking' : 'off';
   }
 
-  /** Where the mailbox plugs in its signalling, and for which side; null without WebRTC. */
+  /** This peer's WebRTC role, and the slot in which the mailbox installs its signalling; null without WebRTC. */
   get webRtc(): { readonly role: WebRtcOptions['role']; readonly slot: SignallingSlot } | null {
     const role = this.#deps.options.webRtc?.role;
     return role === undefined ? null : { role, slot: this.#signalling };
@@ -114,7 +114,7 @@ export class PeerNetwork {
     this.#connections?.sendEphemeral(frame, to);
   }
 
-  /** With port 0 in the options, falls back to a free port if the folder's is taken. */
+  /** Starts listening. If the options ask for port 0 and the data folder's stored port is taken, falls back to a free port. */
   async listen(): Promise<Result<null, PeerError>> {
     const { group, metadata, options } = this.#deps;
     const { admittedDevices, invites } = group.roster;
@@ -133,7 +133,7 @@ export class PeerNetwork {
     await this.#opening;
   }
 
-  /** No invite names the port yet, so any free port will do. */
+  /** Reopens the listener on the configured interface. It may fall back to any free port, because no invite contains the port yet. */
   async #relisten(): Promise<void> {
     const { group, lifecycle, metadata } = this.#deps;
     const previous = this.#connections;
@@ -239,7 +239,7 @@ export class PeerNetwork {
       ...events(),
       found: (isFound, missing) => this.#onReachability(isFound, missing),
       moved: (address) => this.#onMoved(address),
-      // If no interface has the listen address, the peer waits for it only if it has listened there before: a new one may be a typo.
+      // Wait for a missing listen address only if this peer has listened on it before, because a new address may be a typo.
       hostMissing: metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
       seedUnreachable: (address, joinFailure, why) => {
         lifecycle.emit({ kind: 'error', error: unreachableError(address, joinFailure, why) });

@@ -1,4 +1,4 @@
-/** What the connections tell about the other peers: who is connected, whom those hear, and what each one's HELLO has announced. */
+/** Tracks the connected peers, the peers that their heartbeats report as reachable, and the features in their HELLOs. */
 import { type Features, hasLearnerFlag } from '../../../shared/features.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer, Ready } from '../../../shared/protocol/ready.ts';

@@ -38,7 +38,7 @@ export class StatusReporter {
     return this.#isDirty;
   }
 
-  /** Something outside the replica has changed. The end of this turn, or else the next turn, emits the status. */
+  /** Call when state outside the replica has changed. The status is emitted at the end of the current turn, or else by the next turn. */
   invalidate(): void {
     this.#isDirty = true;
     this.#deps.runner.schedule();

@@ -35,7 +35,6 @@ export interface GroupFork extends ForkPoint {
   readonly signature: Uint8Array;
 }
 
-/** The inputs of a group's id. */
 export interface GroupRoots {
   readonly founder: PeerKey;
   readonly salt: Uint8Array;
@@ -62,7 +61,6 @@ export function isChatRoots({ salt }: GroupRoots): boolean {
   return CHAT_MARK.every((byte, at) => salt[at] === byte);
 }
 
-/** Derives a group's ids from its roots. */
 export function groupOf(roots: GroupRoots): GroupIdentity {
   const { fork, founder, salt } = roots;
   const name = encodeUtf8('lockstep group\0');
@@ -82,7 +80,7 @@ export function formerIdOf({ id, roots: { fork, founder } }: GroupIdentity): For
 export function forkPointsOf({ fork }: GroupRoots): readonly ForkPoint[] {
   if (fork === null) return [];
   const all = [...fork.former.slice(1), fork];
-  // A member whose log was shorter may have forked at an earlier entry, which discards the later fork points.
+  // Drop each fork point that a later fork has discarded: a member with a shorter log may have forked at the same or an earlier seq.
   return all.filter(({ from }, i) => all.slice(i + 1).every((later) => later.from > from));
 }
 

@@ -23,7 +23,6 @@ import { verifySignature } from './identity.ts';
 /** One use of an invite: the joiner's key, signed with the invite's private key. */
 export type InviteUse = Pick<Admission, 'who' | 'signature'>;
 
-/** The evidence that an invite is no longer valid. */
 export interface InvalidInviteProof {
   readonly roots: GroupRoots;
   /**

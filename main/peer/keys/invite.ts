@@ -52,7 +52,6 @@ export interface Ticket {
   readonly privateKey: Uint8Array;
 }
 
-/** The decoded content of an invite link. */
 export interface ParsedInviteLink {
   /** The group's id. */
   readonly group: Uint8Array;
@@ -215,7 +214,7 @@ function encodeName(name: string): string {
     .replaceAll(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
 }
 
-/** `wss://` is implied. Mail programs would take a whole URL inside the link for a link of its own. */
+/** Encodes a relay URL without its `wss://`, because mail programs would treat a full URL inside the link as a separate link. */
 function encodeRelay(url: string): string {
   return encodeURIComponent(url.replace(/^wss:\/\//, '')).replaceAll(/%3A(?=\d)/g, ':');
 }

@@ -19,7 +19,6 @@ const MISREAD: Readonly<Record<string, string>> = { O: '0', I: '1', L: '1', U: '
 /** Each guess costs 60 ms and 32 MB, which with 65 bits rules out brute force. */
 export const SCRYPT_EFFORT = { N: 2 ** 15, r: 8, p: 1, length: 2 * KEY_BYTES };
 
-/** The keys derived from a join code. */
 export interface JoinCodeKeys {
   /** The KNOCK key, in place of a group id. */
   readonly knock: Uint8Array;

@@ -108,7 +108,7 @@ export class Notes implements MessageListener {
     let next = query.from ?? 1;
     const report = (note: Note | null): void => {
       if (note === null || !this.#subscribers.has(onMessage)) return;
-      // The replay may have read an entry that is committed but not yet applied.
+      // Skip duplicates: the read of the stored notes may have returned an entry that was committed but not yet applied.
       if (note.seq !== null && note.seq < next) return;
       if (note.seq !== null) next = note.seq + 1;
       try {
@@ -141,7 +141,7 @@ export class Notes implements MessageListener {
     });
   }
 
-  /** Stored notes are read on demand. */
+  /** Passes a new note to the subscribers. Replayed notes are ignored, because {@link read} and {@link subscribe} read the store. */
   apply(message: Message, { entry, isReplay }: Arrival): void {
     if (isReplay || recordTypeOf(message.body) !== NOTE) return;
     for (const subscriber of this.#subscribers) subscriber(message, entry?.seq ?? null);

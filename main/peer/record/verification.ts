@@ -37,8 +37,8 @@ import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts'
 const ROOTS_KEPT = 256;
 
 /**
- * Signature checks a second for messages from non-voters; each takes 0.1 ms. Further messages are dropped, and honest
- * peers resubmit them.
+ * Rate limit on signature checks for messages from non-voters, per second; each check takes 0.1 ms. Messages over the limit are dropped,
+ * and honest peers resubmit them.
  */
 const CHECKED_A_SECOND = 200;
 

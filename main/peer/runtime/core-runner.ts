@@ -157,7 +157,7 @@ export class CoreRunner {
       this.#lastWrite = write.number;
       if (write.urgent) this.#lastUrgentWrite = write.number;
     }
-    // The stale mark is cleared after the write, which holds the entries that this peer has caught up with.
+    // Clear the stale flag only after queueing the write, because the write holds the entries that ended the staleness.
     if (this.#metadata.current.stale && status !== null && status.stale !== true) {
       void this.#metadata.update({ stale: null });
     }

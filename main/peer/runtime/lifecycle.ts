@@ -69,7 +69,7 @@ export class Lifecycle {
     if (state === 'closing') this.timeouts.close();
   }
 
-  /** Errors are dropped once the peer closes: programs read the last error as the cause. */
+  /** Emits an event. Errors are dropped once the peer is closing, because callers treat the last error as the cause of the close. */
   readonly emit = (event: PeerEvent): void => {
     if (event.kind === 'error' && this.#isClosing) return;
     if (!this.#isMuted) this.#deps.onEvent(event);

@@ -1,9 +1,9 @@
 /** The interface of all state that is derived from the log's messages. `ReadyDispatcher` has the list of listeners. */
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 
-/** How far a message has come. It may skip a stage, and may reach a listener in each. */
+/** The stage that a message has reached: detached, pending or final. A listener may see a message in each stage, or only in some. */
 export type Arrival = {
-  /** The startup replays the final control records, and every message that is not final. */
+  /** True during the replay at startup, which covers the final control records and every message that is not final. */
   readonly isReplay: boolean;
 } & (
   | { readonly stage: 'detached' | 'pending'; readonly entry: null }

@@ -41,13 +41,13 @@ export class AccessEnforcer {
     this.#deps = deps;
   }
 
-  /** A pending record may have changed the roster or a directory. */
+  /** Call when a pending record may have changed the roster or a directory. */
   onPendingChange(message: Message): void {
     this.#persistOwnRemoval({ message, isFinal: false }, 'back');
     this.#onChange();
   }
 
-  /** A committed entry may have changed the roster or a directory. */
+  /** Call when a committed entry may have changed the roster or a directory. */
   onFinalChange(entry: Entry): void {
     this.#onChange();
     if (entry.kind !== 'message') return;
@@ -66,8 +66,8 @@ export class AccessEnforcer {
   }
 
   /**
-   * A removal takes effect on receipt, before it is final, so the removed member has no part in committing it. Removals
-   * without effect are ignored here: any peer can send any number of them.
+   * Applies the removals and retirements among `messages` on receipt, before they are final, so that the removed member takes no part in
+   * committing them. Removals without effect are skipped, because any peer can send any number of them.
    */
   applyRemovals(messages: readonly Message[]): void {
     const { directories, group } = this.#deps;
@@ -115,7 +115,7 @@ export class AccessEnforcer {
     if (roster.wouldRemove(message)) {
       if (directories.applyEvidence(message, 'pending')) this.#persistOwnRemoval(evidence, 'back');
     } else if (isFinal && !roster.removed.has(self)) {
-      // If two admins have removed each other, the other one's removal was committed first.
+      // The removal is void in this roster if two admins have removed each other. Apply it anyway, because it was committed first.
       if (directories.applyEvidence(message, 'final-elsewhere'))
         this.#persistOwnRemoval(evidence, 'front');
     }

@@ -56,7 +56,7 @@ export class ClockMonitor {
     this.#warnOfExpiredInvites();
   }
 
-  /** Each member judges an invite's expiry by its own clock. Each invite is reported once. */
+  /** Warns, once per invite, if one of the user's invites has expired by the fastest member's clock: each member uses its own clock. */
   #warnOfExpiredInvites(): void {
     const fastest = this.#skew.fastest();
     if (fastest === null) return;

@@ -19,7 +19,7 @@ interface FastClock {
 export class ClockSkew {
   /** Each peer's offset from the local clock, milliseconds. */
   readonly #ahead = new Map<PeerKey, number>();
-  /** The peers whose offsets count as evidence. */
+  /** The connected peers whose offsets are trusted when deciding whether the local clock is wrong. */
   readonly #counted = new Set<PeerKey>();
   /** Connected peers whose offsets will count once they are voters. */
   readonly #nonVoters = new Set<PeerKey>();
@@ -55,7 +55,7 @@ export class ClockSkew {
     return behind.find((ms) => ms !== null) ?? null;
   }
 
-  /** A peer has disconnected. A member's offset is kept, since its messages may still arrive. */
+  /** Call when a peer disconnects. A trusted peer's offset leaves the majority vote, but is kept because its messages may still arrive. */
   forget(who: PeerKey): void {
     this.#nonVoters.delete(who);
     if (!this.#counted.delete(who)) this.#ahead.delete(who);

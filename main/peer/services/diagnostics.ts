@@ -24,8 +24,8 @@ const PROBED_MAX = 12;
 const DIAL_BACK_TIMEOUT_MS = 7_000;
 
 /**
- * The least time between two dial-backs by this peer, milliseconds. A member can advertise any address, and could so make this
- * peer probe an unrelated host.
+ * Minimum interval between two dial-backs by this peer, milliseconds. A member can advertise any address, and could otherwise make this
+ * peer flood an unrelated host with probes.
  */
 const DIAL_BACK_INTERVAL_MS = 3_000;
 
@@ -61,7 +61,7 @@ export async function probeAddress(
   place: Address,
   listening: Address | null,
 ): Promise<AddressProbeResult> {
-  // Home networks share private addresses, so the probe would reach this very peer.
+  // Don't probe this peer's own address. Home networks reuse private addresses, so a peer in another network may advertise the same.
   const isThisPeer = listening !== null && isOwnAddress(place, listening, network.machineHosts());
   const answer = isThisPeer ? 'other-network' : await network.probePort(place);
   return isLoopbackHost(place) && answer !== 'answers' ? 'for-itself' : answer;
@@ -168,7 +168,7 @@ export class Diagnostics {
     }
     const { farLinks, peers } = this.#deps.status.current();
     const far = new Set(farLinks.map(({ to }) => to));
-    // A member in another network can't call back, whatever the firewall allows.
+    // Ask only a directly connected member: a member in another network can't dial back, whatever the firewall allows.
     const helper = peers.find(({ connected, id }) => connected && !far.has(id));
     const isReached = helper === undefined ? null : await this.#requestDialBack(helper.id);
     if (isReached === true) return [{ kind: 'called' }];
@@ -176,7 +176,7 @@ export class Diagnostics {
     return [{ kind, port, command: network.firewallCommand(port) }];
   }
 
-  /** Null after a timeout. */
+  /** Asks `helper` to dial this peer. Resolves with whether it succeeded, or with null after a timeout. */
   async #requestDialBack(helper: PeerId): Promise<boolean | null> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => resolve(null), DIAL_BACK_TIMEOUT_MS);

@@ -18,7 +18,7 @@ import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
 export const LAG_THRESHOLD = 2_000;
 /** Delay before the request is repeated, if there are newer messages or no answer has come; milliseconds. */
 const ASK_AGAIN_MS = 2_500;
-/** The time from the first request in which a phone can fetch, verify and draw the answer; milliseconds. */
+/** How long catch-up is delayed after the first request, so that a phone can fetch, verify and render the answer; milliseconds. */
 const HEAD_START_MS = 2_500;
 /** Rate limit on the answers to one member. Further requests are ignored. */
 const ANSWERS = { rate: 0.5, capacity: 2 };
@@ -79,7 +79,7 @@ export class RecentExchange {
     this.#send(from, { kind: 'request', after: Math.max(commit, this.#answeredTo) });
   }
 
-  /** Resolves when a catch-up would no longer compete with the first answer for the thread; null if it would not now. */
+  /** Resolves {@link HEAD_START_MS} after the first request. Null if that time has passed, or if no request was sent. */
   headStart(): Promise<void> | null {
     const leftMs = (this.#firstAskedAt ?? -Infinity) + HEAD_START_MS - monotonicNow();
     return leftMs <= 0 ? null : sleep(leftMs);
@@ -98,7 +98,7 @@ export class RecentExchange {
     const { detached, group } = this.#deps;
     if (!frame.messages.every((message) => group.isIntact(message))) return false;
     this.#answeredTo = frame.commit;
-    // A log may hold records with invalid signatures, so these are no fault of the sender.
+    // Drop badly signed records without disconnecting, because an honest sender's log may contain them.
     void detached.addUnlessLogged(frame.messages.filter(group.hasValidSignature));
     return true;
   };

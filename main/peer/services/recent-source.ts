@@ -9,8 +9,8 @@ import type { GroupParts } from '../group/parts.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 
 /**
- * The most entries in one answer, and the most bytes of them. The answer has the newest entries of the log, so it includes all
- * their edits, deletions and hidings, which are newer still.
+ * Maximum count and size of the entries in one answer. An answer is a suffix of the log, so it includes every edit, deletion and hiding of
+ * its messages.
  */
 export const RECENT_ENTRIES = 300;
 const ENTRY_BYTES_MAX = 512 * 1024;
@@ -46,7 +46,7 @@ export class RecentSource implements MessageListener {
     this.#context.set(key, { ...messageOf(entry), body: Uint8Array.from(body), seq });
   }
 
-  /** Control records come first, so that a hidden text is never shown. Both parts are in log order. */
+  /** Selects one answer: control records first, so that a hidden text is never shown, then the others. Each part is in log order. */
   async select(after: Seq, commit: Seq): Promise<readonly Message[]> {
     const entries = await this.#newest(after, commit);
     const from = entries[0]?.seq ?? 0;

@@ -98,7 +98,7 @@ export function fatalErrorFor(
   const isCredible = by === 'them' && proven && (isTrusted || (joining && seed));
   if (code === 'ID_IN_USE' && isCredible) return fatalError(code);
   if (code === 'ROLLED_BACK' && isCredible) return OLD_COPY;
-  // While the id is unbound, a voter set may still give it to this peer.
+  // Treat ID_CLASH as fatal only while joining: once a voter set lists this peer, it may still win the id.
   const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
   if (losesId && isCredible) return fatalError('ID_TAKEN');
   // A joining peer has no log against which to check a refusal, so it must believe the members that it dials.
@@ -151,7 +151,7 @@ export class RefusalHandler {
   /** Seeds at which another group answers. */
   readonly #wrongSeeds = new Set<string>();
   readonly #reportedVersions = new Set<string>();
-  /** Since when every member that answers has refused this joining peer; null if none has, or one said WAIT. */
+  /** When the current series of proven refusals began; null if there was none, or if a WAIT has ended it. */
   #refusedSince: number | null = null;
   #hasReportedBan = false;
 
@@ -224,7 +224,7 @@ export class RefusalHandler {
     return members.find((member) => member.key === key)?.voter === true ? 'unbound' : 'joining';
   }
 
-  /** Bounded, since any holder of an invite can connect under any number of names. */
+  /** Reports each version mismatch once, up to a limit, because any holder of an invite can connect under any number of names. */
   #reportVersion(error: PeerError): void {
     if (
       this.#reportedVersions.has(error.message) ||
