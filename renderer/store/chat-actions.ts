@@ -50,9 +50,9 @@ export interface ChatActions
   /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: RowIndex, to: RowIndex) => void;
   readonly setViewingEnd: (isViewingEnd: boolean) => void;
-  /** The user has seen the rows up to `rowIndex`, but not the end. */
+  /** Marks the rows up to `rowIndex` as read. Call when the user has seen these rows, but not the end of the conversation. */
   readonly readUpTo: (rowIndex: RowIndex) => Promise<void>;
-  /** The user has come to the conversation, or has left it for another screen or window. */
+  /** Call when the user enters the conversation, or leaves it for another screen or window. Updates `cameAt` and `leftAt`. */
   readonly setPresent: (isPresent: boolean) => void;
   readonly dismissNotice: () => void;
   readonly dismissListNotice: () => void;

@@ -163,7 +163,7 @@ export interface ChatState {
   /** The group's saved messages. */
   readonly saved: ReadonlySet<MessageId>;
   readonly attention: AttentionState;
-  /** Messages written while no other member was online, until one connects. */
+  /** The user's messages that were written while no other member was online. Cleared as soon as a member connects. */
   readonly unsent: ReadonlySet<MessageId>;
   /** The message that this window sent last; null before the first. */
   readonly lastSent: MessageId | null;

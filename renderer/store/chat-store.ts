@@ -125,7 +125,7 @@ function createActions(
     },
     markUnread: (args) => {
       const { app, attention } = store.getState();
-      // The renderer counts the selected group's unread messages itself, and looking at them resets that count.
+      // The renderer keeps the selected group's unread count itself. Reset it by simulating a brief view of the conversation's end.
       if (!args.isOn && (args.group ?? app.selected) === app.selected && !attention.isViewingEnd) {
         apply({ kind: 'attention-changed', isViewingEnd: true });
         apply({ kind: 'attention-changed', isViewingEnd: false });

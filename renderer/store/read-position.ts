@@ -10,7 +10,7 @@ import type { IpcRequests } from './requests.ts';
 export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatState>): () => void {
   return store.subscribe((state, before) => {
     const { app, attention, conversation, phase, status } = state;
-    // A read mark also covers all pending messages, and a cached screen may not show all of them.
+    // Don't mark from a cached screen: a read mark also covers all pending messages, and the cache may lack some of them.
     if (app.selected === null || phase.kind !== 'open' || state.isCached) return;
     // Before the status and the first entry have arrived, the conversation only appears empty.
     if (status === null || (conversation.seq === 0 && conversation.pending.length === 0)) return;
@@ -43,7 +43,7 @@ export function reportReadByWriting(requests: IpcRequests, state: ChatState): vo
 
 /**
  * Marks the rows up to `rowIndex` as read, and resolves to the number of messages that stay unread; null if that is unknown or outdated.
- * A single topic is marked only at its end, because the read marks of pending messages are per author and span all topics.
+ * Does nothing in a topic view, because the read marks of pending messages are per author and span all topics.
  */
 export async function reportReadUpTo(
   requests: IpcRequests,

@@ -449,7 +449,6 @@ function incomingIn(
   );
 }
 
-/** Whether a message has a pending row. */
 function hasPendingRow({ foldedPending }: ChatState['conversation'], message: MessageId): boolean {
   return foldedPending.rows.some(({ id }) => id === message);
 }
@@ -499,7 +498,7 @@ function isHistory(
 /** Without the mailbox, a message counts as missed if it was written this long before the user came to the conversation. */
 const MISSED_AFTER_MS = 60_000;
 
-/** A message may arrive after the user has returned, so only its timestamp shows that it was missed. */
+/** Whether a message was written while the user was away. Judged by its timestamp, because it may arrive after the user has returned. */
 function isMissed({ attention: { cameAt }, status }: ChatState, sentAt: number): boolean {
   if (status === null) return false;
   if (!usesMailbox(status)) return sentAt < (cameAt ?? 0) - MISSED_AFTER_MS;
@@ -539,14 +538,14 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
       seq <= change.missedTo || (usesMailbox(state.status) && isMissed(state, sentAt)),
   );
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
-  // While `isViewingEnd`, live messages count as seen; a catch-up may deliver more than fits on screen.
+  // While `isViewingEnd`, mark new rows as seen, unless messages were missed: a catch-up may deliver more than fits on screen.
   const next: AttentionState =
     attention.isViewingEnd && !hasMissedMessages
       ? { ...attention, seen: conversation.rowCount }
       : {
           ...attention,
           hasMissedMessages,
-          // With no unread messages, the pending ones were seen before they became final.
+          // If nothing is unread, the divider ignores rows that were pending, because the user saw them before they became final.
           ...dividerAfter(attention, attention.unseen === 0 ? unseen : incoming, missed),
           unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
         };

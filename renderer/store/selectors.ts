@@ -28,7 +28,7 @@ import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 
-/** Most offline members that are listed by name, as in “Ben or Cleo”. */
+/** Maximum number of offline members that are listed by name, as in “Ben or Cleo”. */
 const AWAITED_MAX = 2;
 
 /** The display name for a peer id. An unknown member is “Peer 3” in a group with typed ids, and otherwise “Somebody new”. */
@@ -134,7 +134,7 @@ export function lastSeenAt(
   return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
-/** Like {@link lastSeenAt}, but 0 without the mailbox, or if the last sign was the end of a connection: that person has gone. */
+/** Like {@link lastSeenAt}, but 0 without the mailbox, or if the person's last activity was a disconnect, which means they are offline. */
 export function activeByMailAt(
   state: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
@@ -160,7 +160,7 @@ export function describePartnerLastSeen(state: ChatState, now: number): string {
   return partner === null ? '' : describeLastSeen(state, partner.key, now);
 }
 
-/** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name, and where ids do that. */
+/** Distinguishes members with the same name: “invited by Ann”. Empty for a unique name, and if hand-chosen ids distinguish them. */
 export function describeNamesake(status: PeerStatus | null, who: PersonKey): string {
   if (status === null || hasTypedIds(status) || !namesakesIn(status.members).has(who)) return '';
   const by = personEntryOf(status, who)?.invitedBy;
@@ -302,7 +302,7 @@ export function awaitedVoters(status: PeerStatus): string {
 /** Absence after which a voter may be gone for good. Long enough to allow for holidays and illness. */
 const LOST_MS = 7 * DAY_MS;
 
-/** With the mailbox, weeks without a quorum are normal. This long without one, the app offers to fork; milliseconds. */
+/** Time without a quorum after which the app offers to fork a group with the mailbox, where weeks without a quorum are normal. */
 const WITHOUT_QUORUM_MS = 14 * DAY_MS;
 
 /**
@@ -386,7 +386,6 @@ export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef
   );
 }
 
-/** A group's unread count. */
 export function unreadIn(
   { app, attention, conversation }: ChatState,
   { ref, unread }: GroupCard,
@@ -406,8 +405,8 @@ export function isMuted({ notificationLevel, mutedUntil }: GroupCard): boolean {
 }
 
 /**
- * A group's share of the window title's unread count: none if muted or archived, only mentions and replies at that
- * level, and at least one if it is marked as unread.
+ * A group's share of the window title's unread count: 0 if it is muted or archived, only mentions and replies at the notification level
+ * `calls`, and at least 1 if it is marked as unread.
  */
 export function titleUnreadCount(state: ChatState, group: GroupCard): number {
   if (isMuted(group) || group.isArchived === true) return 0;

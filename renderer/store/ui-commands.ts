@@ -21,7 +21,6 @@ import {
 } from './selectors.ts';
 import { shownTopic } from './topics.ts';
 
-/** Whether a command is enabled. */
 export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
   const { app, phase } = state;
   switch (command) {

@@ -177,8 +177,8 @@ export interface NearbyView {
   /** Groups that can be asked to join. */
   readonly groups: readonly { readonly id: string; readonly name: string }[];
   /**
-   * Set where the operating system prompts before an app may listen on the local network, so that discovery starts only
-   * on request. Null where it starts automatically.
+   * The state of on-request discovery, used if the operating system prompts before an app may listen on the local network. Null if
+   * discovery starts automatically.
    */
   readonly search: 'possible' | 'running' | null;
   /**
@@ -360,7 +360,7 @@ export function isForOtherNetwork({ joinFailure, invited, isLocalProblem }: Join
   return invited !== undefined && isLocalProblem !== true && leadsToWrongHost(joinFailure);
 }
 
-/** Whether only another invite can help. */
+/** Whether joining needs a new invite, because the current invite was refused or is for another network. */
 export function needsInvitation(phase: JoiningPhase): boolean {
   return phase.mail === 'refused' || isForOtherNetwork(phase);
 }
@@ -472,7 +472,6 @@ export interface FileUsage {
 
 export type Settings = Inferred<typeof settings>;
 
-/** The data for a link preview. */
 export interface LinkPreviewData {
   readonly title: string;
   /** The site's name; empty if the page gives none. */
@@ -483,7 +482,6 @@ export interface LinkPreviewData {
   readonly picture: Uint8Array;
 }
 
-/** The default settings. */
 export const DEFAULT_SETTINGS: Settings = {
   language: 'system',
   theme: 'system',

@@ -27,8 +27,8 @@ export interface DeviceView {
   /** The devices that the listed device has linked, transitively. Never includes the local device. */
   readonly descendants: readonly DeviceId[];
   /**
-   * The user has confirmed the device: by linking it, either here or on the device that linked this one, or by choosing to keep it
-   * when retiring other devices.
+   * The user has confirmed the listed device: by linking it (on the local device, or on the device that linked the local device), or by
+   * choosing to keep it when retiring other devices.
    */
   readonly isVouched: boolean;
   /** The number of the device's invites that are still usable. */

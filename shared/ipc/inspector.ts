@@ -8,7 +8,6 @@ import type { Language } from '../i18n/texts.ts';
 import type { Inferred } from '../inferred.ts';
 import type { labAction } from './lab-action.ts';
 
-/** An action on the lab's peers. */
 export type LabAction = Inferred<typeof labAction>;
 
 export const SCENARIOS = [
@@ -32,7 +31,7 @@ export interface InspectorView {
   readonly language: Language;
   /** The group's name. */
   readonly title: string;
-  /** Windows has no way to pause a process. */
+  /** Whether the lab can pause a peer. False on Windows, which has no way to pause a process. */
   readonly canPause: boolean;
   /** The trace events so far. */
   readonly facts: readonly TraceEvent[];

@@ -1,13 +1,13 @@
-/** The IPC data types of what spans all groups: saved messages, and the search in all groups. */
+/** The IPC data types for features that span all groups: saved messages and search. */
 import type { MessageId } from '../model.ts';
 import type { Media } from '../record/attachment.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { GroupRef } from './contract.ts';
 
-/** Most saved messages, in all groups together. */
+/** Maximum number of saved messages, in all groups together. */
 export const BOOKMARKS_MAX = 10_000;
 
-/** Most hits of one search in all groups. */
+/** Maximum number of hits of one search in all groups. */
 export const GROUP_HITS_MAX = 1_000;
 
 /** A message as a list across groups shows it. */

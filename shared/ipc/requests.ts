@@ -406,7 +406,6 @@ export const FILE_REQUESTS = {
   beginFileImport: inGroup({ size: integer(0, Number.MAX_SAFE_INTEGER) }, outcome<null>),
   /** Appends bytes to the import. The renderer sends content, never a path. */
   appendToFileImport: inGroup({ bytes: bytes(FILE_CHUNK_BYTES) }, outcome<null>),
-  /** Discards the import. */
   discardFileImport: inGroup({}, done),
   /** Sends a message with the imported file, as a reply to `replyTo` unless that is null. */
   sendFile: inGroup(
@@ -431,8 +430,8 @@ export const FILE_REQUESTS = {
   /** Records that the user has played an audio message. This stays local. */
   markPlayed: inGroup({ message }, done),
   /**
-   * Evicts a message's file until the user requests it again. False if no other online peer has it, or only recently
-   * joined ones; it is then evicted only with `evenLast`.
+   * Deletes the local copy of a message's file until the user requests it again. Without `evenLast`, it keeps the file and returns false if
+   * no other online peer has a copy, or only recently joined peers do.
    */
   evictFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
@@ -629,7 +628,7 @@ export type LockstepBridge = {
   /** Subscribes to events; returns the function that unsubscribes. */
   readonly subscribe: (listener: (event: RendererEvent) => void) => () => void;
   /**
-   * In a browser, which cannot load an attachment's URL: the `Blob` at that URL, or null. shared/ has no type for it.
+   * Browser only, where elements cannot load an attachment's URL: reads it as a `Blob`, or null. `unknown` since shared/ lacks that type.
    */
   readonly readAttachment?: (address: string) => Promise<unknown>;
 };

@@ -79,7 +79,7 @@ export function Composer({ hint }: { readonly hint: string }) {
   const targetKey = draftTarget?.kind === 'edit' ? draftTarget.message : draftTarget;
   // Focus the input when it appears, and when the user starts or ends a reply, an edit or a recording.
   useEffect(() => {
-    // On a touch screen the focus opens the keyboard, which only a reply or an edit asks for.
+    // On a touch screen, focus only for a reply or an edit, because focusing opens the on-screen keyboard.
     if (isHidden || (isTouch && targetKey === null)) return;
     field.current?.focus();
     // Put the cursor at the end of a draft or of the text being edited.
@@ -121,7 +121,7 @@ export function Composer({ hint }: { readonly hint: string }) {
           </>
         )}
         <Field field={field} id={id} compose={compose} completion={completion} />
-        {/* A phone's keyboard has its own emoji. */}
+        {/* No emoji button in touch mode, because the on-screen keyboard has its own emoji. */}
         {!isTouch && (
           <PopoverButton
             Icon={Smile}

@@ -98,7 +98,7 @@ function LocationHint({ files }: { readonly files: readonly DraftAttachment[] })
   );
 }
 
-/** Says that a file is too large for the mailbox. Hidden in groups without one, where every file needs a live connection anyway. */
+/** Says that a file is too large for the mailbox. Hidden if the group has no mailbox, since every file then needs a live connection. */
 function TooLargeNote() {
   if (!useChat(({ status }) => usesMailbox(status))) return null;
   return (

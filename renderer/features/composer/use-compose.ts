@@ -16,7 +16,7 @@ import { useMounted } from '../../hooks/use-mounted.ts';
 import { useStoredText } from './use-stored-text.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 
-/** Size from which the composer shows the remaining length, in bytes. */
+/** Threshold above which the composer shows the text's size and the limit, in bytes. */
 export const LENGTH_WARNING_BYTES = TEXT_BYTES_MAX * 0.9;
 
 /** A submitted text that is not persisted yet. */
@@ -151,7 +151,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     change,
     showError: setError,
     send: (preview: LinkPreview | null): void => {
-      // Order matters: the main process must always hold either the message or its draft.
+      // Submit before clearing the draft, so that the main process always holds either the message or its draft.
       void (hasFiles ? submitFiles(text.trim()) : submit(text, preview));
       change('');
       if (replyTo !== null) setDraftTarget(null);

@@ -10,7 +10,7 @@ export function useContentHeight(field: RefObject<HTMLTextAreaElement | null>, t
   }, [field, text]);
   useEffect(() => {
     if (IS_NATIVE || field.current === null) return undefined;
-    // At another width the lines wrap anew. An observer must not resize its target within the same frame.
+    // Refit on resize, because the lines rewrap. Defer it by a frame, because an observer must not resize its target within the same frame.
     const observer = new ResizeObserver(() => requestAnimationFrame(() => fit(field.current)));
     observer.observe(field.current);
     return () => observer.disconnect();

@@ -72,7 +72,7 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
   };
 }
 
-/** The first bare URL in the text whose host already contains a dot. A preview would give a spoiler away. */
+/** The first bare https URL whose host already contains a dot. URLs inside spoilers are skipped, because a preview would reveal them. */
 function firstAddressIn(text: string): string | undefined {
   if (!/https:\/\//i.test(text)) return undefined;
   return linksIn(parseText(concealSpoilers(storedText(text)))).find(

@@ -1,4 +1,4 @@
-/** Converts typed text to its stored form. In touch mode single delimiters mean what they do in WhatsApp; elsewhere they are Markdown. */
+/** Converts typed text to its stored form. In touch mode `*bold*` and `~struck~` work as in WhatsApp; otherwise the text is Markdown. */
 import { storedText, withDoubledMarks } from '../../../shared/markup/typed-text.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 

@@ -9,10 +9,10 @@ export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): vo
     // The character is inserted after this event, into the element that has the focus by then.
     field.current?.focus();
   });
-  // A focused button would be activated by the next space. Buttons stay reachable by keyboard.
+  // Keep a clicked button from taking the focus, because the next typed space would activate it. Buttons stay reachable by keyboard.
   useListener(window, 'mousedown', (event) => {
     const button = event.target instanceof Element ? event.target.closest('button') : null;
-    // A drag cannot start if mousedown is prevented.
+    // Preventing mousedown would also prevent a drag, so let a draggable button take the focus temporarily.
     if (button?.closest('[draggable="true"]')) lendFocus();
     else if (button !== null) event.preventDefault();
   });

@@ -173,7 +173,7 @@ function useSendOnRelease(isHeld: boolean, send: () => void): void {
   useEffect(() => {
     if (!isHeld) return undefined;
     const since = performance.now();
-    // The event's own time, since a busy window handles it late.
+    // Use the event's timestamp instead of the current time, because a busy window handles the event late.
     const onPointerUp = ({ timeStamp }: PointerEvent): void => {
       if (timeStamp - since >= HOLD_MS) onRelease();
     };

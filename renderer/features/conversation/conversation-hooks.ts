@@ -11,7 +11,6 @@ import { authorName, knownAuthorName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { dayOf } from '../../text/dates.ts';
 
-/** Whether this window has the focus. */
 export function useFocused(): boolean {
   return useSyncExternalStore(subscribeFocus, isFocused);
 }
@@ -34,7 +33,7 @@ function subscribeFocus(onChange: () => void): () => void {
 /** The user counts as typing for this long after a key. */
 const TYPING_MS = 5_000;
 
-/** Returns a stable function that tells whether the user is typing a message. Sending it ends that. */
+/** Returns a stable function that reports whether the user is typing a message. It reports false once sending has emptied the input. */
 export function useIsTyping(): () => boolean {
   const typed = useRef<{ readonly field: HTMLTextAreaElement; readonly at: number }>(null);
   useListener(document, 'input', ({ target }) => {
@@ -84,8 +83,8 @@ const ANNOUNCED_MAX = 3;
 const ANNOUNCED_LENGTH = 300;
 
 /**
- * Live region text for new messages from other members; initially empty. A message is announced when it first appears,
- * final or not. A new member's message can precede their name, so the text follows the status until every author is named.
+ * Live region text for new messages from other members; initially empty. A message is announced when it first appears, final or not. A new
+ * member's message can arrive before their name, so the text is recomputed on each status change until all names are known.
  */
 export function useAnnouncement(selfPerson: PersonKey): string {
   const conversation = useChat((state) => state.conversation);

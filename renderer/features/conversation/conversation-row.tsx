@@ -67,7 +67,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   );
   if (row.kind === 'placeholder') return <PlaceholderLine />;
   const { beginsDay, isOfOtherDay } = inCalendar(props.calendarTime, newestAbove, today);
-  // Only a message above can make this one out of order. A message sent with a join request is always older than its author's “joined” row.
+  // For `isOutOfOrder`, ignore a system row above: a message sent with a join request is always older than its author's “joined” row.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
   const day = above?.kind !== 'placeholder' && beginsDay;
   const hasRun = protocol && row.protocol !== null;

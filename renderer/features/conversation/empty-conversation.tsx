@@ -12,8 +12,8 @@ import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
 /**
- * More system rows than this fill the screen. The virtual list overscans this many rows, so the empty state's offset hides
- * none.
+ * Maximum number of system rows beside which the empty state is shown; more would fill the screen. The virtual list overscans as many rows,
+ * so all of them stay rendered although the empty state pushes them down.
  */
 const SYSTEM_ROWS_MAX = 12;
 

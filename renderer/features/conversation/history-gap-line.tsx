@@ -11,7 +11,7 @@ import { lastSeenAt, peopleOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import './history-gap-line.css';
 
-/** A member may still have Lockstep open for this long after their last activity in the mailbox. */
+/** Time after a member's last mailbox activity during which they are assumed to still have Lockstep open. */
 const STILL_OPEN_MS = 10 * 60_000;
 
 /** How much of the history is loaded, from 0 to 1; null if it is not on its way. */

@@ -71,8 +71,8 @@ interface MessageListProps {
 }
 
 /**
- * The list and its overlays. Remounts when the row generation changes, which invalidates all list state, and with its first rows,
- * so that it opens at their end.
+ * The list and its overlays. The list remounts when the row generation changes, which invalidates all its state. It also remounts when the
+ * first rows arrive, so that it opens at their end.
  */
 export function MessageList(props: MessageListProps) {
   const rowGeneration = useChat((state) => state.conversation.rowGeneration);
@@ -97,10 +97,10 @@ function NumberedList(props: MessageListProps) {
   useEffect(() => setPresent(focused), [focused, setPresent]);
 
   const { atEnd, jumping, showsEnd } = list;
-  // Until the list settles, measured rows may turn out taller than the viewport.
+  // Don't report the read position while the list moves: rows may yet be measured taller, and push the end out of the viewport.
   const isMoving = jumping !== null || list.virtualizer.isScrolling;
   useEffect(() => {
-    // Missed messages that just arrived may already extend beyond the viewport.
+    // With missed messages, check the actual scroll position too: those that just arrived may extend beyond the viewport.
     if (!isMoving) setViewingEnd(focused && atEnd && (!hasMissedMessages || showsEnd()));
   }, [atEnd, focused, isMoving, hasMissedMessages, setViewingEnd, showsEnd]);
   useReadProgress(list.virtualizer, list.band.from, focused && !isMoving && !atEnd);
@@ -159,7 +159,7 @@ function MissingHistory() {
 
 function JumpToLatest({ list, unseen }: { readonly list: List; readonly unseen: number }) {
   function jump({ currentTarget }: MouseEvent): void {
-    // The button disappears at the end, and would take the keyboard's focus with it.
+    // Move the keyboard focus to the list, because this button unmounts once the list is at its end.
     if (document.activeElement === currentTarget)
       list.scroller.current?.focus({ preventScroll: true });
     list.jump('end');
@@ -472,7 +472,7 @@ function useRows(at: {
     },
     [from, foldedPending, rowCount],
   );
-  // The virtualizer asks for estimates during its own construction.
+  // `estimateSize` reaches the virtualizer through a ref, because it is first called while the virtualizer is being constructed.
   const made = useRef<RowVirtualizer>(null);
   const virtualizer = useVirtualizer<HTMLDivElement, HTMLDivElement>({
     count,
@@ -496,7 +496,8 @@ function useRows(at: {
       },
       [from, scroller],
     ),
-    // Spares rendering the band's first rows before the jump to its end. A list that fits the window gets no scroll event to correct this.
+    // Start at the estimated end, to avoid rendering the band's first rows before the jump. A list that fits the window starts at 0,
+    // because no scroll event would correct its offset.
     initialOffset: follows && count * ROW_ESTIMATE > innerHeight ? count * ROW_ESTIMATE : 0,
     // The first frame has only the visible rows.
     overscan: useDeferredValue(OVERSCAN, 0),
@@ -505,7 +506,7 @@ function useRows(at: {
     scrollPaddingStart: ROOM_ABOVE,
     anchorTo: 'end',
     followOnAppend: follows,
-    // A user who has scrolled up may still be so close to the end that new rows would trigger auto-scrolling.
+    // Disable auto-scrolling unless `follows`: a user who has scrolled up may still be within `END_THRESHOLD` of the end.
     scrollEndThreshold: follows ? END_THRESHOLD : NEVER,
   });
   made.current = virtualizer;
@@ -540,7 +541,7 @@ function useLoadedRange(
   }, [band, first, known, last, rowCount, setBand, showRange, total, virtualizer]);
 }
 
-/** A script has scrolled far, and the virtualizer's range is still that of the old position. */
+/** Whether a programmatic scroll of more than one viewport has not yet reached the virtualizer, so that its range is stale. */
 function awaitsScrollEvent({ scrollElement, scrollOffset }: RowVirtualizer): boolean {
   if (scrollElement === null) return false;
   return Math.abs(scrollElement.scrollTop - (scrollOffset ?? 0)) > scrollElement.clientHeight;
@@ -567,7 +568,7 @@ function useStickToEnd(
   const zoom = useRef(devicePixelRatio);
   keeps.current = atEnd;
 
-  // Rows that measure shorter than estimated reduce `scrollTop`, which looks like the user scrolling up.
+  // Record `scrollTop` after each render: rows that measure shorter than estimated reduce it, which would look like the user scrolling up.
   useLayoutEffect(() => {
     top.current = scroller.current?.scrollTop ?? 0;
   });
@@ -613,7 +614,7 @@ function useStickToEnd(
   }, [isEndBand, scroller, setAtEnd, virtualizer]);
 }
 
-/** The element grows only with the render after a measurement, so new rows count with their measured heights. */
+/** Also uses the virtualizer's total size, because `scrollHeight` includes newly measured rows only after the next render. */
 function isNearEnd(element: HTMLElement, virtualizer: RowVirtualizer): boolean {
   const height = Math.max(element.scrollHeight, virtualizer.getTotalSize());
   return height - element.clientHeight - element.scrollTop <= END_THRESHOLD;

@@ -45,7 +45,7 @@ function rowIndexOf(slot: HTMLElement): RowIndex {
   return Number(slot.dataset['rowIndex']);
 }
 
-/** A selection may end before a row's first word or start after its last. */
+/** Whether the selection covers any text of this row. It may end before the row's first word, or start after the last word. */
 function hasWords(range: Range, slot: HTMLElement): boolean {
   const part = range.cloneRange();
   if (!slot.contains(range.startContainer)) part.setStart(slot, 0);

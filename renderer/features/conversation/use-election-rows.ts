@@ -3,7 +3,7 @@ import { hasTypedIds } from '../../../shared/names.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 
-/** People who have typed ids came to see them, so there they are the default. */
+/** These rows are on by default if the peer ids were chosen by hand (`hasTypedIds`), since such users want to watch the protocol. */
 export function useElectionRows(): boolean {
   const isTouch = useIsTouch();
   return useChat(({ app: { settings }, status }) => {

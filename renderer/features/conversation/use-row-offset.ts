@@ -15,7 +15,7 @@ export function useRowOffset(
   const anchor = useRef({ key: items[0]?.key, top: 0 });
   const kept = items.find(({ key }) => key === anchor.current.key);
   const keeping = kept === undefined ? Infinity : kept.start - anchor.current.top;
-  // A container that extends past the end of the list would add empty scrollable space.
+  // Re-anchor at the first row if the anchor row is gone, or if the container would pass the list's end and add empty scrollable space.
   const shift = keeping <= height ? keeping : (items[0]?.start ?? 0);
   const middle = items[items.length >> 1];
   anchor.current = { key: middle?.key, top: (middle?.start ?? shift) - shift };

@@ -66,7 +66,8 @@ export function VirtualRows(props: {
     const rowIndex = band.from + index;
     const inPlace = rowWithContext(conversation, rowIndex);
     const id = inPlace.row.kind === 'placeholder' ? null : inPlace.row.id;
-    // A malicious leader may use an id twice, and React would never remove the first of two elements with one key.
+    // Key a repeated id by its position. A malicious leader may reuse an id, and React never removes the first of two elements with one
+    // key.
     const isRepeated = id !== null && ids.has(id);
     if (id !== null) ids.add(id);
     return (
@@ -164,7 +165,7 @@ function useUnfolded(leaveEnd: () => void) {
   return { toggle, unfolded };
 }
 
-/** Measurement passes per frame. React throws after fifty nested updates. */
+/** Maximum number of measurement passes per frame, because React throws after fifty nested updates. */
 const ROUNDS_MAX = 16;
 
 /**

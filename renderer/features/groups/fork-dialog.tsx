@@ -10,7 +10,7 @@ export function ForkDialog({ onClose }: { readonly onClose: () => void }) {
   const names = useChat((state) => t.and(lostVoters(state, Date.now())));
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
   const isRetired = useChat(needsRetiredVote);
-  // A missing voter has returned.
+  // No reason to fork remains, as when a missing voter has returned while the dialog was open.
   if (names === '' && !isStale && !isRetired) return null;
   const body = isRetired ? t.recovery.lostVote.body : t.fork.body;
   const title = isRetired ? t.recovery.lostVote.title : t.fork.title(names);

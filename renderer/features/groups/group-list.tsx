@@ -143,7 +143,7 @@ function moveInList(event: KeyboardEvent<HTMLElement>): void {
   const at = stops.findIndex((stop) => stop === target);
   if (at === -1) return;
   if (key === 'Enter' && target instanceof HTMLInputElement && target.value !== '') {
-    // Hits of an earlier query may still be on screen.
+    // Ignore Enter while the first hit is marked busy, because it may belong to an earlier query.
     if (stops[1]?.closest('[aria-busy="true"]') === null) stops[1].click();
   }
   if (key !== 'ArrowDown' && key !== 'ArrowUp') return;
@@ -199,7 +199,7 @@ function GroupLine(props: {
   );
   const container = useRef<HTMLLIElement>(null);
   const [hasMenu, setHasMenu] = useState(false);
-  // Archiving removes the line that has the focus.
+  // Restore the focus when this line unmounts, as it does when its group is archived.
   useReturnFocus();
   return (
     <li ref={container}>

@@ -131,7 +131,6 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
 
 const CHOICES: readonly (NotificationLevel | null)[] = [null, 'all', 'calls', 'off'];
 
-/** Submenu for the group's notification level. */
 function NotificationsMenu({ group: { notificationLevel, ref } }: { readonly group: GroupCard }) {
   const { setNotificationLevel } = useActions();
   const general = useChat(({ app }) => app.settings.notifications);

@@ -41,7 +41,7 @@ export function ListSearch() {
           onChange={({ target }) => setListSearch({ query: target.value })}
           onKeyDown={(event) => {
             if (event.key !== 'Escape' || query === '') return;
-            // The next Escape closes an overlay.
+            // This Escape only clears the query. Stop it, so that closing an overlay takes a second Escape.
             event.stopPropagation();
             clear();
           }}

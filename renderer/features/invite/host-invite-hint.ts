@@ -1,4 +1,4 @@
-/** Context for a note of the host (a browser) beside an invite that works through the mailbox. */
+/** Context through which the browser peer supplies a hint that is shown beside an invite that uses the mailbox. */
 import { createContext, type ReactNode } from 'react';
 
 export const HostInviteHint = createContext<ReactNode>(null);

@@ -53,7 +53,7 @@ export function InviteDialog(props: {
       {!isBusy && (reach !== null || isLoopbackOnly) && (
         <Invitation reach={reach} self={self} onHere={() => void choose('here')} />
       )}
-      {/* A join code expires when the group is reopened for other computers. */}
+      {/* Create the join code only after the group has reopened for other computers, because reopening invalidates it. */}
       {!isBusy && reach !== 'elsewhere' && <JoinByAddress />}
     </Dialog>
   );
@@ -94,7 +94,7 @@ function Invitation({
   const pin = usePreviewPin(own?.link ?? '');
   const [isCopied, setCopied] = useState(false);
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
-  // The dialog covers the clock skew notice, which matters most for invites.
+  // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
   const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
   const works =
     own !== null &&

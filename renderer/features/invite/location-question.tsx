@@ -22,7 +22,7 @@ export function LocationQuestion(props: {
 }) {
   const { answer, isBusy, onAnswer } = props;
   const explained = useChat(explainMailbox);
-  // If the dialog opened with a stored answer, the user has seen no hints, so changing the answer shows the hint for the new one.
+  // The answer when the dialog opened. If there was one, the user has seen no hints, so a changed answer is shown with its hint.
   const [stored] = useState(answer);
   const hintFor = (place: InviteReach): string =>
     place === 'elsewhere' && props.hasMailbox

@@ -40,7 +40,7 @@ export function PreviewOffer({
 }) {
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
   const offersDescription = useOffersDescription(link);
-  // The invite dialog, while the editor is open above it. Saving removes the button, so the focus returns to the dialog.
+  // The invite dialog's element, while the editor is open above it. Closing the editor focuses it, because saving removes the button.
   const [below, setBelow] = useState<HTMLElement | null>(null);
   useEffect(() => () => below?.focus(), [below]);
   return (

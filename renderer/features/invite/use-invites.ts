@@ -18,7 +18,7 @@ export function useInvites() {
   const { getInvites, makeInvite, revokeInvite } = useActions();
   // Reload on each status change, which includes joins and new invites.
   const status = useChat((state) => state.status);
-  // The links begin with the site's address.
+  // Also reload when the site changes, because invite links begin with its URL.
   const site = useChat(({ app }) => app.settings.site);
   const [invites, setInvites] = useState<readonly InviteView[] | null>(null);
   const load = useCallback(async () => {
@@ -81,7 +81,7 @@ export function useInvites() {
       setProblem(revoked.ok ? null : revoked.error.message);
       await load();
     },
-    /** Call once the link is copied, so that its invite is no longer replaced. */
+    /** Call once the link is copied, so that tightening the terms no longer revokes its invite. */
     markCopied: () => {
       if (own !== null) uncopied.current.delete(own.key);
     },

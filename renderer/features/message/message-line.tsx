@@ -53,7 +53,7 @@ type MessageLineProps = MessageRow &
     /** Sequence number of the row above; null if that row is pending or not loaded. */
     readonly seqAbove: Seq | null;
     readonly delivery: Delivery | null;
-    /** The user's newest message, which shows its delivery in words. False once an answer has made them stale. */
+    /** True for the user's newest message, which shows its delivery state as text; false if `isDeliveryStale` hides that text. */
     readonly isNewestOwn: boolean;
     /** How many times the file was repaired after corruption. */
     readonly repairs: number;
@@ -360,7 +360,7 @@ function useActive(id: string) {
     // Not `pointerenter`: that also fires for rows scrolling under a still pointer, and mounting their buttons would
     // drop frames.
     onPointerMove: () => setPointed(true),
-    // A tap fires no `pointermove`.
+    // Also activate on `pointerdown`, because a tap fires no `pointermove`.
     onPointerDown: () => setPointed(true),
     onPointerLeave: () => setPointed(false),
     onFocus: () => setFocused(true),

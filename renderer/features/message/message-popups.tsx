@@ -133,7 +133,7 @@ export function MessagePopups(props: { readonly children: ReactNode }) {
             opened={opened}
             container={container}
             onOpen={open}
-            // A menu item may already have opened another popup.
+            // Close only this popup: a menu item may already have replaced it with another.
             onClose={() => open((now) => (now === opened ? null : now))}
           />
         )}
@@ -228,7 +228,7 @@ function OpenedPopup(props: PopupProps) {
             finalFocus={false}
           >
             <QuickReactions
-              // The message's sheet has already offered the common ones.
+              // Show the full picker in touch mode, because the message's sheet has already offered the common emoji.
               startsOpen={isTouch}
               onChoose={(emoji) => {
                 void react({ message: message.id, emoji, isOn: true });

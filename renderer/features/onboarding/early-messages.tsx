@@ -33,7 +33,7 @@ export function EarlyMessages() {
   const { deleteEarlyMessage } = useActions();
   const chat = useChat(shownDirectChat);
   const name = useChat(({ app }) => selectedGroup(app)?.earlyAuthor ?? '');
-  // No join request is on its way through the mailbox.
+  // True if the join request does not use the mailbox, or was refused. Greetings then show as “sending”, even if they were posted.
   const isStalled = useChat(
     ({ phase }) => phase.kind === 'joining' && (phase.mail ?? 'refused') === 'refused',
   );

@@ -15,7 +15,6 @@ import type { FieldsProps } from './start-form.ts';
 import { InvitedPeople } from './invited-people.tsx';
 import { PrivacyHint } from './privacy-hint.tsx';
 
-/** Result of parsing an invite link. */
 export type InviteParseResult =
   | { readonly kind: 'none' }
   | { readonly kind: 'read'; readonly invite: InviteLinkInfo }

@@ -93,7 +93,7 @@ function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
 function stateOf(phase: JoiningPhase): string {
   if (needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.mail === undefined) return t.joining.waiting;
-  // Until the relays are read, a welcome may be waiting there.
+  // Say “fetching” until the relays have been read, because a welcome may already be stored on them.
   return phase.mail === 'posted'
     ? t.mailbox.joining.invitedBy(inviterIn(phase))
     : t.mailbox.fetching;
@@ -203,7 +203,7 @@ function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
         {!isStuck(phase) && <Reminder phase={phase} />}
         <DiagnosticsButton />
       </div>
-      {/* Waiting does not help if the address is wrong. */}
+      {/* Advise waiting unless the address is wrong, in which case waiting cannot help. */}
       {(!isStuck(phase) || phase.isLocalProblem === true) && <Meanwhile />}
     </>
   );

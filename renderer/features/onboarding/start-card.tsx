@@ -173,7 +173,6 @@ function buttonFor(mode: StartMode, reading: InviteParseResult): Parts<ReactNode
   return name === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 
-/** The input fields of the chosen mode. */
 function ModeFields(fields: ComponentProps<typeof InvitationField>) {
   const { change, errorAt, form } = fields;
   return (
@@ -241,7 +240,7 @@ function OtherModes(props: {
           {t.devices.request.door}
         </Button>
       )}
-      {/* A browser shows this card to a member whose storage it has erased. */}
+      {/* Offer the recovery file in a browser, because a member sees this card after the browser has erased its storage. */}
       {!isInvited && !listens && (
         <Button look="quiet" className="start-door" onClick={() => openDialog({ kind: 'restore' })}>
           {t.recovery.restore.door}
@@ -301,7 +300,7 @@ function useCardFocus(fields: string, error: FormError | null): RefObject<HTMLEl
     if (error === null) return;
     const wrong = root.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
     wrong?.focus();
-    // The error is displayed below the input.
+    // Scroll to the input's parent, because the error is displayed below the input.
     wrong?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, [error]);
   return root;

@@ -1,12 +1,12 @@
 /**
- * One banner at a time. A component that has something to say mounts a {@link Banner}, and the window shows the one that is
- * first in {@link PRIORITY}. Notices stand below the header, and offers above the composer.
+ * Shows one banner at a time. Any component may mount a {@link Banner}, and only the mounted banner that is first in {@link PRIORITY} is
+ * rendered. Notices appear below the header, and offers above the composer.
  */
 import { type LucideIcon, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useLayoutEffect } from 'react';
 import { create } from 'zustand';
 
-/** Most urgent first. Questions precede the lasting states, which would hide them for days. */
+/** Banner kinds, most urgent first. Questions precede lasting states, because such a state could otherwise hide a question for days. */
 const PRIORITY = [
   // Another person, or the user, is waiting for a response.
   'invite-request',
@@ -30,7 +30,7 @@ const PRIORITY = [
   'update',
   'no-connection',
   'expired-mail',
-  // Offers. An iPhone notifies only from the Home Screen.
+  // Offers. `iphone-icon` precedes `notifications`, because an iPhone shows notifications only for a Home Screen app.
   'iphone-icon',
   'notifications',
   'install',
@@ -44,7 +44,7 @@ interface Claim {
   readonly kind: (typeof PRIORITY)[number];
 }
 
-/** The mounted banners. A store and not a context, because a browser's page has banners outside the app. */
+/** The mounted banners. This is a store instead of a React context, because the browser peer mounts banners outside `App`. */
 const useClaims = create<{ readonly claims: readonly Claim[] }>(() => ({ claims: [] }));
 
 /** Renders its children unless a more urgent banner is mounted. */

@@ -115,7 +115,7 @@ export function ChatWindow(props: {
   );
 }
 
-/** While this device is offline, a hint about absent members would mislead, so it gives way to `ConnectionNotice`. */
+/** The composer's hint. The hint about absent members is omitted while this device is offline: `ConnectionNotice` gives the real cause. */
 function useComposerHint(health: GroupHealth | null): string {
   const isHostGone = useIsHostGone();
   const hasNoConnection = useChat(isOffline) || isHostGone;

@@ -19,7 +19,6 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Runs the chosen item. */
 function useChoose(onClose: () => void): (item: PaletteItem) => void {
   const { openSearch, run, selectGroup, setListSearch } = useActions();
   return (item) => {

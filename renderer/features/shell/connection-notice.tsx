@@ -28,7 +28,7 @@ export function isOffline({ status }: ChatState): boolean {
 export function ConnectionNotice() {
   const isHostGone = useIsHostGone();
   const hasNoConnection = useChat(isOffline);
-  // A hidden page closes its connections itself.
+  // Show no notice in a hidden tab, because it closes its connections on purpose.
   const isVisible = useSyncExternalStore(subscribeVisibility, () => !document.hidden);
   if (!isVisible || !(isHostGone || hasNoConnection)) return null;
   return (

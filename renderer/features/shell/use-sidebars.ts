@@ -17,7 +17,6 @@ const GROUPS_QUERY = '(min-width: 760px)';
 /** Wide enough for all three columns. */
 const DETAILS_QUERY = '(min-width: 1080px)';
 
-/** State of one sidebar. */
 export interface SidebarState {
   readonly shown: boolean;
   /** The sidebar is an overlay when open. */
@@ -49,7 +48,7 @@ export function useSidebars(): Sidebars {
   useBackGesture(hasGroups && !groupsFit && !isListing, () => setOver('groups'));
   useBackGesture(isDetailing, () => setOver((now) => (now === 'details' ? null : now)));
 
-  // A notification or an invite link selects a screen without a tap on the list.
+  // In touch mode, close the overlay on any change of selection: a notification or an invite link selects without a tap on the list.
   const selected = useChat(({ app }) => app.selected ?? app.shownInvitation);
   const invite = useChat((state) => state.app.start.invite);
   useEffect(() => {

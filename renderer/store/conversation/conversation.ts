@@ -103,7 +103,6 @@ export function withChange(
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
 
-/** Inserts rows at their indexes. */
 export function withRows(conversation: ConversationState, rows: readonly Row[]): ConversationState {
   if (rows.length === 0) return conversation;
   const pages = new Map(conversation.pages);
@@ -172,8 +171,8 @@ function withPendingReplaced(
 }
 
 /**
- * The ids of the newest final rows. Events may repeat what the snapshot held, but an event in flight cannot concern a
- * message that became final more than two pages ago.
+ * The ids of the final rows in the newest two pages, for ignoring pending events that the snapshot has overtaken. Two pages suffice,
+ * because an event in flight cannot concern a message that became final earlier than that.
  */
 function newestFinalIds({
   pages,

@@ -27,7 +27,7 @@ const SENDING: Delivery = { kind: 'sending' };
 const SENT: Delivery = { kind: 'sent' };
 const DELIVERED: Delivery = { kind: 'delivered' };
 
-/** Null for another person's message, in a group of one, and where this peer can't know. */
+/** A message's delivery state. Null for another person's message, if the user is the only member, or if this peer can't know it. */
 export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
   const { files, status } = facts;
   if (status === null || status.diverged || !isSelf(status, row.author)) return null;
@@ -37,7 +37,7 @@ export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
   const state = file === undefined ? undefined : files.get(file.digest);
   if (state === undefined || !canSendToGroup(status)) return ofRecord;
   const ofFile = deliveryOfFile(status, state, reduced !== undefined);
-  // A message with a file has the less advanced of two delivery states: its record's and its file's. Reading it needs no download.
+  // Use the less advanced of the record's and the file's state. Exception: `read` is kept for a `sent` file, as reading needs no download.
   if (ofFile.kind === 'delivered') return ofRecord;
   return ofFile.kind === 'sent' && ofRecord.kind !== 'delivered' ? ofRecord : ofFile;
 }
@@ -93,14 +93,14 @@ function deliveryByMail(
   const isPosted = status.mailbox?.unposted === 0;
   const tracked = deliveries.find(({ message }) => message === id);
   if (tracked !== undefined) {
-    // It is neither being sent nor waiting in the mailbox.
+    // Show no state for a stranded message: it is neither being sent nor stored in the mailbox.
     if (tracked.isStranded === true) return null;
     // This peer is reposting a message that was sent before, so its state stays `sent` instead of going back to `sending`.
     if (tracked.hasExpired === true) return SENT;
     // `leftFor` requires two relays. In a group with a single relay, a message counts as sent once it is posted.
     return isPosted && status.mailbox?.relays.length === 1 && canPostMail(status) ? SENT : SENDING;
   }
-  // Only the device that wrote a message tracks its delivery by mail. A final row does not name that device.
+  // Only the writing device tracks delivery by mail. A final row does not name it, so assume this device only if the user has no other.
   const device = ('device' in content ? content.device : undefined) ?? author;
   const isWrittenHere = seq === null ? device === status.key : isOnlyDevice(status);
   return isWrittenHere && (isLacked || !isPosted) ? SENDING : null;
@@ -119,8 +119,8 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
 }
 
 /**
- * Whether “Delivered” would stand above the other person's answer in a chat of two. Only a read receipt makes it “Read”: the two
- * messages may have crossed, and either person may have switched receipts off.
+ * Whether to hide “Delivered” because the other person of a two-person group wrote the newest message. The state can't be upgraded to
+ * “Read” without a read receipt: the two messages may have crossed, and either person may have switched receipts off.
  */
 export function isDeliveryStale(
   facts: Facts & Pick<ChatState, 'conversation'>,

@@ -43,7 +43,7 @@ export function holdersOf(
     (seq !== null && storedSeqOf(key) >= seq) ||
     presence.lastSeen[key]?.holds?.includes(id) === true ||
     mail?.deliveredTo.includes(key) === true;
-  // A row does not say which of its author's devices has written it.
+  // A row does not name the device that wrote it. If no device of another author is a known holder, assume that their first device is.
   const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
   const writer = isSelf(status, author) || ofAuthor.some(isKnownHolder) ? undefined : ofAuthor[0];
   const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);
@@ -98,7 +98,7 @@ export function readersOf(
   { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): readonly PersonKey[] {
   const marks = isSelf(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
-  // An author's message ids sort by time.
+  // An author's message ids sort by time, so a receipt for the id `last` also covers every lower id.
   const byId = marks.flatMap(([key, last]) =>
     id <= last ? personOf(key, status?.members ?? []) : [],
   );

@@ -1,10 +1,13 @@
-/** How the list shows “joined” rows: many in a row as one, and under the day of the newcomer's greeting. */
+/** Display rules for “joined” rows: collapses consecutive joins, and dates a join no later than the new member's greeting. */
 import type { PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { dayOf } from '../../text/dates.ts';
 import { type ConversationState, finalRowAt } from './conversation.ts';
 
-/** Of three or more consecutive joins on one day, the last shows all their people, and the others none. Null for any other row. */
+/**
+ * Collapses three or more consecutive join rows of one day. Returns everybody who joined for the last row, an empty array for the earlier
+ * rows, and null for a row that is not collapsed.
+ */
 export function foldedJoinsAt(
   conversation: ConversationState,
   rowIndex: RowIndex,
@@ -26,8 +29,8 @@ export function foldedJoinsAt(
 }
 
 /**
- * The time by which a row is filed under a day; 0 if it is not loaded. A guest writes before a member admits it, so a join is no later
- * than the row that follows it.
+ * The timestamp that decides a row's day; 0 if the row is not loaded. A join's time is capped at that of the next row that is not a join,
+ * because a guest writes a greeting before being admitted.
  */
 export function calendarTimeAt(conversation: ConversationState, rowIndex: RowIndex): number {
   const { foldedPending, rowCount } = conversation;

@@ -125,7 +125,6 @@ export function newestMessage({ conversation }: ChatState): TextRow | null {
   return lastMessage(conversation, () => true);
 }
 
-/** The dialog for forwarding these messages. */
 export function forwardDialogFor(
   messages: readonly TextRow[],
   status: PeerStatus | null,

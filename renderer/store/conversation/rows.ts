@@ -86,7 +86,6 @@ export function totalRowCount({ foldedPending, rowCount }: ConversationState): n
   return rowCount + foldedPending.rows.length;
 }
 
-/** The row at a position. */
 export function rowAt(conversation: ConversationState, rowIndex: RowIndex): ShownRow {
   const { foldedPending, rowCount } = conversation;
   if (rowIndex > rowCount) {
@@ -251,7 +250,8 @@ export function latestTimestampsAbove(
     return time < until ? time : 0;
   };
   const page = pageOf(Math.max(1, Math.min(from, rowCount)));
-  // `newestIn` leaves joins out, and only one at the end of a page can be later than the rows below it.
+  // `newestIn` ignores join rows. A join's time is capped by the row after it, so only a join that ends the previous page can be later than
+  // all the other rows above. Start with that page's last row.
   let newest = page === 0 ? 0 : writtenAt(page * PAGE_SIZE);
   for (const [other, there] of newestIn) {
     if (other >= page) continue;
@@ -338,7 +338,7 @@ function describeInvited(status: PeerStatus | null, people: readonly PersonKey[]
   if (status?.direct !== undefined) return t.direct.accepted(names.join(', '));
   const [by, ...others] = new Set(members.map((member) => member?.invitedBy));
   const isOne = by !== undefined && others.length === 0;
-  // With typed ids, most peers join by address, with an invite that their app has found by itself.
+  // Omit the inviter if the ids were chosen by hand: most such peers join by address, with an invite that their app found automatically.
   if (!isOne || status === null || hasTypedIds(status)) return t.rows.joined(names);
   return t.rows.invited(names, authorName(status, by));
 }

@@ -64,7 +64,7 @@ export function createSelectionActions(
     const ids = rowsBetween(conversation, { from, to })
       ?.filter(isText)
       .map(({ id }) => id);
-    // The list loads the rows around both ends, so a range with unloaded rows is nearly always too long.
+    // Report a range with unloaded rows as too long. It nearly always is, because the list loads the rows around both of its ends.
     if (ids === undefined) reportLimit();
     else add(ids, last);
   }

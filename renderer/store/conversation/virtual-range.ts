@@ -26,13 +26,12 @@ export function startBand(count: number): Band {
   return count <= BAND_SPAN ? { from: 1, to: null } : { from: 1, to: BAND_SPAN };
 }
 
-/** The band around a position. */
 export function bandAround(position: number, count: number): Band {
   const from = Math.max(1, position - BAND_SPAN / 2);
   return bounded({ from, to: from + BAND_SPAN - 1 }, count);
 }
 
-/** The band after the conversation has grown, possibly by a whole history at once. */
+/** Limits an open-ended band that has grown past three spans, as when a whole history arrives at once. Otherwise returns `band`. */
 export function boundBand(band: Band, count: number, atEnd: boolean): Band {
   if (band.to !== null || count - band.from < 3 * BAND_SPAN) return band;
   return atEnd ? endBand(count) : { from: band.from, to: band.from + 2 * BAND_SPAN - 1 };

@@ -60,7 +60,7 @@ interface Caption {
   readonly topic?: TopicId;
 }
 
-/** The arrow members, which the store spreads into its actions. */
+/** The public arrow-function members of {@link DraftAttachments}, which the store spreads into its actions. */
 export type DraftAttachmentActions = Omit<DraftAttachments, 'start'>;
 
 export interface DraftAttachmentsOptions {
@@ -256,7 +256,7 @@ export class DraftAttachments {
     );
     this.#uploadQueue = sent;
     if (words.text === '') return sent;
-    // Until the first file is sent, the caption exists only here.
+    // Return the caption to the draft if the window unloads: until the first file is sent, the caption exists only in memory.
     const stop = onBeforeUnload(async () => {
       if (files.every(({ id }) => this.#facts.has(id)))
         await this.#requests.returnToDraft({ group, topic, text: words.text });
@@ -330,7 +330,7 @@ export class DraftAttachments {
   ): Promise<Result<MessageId, PeerError> | string | null> {
     const seen = await this.#facts.get(id);
     if (seen === undefined) return null;
-    // The user pressed Enter before the metadata warning could be shown.
+    // Hold back a file whose metadata could not be stripped, if the user sent it before the warning about that could be shown.
     if (shown === null && seen.metadata === 'kept')
       return t.files.heldBack(sanitizeLine(file.name));
     const { metadata: _, ...facts } =

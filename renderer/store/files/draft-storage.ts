@@ -81,7 +81,9 @@ export class DraftAttachmentStorage {
     );
   }
 
-  /** An interrupted copy leaves the name, so the next start can say which file to attach again. */
+  /**
+   * Copies a file's content in chunks. If that is interrupted, its metadata remains, so the next start can name the file to attach again.
+   */
   async #copy({ file: { file, group, id }, key }: Stored): Promise<void> {
     for (let at = 0; at < file.size && this.#stored.has(id); at += FILE_CHUNK_BYTES) {
       const piece = await file

@@ -16,7 +16,7 @@ export async function encodeWebp(
     .catch(() => null);
 }
 
-/** A canvas without the encoder returns a PNG. */
+/** Detects the WebP encoder by the result's type, because a canvas that lacks the encoder returns a PNG. */
 async function canvasEncodesWebp(): Promise<boolean> {
   const canvas = new OffscreenCanvas(1, 1);
   canvas.getContext('2d');

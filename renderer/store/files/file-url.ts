@@ -3,8 +3,8 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 
 /**
- * Without a flag, the only pictures served are still ones small enough for a row. `large` and `moving` relax that; `avatar` is
- * stricter.
+ * By default, a picture is served only if it is small enough for a row, and an animation as its first frame. `large` raises the pixel
+ * limit, `moving` serves the whole animation, and `avatar` requires a valid member or group picture.
  */
 type UrlFlag = 'large' | 'moving' | 'avatar';
 

@@ -57,7 +57,7 @@ function subscribe(address: string, listener: () => void): () => void {
   }
   return () => {
     entry.listeners.delete(listener);
-    // Deferred: an element that replaces this one has rendered with the URL already, and subscribes next.
+    // Revoke the URL in a microtask: an element that replaces this one has already rendered with the URL, and is about to subscribe.
     queueMicrotask(() => {
       if (entry.listeners.size > 0 || shared.get(address) !== entry) return;
       entry.free();

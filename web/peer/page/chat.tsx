@@ -34,7 +34,7 @@ import './screens.css';
 
 type LongHistory = Extract<WorkerMessage, { kind: 'long-history' }>;
 
-/** The storage that a message takes at most, kilobytes. */
+/** Upper estimate of the storage per message, kilobytes. */
 const MESSAGE_KB = 2;
 
 /** `questions` are the open prompts about loading a very long history; each is shown in its own group. */

@@ -14,7 +14,7 @@ export function insertManifest({ keepsAddress }: { readonly keepsAddress: boolea
   document.head.append(Object.assign(document.createElement('link'), { rel: 'manifest', href }));
 }
 
-/** A Home Screen app starts with the same URL fragment every time, so the fragment counts only until it has been used. */
+/** Whether the URL fragment was already used and must be ignored. A Home Screen app starts with the same fragment every time. */
 export function isFragmentUsed(): boolean {
   try {
     return isIphoneHomeScreenApp && localStorage.getItem(USED) === location.hash;

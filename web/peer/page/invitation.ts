@@ -6,7 +6,7 @@ import { ok } from '../../../shared/result.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { isFragmentUsed, trackFragmentUsed } from './home-screen.ts';
 
-/** The fragment is an invite link, or only that link's query. It may be damaged; the form says so. */
+/** The invite link in the fragment, which holds a whole link or only its query; null if none. The start form reports a damaged link. */
 export function invitationInAddress(): string | null {
   const fragment = location.hash.slice(1);
   if (!/lockstep:|(^|&)invite=/i.test(fragment) || isFragmentUsed()) return null;

@@ -26,7 +26,7 @@ export type Decision = (typeof DECISIONS)[number];
 
 type Arrival = Pick<PageInfo, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
 
-/** This chunk's name has a hash of its content, which includes the hash of the worker. */
+/** Identifies the build: this chunk's file name contains a hash of its content, which includes the worker's hash. */
 const BUILD = import.meta.url;
 
 export type Launch =
@@ -107,9 +107,10 @@ function launchPage(): Launch {
     return { kind: 'better-place', place: offersIcon ? 'homeScreen' : 'usualBrowser', invite };
   const tapped = tapTargetIn(location.hash)?.group ?? null;
   const arrival = { invite, acceptedAs: accepted, parcel, tapped, resumes: decision === 'resumes' };
-  // A messenger opens each link in a new tab, and the user expects the chat there.
+  // Also steal the tab lock for an accepted invite or a joined group's link: a messenger opens each in a new tab, where the chat is
+  // expected.
   const steals = decision === 'takes-over' || accepted !== null || isOwn;
-  // The worker loads its code meanwhile. It touches no storage before `start`.
+  // Create the worker before the tab lock is held, so that its code loads in parallel. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
   const isPlain = invite === null && parcel === null && !hasHeldTexts();
@@ -119,12 +120,12 @@ function launchPage(): Launch {
     else onLost();
     return isHeld ? cached : null;
   });
-  // In WebKit's back-forward cache, a frozen worker would keep the storage from the next page.
+  // Terminate the worker on entering the back-forward cache: in WebKit, a frozen worker would lock the next page out of the storage.
   window.addEventListener('pagehide', ({ persisted }) => persisted && worker.terminate());
   return { kind: 'chat', arrival, worker, lastScreen };
 }
 
-// A page from the back-forward cache has missed whatever other tabs did meanwhile.
+// Reload a page that is restored from the back-forward cache, because it has missed the changes that other tabs made.
 window.addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 
 export const launch: Launch = isSupported() ? launchPage() : { kind: 'unsupported' };

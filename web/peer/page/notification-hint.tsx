@@ -42,7 +42,7 @@ export function NotificationPermission({ children, onAccept }: Props) {
 export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const state = useNotificationState();
   const [settings, choose] = useSettings();
-  // A private tab forgets the subscription.
+  // Offer notifications only with persistent storage, because a private tab loses the push subscription.
   const isWanted = useChat(
     ({ app }) =>
       app.capabilities.retention === 'everything' &&
@@ -97,7 +97,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   );
 }
 
-/** In the invite dialog: says that guests have to wait, unless a waiting guest rings this browser. */
+/** In the invite dialog: says that guests have to wait for admission. Hidden if a waiting guest can notify this browser by push. */
 function WaitingInviteesHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const state = useNotificationState();
   const { setNotificationLevel } = useActions();

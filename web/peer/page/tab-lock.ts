@@ -6,7 +6,7 @@
 
 const NAME = 'lockstep';
 
-/** How long another tab may take to release the lock at a reload, or to say that it holds it. */
+/** Timeout for another tab to release the lock during a reload, or to reply that it holds the lock. */
 const WAIT_MS = 400;
 
 export interface TabLockOptions {
@@ -28,7 +28,7 @@ function acquireWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
       isHeld = lock !== null;
       if (!isHeld) return null;
       resolve(true);
-      // WebKit keeps the locks of a page in its back-forward cache.
+      // Release the lock on entering the back-forward cache, because WebKit would otherwise keep it held.
       return new Promise((release) =>
         window.addEventListener('pagehide', ({ persisted }) => persisted && release()),
       );
@@ -40,7 +40,7 @@ function acquireWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
     };
     acquire().catch((error: Error) => {
       if (isHeld) onLost();
-      // Where storage is blocked, so are locks; the worker finds that out and says so.
+      // Blocked storage also blocks locks. Continue as if the lock were held, so that the worker reports the blocked storage.
       else resolve(error.name === 'SecurityError');
     });
   });

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { useActions, useChat } from '../../../renderer/store/store-context.tsx';
 import { takeShare } from '../share-target.ts';
 
-/** A share always loads the page anew. */
+/** Looks for a share once the app has loaded. No listener is needed, because sharing always reloads the page. */
 export function useIncomingShare(): void {
   const { openDialog } = useActions();
   const isLoaded = useChat(

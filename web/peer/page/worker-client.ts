@@ -29,7 +29,7 @@ export class WorkerClient {
       if (data.kind === 'webrtc') this.onWebRtc?.(data.command);
       else this.#receive(data);
     });
-    // An uncaught exception is a bug, after which the peers' state cannot be trusted. A failed download has no message.
+    // Stop on any error, because the peers' state cannot be trusted after an uncaught exception. A failed script download has no `message`.
     this.#worker.addEventListener('error', ({ message = '' }: Partial<ErrorEvent>) =>
       this.stop({ kind: 'crashed', reason: message }),
     );

@@ -39,10 +39,11 @@ export class BootstrapRecords {
     if (fingerprint === this.#fingerprint) return;
     this.#fingerprint = fingerprint;
     const records = await peer.mailbox.bootstrapRecords();
-    // A peer that has closed meanwhile reads nothing, and its folder may be gone.
+    // Skip the write if a newer update has started, or if the peer has closed meanwhile: it then reads no records, and its folder may be
+    // gone.
     const isCurrent = fingerprint === this.#fingerprint && this.#tree.get(this.#folder) !== null;
     if (!isCurrent || records.length === 0) return;
-    // A body may be a view of a whole frame, and IndexedDB would store all of that.
+    // Copy each body: it may be a view into a whole frame's buffer, and IndexedDB would store the entire buffer.
     const value = records.map((record) => ({ ...record, body: record.body.slice() }));
     this.#tree.set(this.#path, { kind: 'document', value });
   }

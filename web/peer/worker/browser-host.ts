@@ -45,10 +45,10 @@ import { describeBrowser } from './browser-name.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
-/** The other groups open once the page has had its first snapshot, and after this time at the latest; milliseconds. */
+/** Maximum delay before the other groups open, milliseconds. They open sooner once the page has received its first snapshot. */
 const FIRST_SCREEN_MS = 2_000;
 
-/** Sending a file may go on, or even begin, while the page is hidden. */
+/** The requests that send a file. They resume suspended peers, because sending may continue or even start while the page is hidden. */
 const FILE_STEPS: ReadonlySet<RequestName> = new Set([
   'beginFileImport',
   'appendToFileImport',
@@ -201,7 +201,7 @@ export class BrowserHost {
         this.#suspender.setVisible(message.isVisible);
         for (const peer of this.#peers.values()) peer.mailbox.setHidden(!message.isVisible);
         if (message.isVisible) return;
-        // A hidden page may be frozen or killed before a delayed write.
+        // Flush delayed writes now, because the browser may freeze or kill a hidden page before their timers fire.
         this.#store.flush();
         this.#lastScreen.write();
         void this.#user.devices.onHidden();
@@ -248,7 +248,9 @@ export class BrowserHost {
     return null;
   }
 
-  /** Subscribes before the window controller, which passes the events on to the page. */
+  /**
+   * Call before creating the window controller, so that the writer invalidates the cache before the controller sends an event to the page.
+   */
   #keepLastScreen(file: CacheFile | null, build: string): LastScreenWriter {
     const writer = new LastScreenWriter(file, {
       build,
@@ -343,7 +345,7 @@ export class BrowserHost {
     return { manager, peers, user };
   }
 
-  /** All groups share this thread, so opening the others would delay the first screen of an open one. */
+  /** Waits for the page's first snapshot of an open group. All groups share this thread, so opening the others sooner would delay it. */
   async #untilFirstScreen(): Promise<void> {
     const { selected } = this.#window;
     if (selected === null || this.#manager.get(selected)?.phase.kind !== 'open') return;

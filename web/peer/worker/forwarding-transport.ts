@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { PushReply, PushTransport, SealedPush } from '../../../shared/push/transport.ts';
 
-/** Longer than the forwarder waits for a request and then for the push services. */
+/** Request timeout. It exceeds the sum of the forwarder's own timeouts, for reading the request and for the push services. */
 const TIMEOUT_MS = 25_000;
 /** A browser fails a `keepalive` request if all those under way exceed 64 KiB together. */
 const KEEPALIVE_BYTES_MAX = 64_000;
@@ -42,7 +42,7 @@ export function forwardingTransport(url: string): PushTransport {
   };
 }
 
-/** The forwarder's own HTTP status says nothing about a subscription. */
+/** The reply if the request fails. The forwarder's own HTTP status is not passed on, because it says nothing about any subscription. */
 function unreachable(pushes: readonly SealedPush[]): PushReply {
   return { statuses: pushes.map(() => 'unreachable'), serverTime: null };
 }

@@ -50,7 +50,7 @@ export async function importHandOver(
     tree.makeFolders(folder);
     await writeDetached(folder, records);
   }
-  // One transaction, and the last one: an interrupted start finds no document, and begins again.
+  // Write the documents last and in one transaction, so that an interrupted import leaves none and the next start repeats it.
   for (const [path, value] of Object.entries(unpacked.documents)) {
     tree.makeFolders(path.slice(0, path.lastIndexOf('/')));
     tree.set(path, { kind: 'document', value });

@@ -16,12 +16,12 @@ import type { CacheFile } from '../platform/storage/cache-file.ts';
 export const REWRITE_MS = 500;
 /** The most recently opened groups are cached. */
 const GROUPS_MAX = 5;
-/** More than a phone's screen shows. */
+/** Maximum number of cached rows per group; more than a phone's screen shows. */
 const ROWS_MAX = 30;
-/** A group with more pending messages is left out. They can't be cut, since one may delete or edit a row. */
+/** A group with more pending messages is not cached. The list can't be truncated, because any of them may delete or edit a row. */
 const PENDING_MAX = 500;
 
-/** These come every second, and change no message. */
+/** Events that don't invalidate the cache, because they occur every second and change no message. */
 const PERIODIC: ReadonlySet<GroupEvent['kind']> = new Set([
   'file-changed',
   'presence-changed',

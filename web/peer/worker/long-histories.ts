@@ -5,7 +5,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PeerStatus } from '../../../shared/model.ts';
 import { files } from '../platform/files.ts';
 
-/** The most entries that are loaded without a question. */
+/** Maximum number of entries to catch up on without asking the user. */
 const UNASKED_MAX = 100_000;
 
 export interface LongHistoriesOptions {

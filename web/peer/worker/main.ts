@@ -28,7 +28,10 @@ function postWhenSaved({ tree }: MountedStorage): typeof post {
   };
 }
 
-/** The first signature builds a table; the first check and the first statements compile code. That can be done while the user types a name. */
+/**
+ * Pays one-time costs while the user types a name: the first signature builds a table, and the first verification and the first SQL
+ * statements compile code.
+ */
 function warmUp(): void {
   const [identity, bytes] = [createIdentity(), new Uint8Array(0)];
   verifySignature(identity.publicKey, bytes, identity.sign(bytes));

@@ -1,8 +1,8 @@
 /**
- * A log store that also keeps the membership (membership-tracker.ts) in IndexedDB, and restores it into an empty log. That
- * is all that survives where the log is in memory; on OPFS it keeps the key outside the pool of database files.
+ * A log store that also keeps the membership (membership-tracker.ts) in IndexedDB, and restores it into an empty log. If the log is in
+ * memory, only the membership survives a reload. If it is on OPFS, this copy keeps the identity key outside the pool of database files.
  *
- * A write reaches the log only after the membership is on disk, so nothing is acknowledged before.
+ * A write reaches the log only after the membership is on disk, so no write is acknowledged before that.
  */
 import type {
   LogStore,
@@ -46,7 +46,7 @@ class MembershipFile {
     return node?.kind === 'document' ? (node.value as StoredMembership | null) : null;
   }
 
-  /** If the write fails, the old membership stays: a message that was refused must not be sent later. */
+  /** Rolls back to the old membership if the write fails, so that a message that was reported as refused is not sent later. */
   async write(value: StoredMembership): Promise<void> {
     const before = this.read();
     this.#tree.set(this.#path, { kind: 'document', value });

@@ -41,7 +41,7 @@ interface OwnMessage {
 
 /** Follows a log store's writes. */
 export class MembershipTracker {
-  /** The membership has changed since the last call of `take`. */
+  /** The membership has changed since the last call of `takeSnapshot`. */
   hasChanged = false;
   #metadata: FolderMetadata | null = null;
   #self: PeerKey | null = null;

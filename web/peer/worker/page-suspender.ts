@@ -10,7 +10,7 @@ export const GRACE_MS = 10_000;
 /** The longest wait for work that may never finish, such as a file that nobody fetches, milliseconds. */
 export const UNFINISHED_MS_MAX = 10 * 60_000;
 
-/** Why a group has to run in a hidden page. `unfinished` counts for a limited time, `needed` while it lasts. */
+/** Why a group must run in a hidden page. `unfinished` delays suspension by up to {@link UNFINISHED_MS_MAX}, `needed` without limit. */
 export type BackgroundDemand = 'none' | 'unfinished' | 'needed';
 
 type GroupFacts = Pick<GroupSession, 'hasConnectedPeer' | 'phase' | 'status' | 'undeliveredFiles'>;
@@ -20,8 +20,8 @@ export function demandOf(group: GroupFacts): BackgroundDemand {
   // The answer to the join request may arrive, and the messages that the user has written meanwhile must then be sent.
   if (phase.kind === 'joining') return 'needed';
   if (phase.kind !== 'open' || status === null) return 'none';
-  // A browser votes only if it founded the group, and then orders the others' messages. If no peer is connected, the user may have
-  // just sent an invite from another app.
+  // A browser votes only if it founded the group, and must then keep running to order the connected peers' messages. With no peer
+  // connected, keep running for a limited time, because the user may have just sent an invite from another app.
   if (status.voters.includes(status.id)) return hasConnectedPeer ? 'needed' : 'unfinished';
   const isExchanging = status.pending > 0 || status.progress !== null || group.undeliveredFiles > 0;
   const isPosting = (status.mailbox?.unposted ?? 0) > 0 || status.mailbox?.isTransferring === true;

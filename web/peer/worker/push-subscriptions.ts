@@ -19,7 +19,9 @@ export class PushSubscriptions implements GroupListener {
   /** The peers by data folder, each with the JSON of the subscription that it was last given. */
   readonly #peers = new Map<string, { readonly push: Peer['push']; given: string }>();
   readonly #reported = new Set<string>();
-  /** Null until the page has checked its subscription: the one from the last visit must not be withdrawn meanwhile. */
+  /**
+   * The page's push target. Null until the page has checked it; nothing is published then, so the previous subscription is not withdrawn.
+   */
   #page: PushTargetMessage | null = null;
 
   constructor(store: Store, post: (news: NotificationNews) => void, hasForwarder: boolean) {
@@ -84,7 +86,7 @@ export class PushSubscriptions implements GroupListener {
     if (kind !== 'status-changed') return;
     const gone = payload.members.filter(({ departed, removed }) => (removed ?? departed) === true);
     const push = this.#peers.get(this.#store.folderOf(ref))?.push;
-    // The key of the join request stays while its invite is open: the join pushes in the invite's preview need it.
+    // Rotate the VAPID key that the join request exposed, but not while its invite is open: the invite preview's join pushes need that key.
     const joined = push?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
     this.#report([...gone.map(({ key }) => key), ...(push?.revokedInvites() ?? []), ...joined]);
   }

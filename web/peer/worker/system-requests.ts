@@ -54,8 +54,8 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
 }
 
 /**
- * Null unless the file is fully downloaded. A blob's URL has the page's origin, so its type is either sniffed media or
- * plain bytes, and never one that a browser would run.
+ * Reads an attachment; null unless it is fully downloaded. Its type is sniffed media or plain bytes, and never a type that a browser would
+ * execute, because a blob's URL has the page's origin.
  */
 export async function readFile(
   manager: Pick<GroupManager, 'get'>,

@@ -3,7 +3,7 @@
 // oxlint-disable-next-line import/default
 import workerUrl from './heic-worker.ts?worker&url';
 
-/** A malformed photo may keep the decoder busy for ever. */
+/** Timeout for the conversion, because a malformed photo may keep the decoder busy forever. */
 const TIMEOUT_MS = 120_000;
 
 /** TypeScript's DOM library lacks Trusted Types, and so do older versions of Safari and Firefox. */
