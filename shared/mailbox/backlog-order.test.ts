@@ -14,7 +14,8 @@ function item(n, author, sentAt, { after = null, payload = TEXT } = {}) {
 
 const numbersOf = (items) => items.map(({ id }) => Number.parseInt(id.slice(-12), 16));
 const order = (...items) => numbersOf(orderDecodedBacklog(items, CONTEXT));
-const orderRecords = (...messages) => numbersOf(orderBacklog(messages, CONTEXT));
+const orderRecords = (...messages) =>
+  numbersOf(orderBacklog(messages, { ...CONTEXT, personOf: (device) => device }));
 
 describe('the order of a backlog', () => {
   test('interleaves authors by time, within author order', () => {

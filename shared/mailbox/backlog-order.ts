@@ -13,8 +13,6 @@ export interface BacklogContext {
   readonly self: PeerKey;
   /** Wall clock, milliseconds since 1970. */
   readonly now: number;
-  /** Maps a device to its person, for {@link orderBacklog}. By default every device is a person of its own. */
-  readonly personOf?: (device: PeerKey) => PersonKey;
 }
 
 /** A message with its decoded payload. */
@@ -57,11 +55,11 @@ const URGENT: ReadonlySet<Payload['kind']> = new Set([
 /** `messages` must be in arrival order. Of several with one id, the first is kept. O(n log n). */
 export function orderBacklog<Item extends Message>(
   messages: readonly Item[],
-  context: BacklogContext,
+  context: BacklogContext & { readonly personOf: (device: PeerKey) => PersonKey },
 ): Item[] {
   const items = messages.map((message) => {
     const { after, author, body, id, sentAt } = message;
-    const person = context.personOf?.(author) ?? author;
+    const person = context.personOf(author);
     return { id, author: person, device: author, after, sentAt, payload: payloadOf(body), message };
   });
   return orderDecodedBacklog(items, context).map(({ message }) => message);

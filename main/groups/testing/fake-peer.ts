@@ -161,7 +161,7 @@ export const NO_FILES: Peer['files'] = {
   loaded: Promise.resolve(),
   undelivered: 0,
   findHolders: () => {},
-  free: () => Promise.resolve(true),
+  evict: () => Promise.resolve(true),
   hasRoom: () => Promise.resolve(true),
   markPlayed: () => {},
   createTemporaryCopy: () => Promise.resolve(null),

@@ -22,7 +22,7 @@ const CONTROL_BYTES_MAX = 16 * 1024 * 1024;
 
 export interface DetachedMessagesDeps extends Pick<RuntimeParts, 'logger' | 'runner' | 'store'> {
   readonly folder: string;
-  readonly group: Pick<GroupState, 'roster' | 'self'>;
+  readonly group: Pick<GroupState, 'personOf' | 'roster' | 'self'>;
   /** Applies a new detached message like a pending one. */
   readonly onAdded: (message: Message) => void;
 }
@@ -150,9 +150,10 @@ export class DetachedMessages implements MessageListener {
       for (; id !== undefined && !chains.has(id); id = this.#next.get(id)) chains.add(id);
     }
     this.#attachable.clear();
+    const { personOf, self } = this.#deps.group;
     const messages = orderBacklog(
       [...chains].flatMap((id) => this.get(id) ?? []),
-      { self: this.#deps.group.self, now: wallNow() },
+      { personOf, self, now: wallNow() },
     );
     runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
   }

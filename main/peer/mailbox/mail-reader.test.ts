@@ -37,7 +37,7 @@ function historyBy(identity: Identity, welcome: Letter['welcome']): ReceivedLett
     readTo: 0,
   };
   const letter = {
-    group: current.id,
+    groupId: current.id,
     sender,
     sentAt: 1,
     recipients: [],
@@ -74,7 +74,13 @@ test.each([
       whenDurable: nothing,
       wasEverVoter: () => false,
     },
-    group: { known: current, self: '', isIntact: () => true, roster: { removed: new Map() } },
+    group: {
+      known: current,
+      self: '',
+      personOf: (key) => key,
+      isIntact: () => true,
+      roster: { removed: new Map() },
+    },
     access: { applyRemovals: nothing },
     detached: { flush: nothing },
     onLetter: () => undefined,

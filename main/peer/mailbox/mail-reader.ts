@@ -129,7 +129,8 @@ export class MailReader {
 
   #ordered(messages: readonly Message[]): readonly Message[] {
     const unique = new Map(messages.map((message) => [message.id, messageOf(message)]));
-    return orderBacklog([...unique.values()], { self: this.#deps.group.self, now: wallNow() });
+    const { personOf, self } = this.#deps.group;
+    return orderBacklog([...unique.values()], { personOf, self, now: wallNow() });
   }
 
   async #unknownAmong(messages: readonly Message[]): Promise<ReadonlySet<MessageId>> {
