@@ -162,7 +162,7 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await tab.say('from the tab');
 
   const icon = await addIcon(tab, chat);
-  await icon.app.page.getByText(t.mailbox.joining.next('')).waitFor();
+  await icon.app.page.locator('.joining-step').waitFor();
   await icon.app.page.goto('about:blank');
   await page.goto(chat);
   await expect

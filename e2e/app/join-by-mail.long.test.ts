@@ -2,7 +2,13 @@
 import { test } from 'vitest';
 import { t } from '../../shared/i18n/texts.ts';
 import { launcher } from './launcher-per-test.ts';
-import { closeUnasked, foundWithMailbox, openMailWorld, requestByMail } from './mailbox-steps.ts';
+import {
+  closeUnasked,
+  foundWithMailbox,
+  openMailWorld,
+  requestByMail,
+  SENT_TICK,
+} from './mailbox-steps.ts';
 
 test('a newcomer joins by mail, reads the conversation and answers', async () => {
   const world = await openMailWorld(launcher);
@@ -16,14 +22,14 @@ test('a newcomer joins by mail, reads the conversation and answers', async () =>
   const ada = await world.open('Ada');
   await ada.conversation.getByText(t.rows.invited(['Ben'], 'Ada')).waitFor();
   await ada.say('The lake is frozen.');
-  await ada.conversation.getByText(t.delivery.sent, { exact: true }).waitFor();
+  await ada.conversation.locator(SENT_TICK).last().waitFor();
   await ada.saveScreenshots('mailbox-left');
   await closeUnasked(ada);
 
   const ben = await world.open('Ben');
   await ben.conversation.getByText('The lake is frozen.').waitFor();
   await ben.say('I bring skates.');
-  await ben.conversation.getByText(t.delivery.sent, { exact: true }).waitFor();
+  await ben.conversation.locator(SENT_TICK).last().waitFor();
   await ben.saveScreenshots('mailbox-newcomer');
   await closeUnasked(ben);
 });

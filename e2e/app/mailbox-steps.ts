@@ -6,6 +6,9 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 import { ANY, like } from './text-patterns.ts';
 
+/** The tick of a message that waits in the mailbox. */
+export const SENT_TICK = '.tick[data-tick=sent]';
+
 export interface MailWorld {
   readonly relays: readonly TestRelay[];
   /** Starts a person's app. Each has a home of their own, and the same data at every start. */

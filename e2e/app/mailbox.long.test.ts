@@ -6,11 +6,16 @@ import { describeProbe } from '../../shared/mailbox/relay-text.ts';
 import { axeViolations } from './axe.ts';
 import { type AppDriver, clickHoverButton } from './electron-app.ts';
 import { launcher } from './launcher-per-test.ts';
-import { closeUnasked, foundWithMailbox, openMailWorld, requestByMail } from './mailbox-steps.ts';
+import {
+  closeUnasked,
+  foundWithMailbox,
+  openMailWorld,
+  requestByMail,
+  SENT_TICK,
+} from './mailbox-steps.ts';
 
 const shows = (app: AppDriver, text: string) => app.conversation.getByText(text).first().waitFor();
-const untilSent = (app: AppDriver) =>
-  app.conversation.getByText(t.delivery.sent, { exact: true }).waitFor();
+const untilSent = (app: AppDriver) => app.conversation.locator(SENT_TICK).last().waitFor();
 
 test('three people who are never online together hold a conversation', async () => {
   const world = await openMailWorld(launcher);

@@ -10,6 +10,7 @@ const DESCRIPTION = 'We sing on Tuesdays in the old school.';
 const PIN = 'The concert is on 12 June.';
 const POLL = 'Which evening for the extra rehearsal?';
 const SCORE = Buffer.from(`%PDF-1.7\n${'la '.repeat(30_000)}`);
+const JOINED = 'Ben, Cleo and Mia joined';
 const WORDINGS_MAX = 14;
 
 const button = ({ app }, name) => app.page.getByRole('button', { name, exact: true });
@@ -52,7 +53,7 @@ async function greet(guest, greeting, step) {
     await guest.reads(english.notifications.on);
   }
   await guest.say(greeting);
-  await guest.hasDelivery(t.delivery.sent);
+  await guest.hasSent();
   await guest.look(`${step}-greeted`);
   await guest.close();
   return guest;
@@ -105,15 +106,20 @@ test.runIf(process.platform === 'linux')(
     const cleo = await greet(await joinInChromium('Cleo', url, true), 'Hello from Cleo', 1);
     const mia = await greet(await joinInWebKit('Mia', url), 'Hello from Mia', 1);
 
+    await ben.open();
+    await ben.reads('Hello from Mia');
+    await ben.close();
+
     setClock(2, 19);
     ada = await openLaptop();
     for (const name of ['Ben', 'Cleo', 'Mia']) await ada.reads(`Hello from ${name}`);
     for (const { rings } of [ben, cleo]) await expect.poll(rings).toContain(t.joining.isIn);
+    await ada.reads(JOINED);
     await sendPollAndScore(ada);
-    await ada.hasDelivery(t.delivery.sent);
+    await ada.hasSent();
     // The first push is still unopened.
     for (const { rings } of [ben, cleo])
-      await expect.poll(() => rings().join()).toContain('The score');
+      await expect.poll(() => rings().join()).toContain('📎 The score');
     await ada.look('2-evening');
     await closeUnasked(ada.app);
 
@@ -122,7 +128,7 @@ test.runIf(process.platform === 'linux')(
     await mia.reads('The score');
     await mia.tap('Friday');
     await mia.say('Who can give me a lift, @Ben?');
-    await mia.hasDelivery(t.delivery.sent);
+    await mia.hasSent();
     await expect.poll(() => ben.rings().at(-1)).toBe('Mia: Who can give me a lift, @Ben?');
     await mia.look('3-asked');
     await mia.close();
@@ -131,15 +137,16 @@ test.runIf(process.platform === 'linux')(
     await ben.open();
     await ben.reads('a lift');
     await ben.look('3-unread');
-    await ben.app.conversation
-      .getByRole('separator', { name: t.conversation.freshAloud })
-      .waitFor();
+    // The greetings that Ben has read as a guest are not new.
+    await expect
+      .poll(() => ben.app.conversation.innerText())
+      .toMatch(/Hello from Mia.*New.*Which evening/s);
     await ben.tap('Friday');
     await ben.say('I can');
-    await ben.hasDelivery(t.delivery.sent);
+    await ben.hasSent();
     await openChatWith(ben, 'Cleo');
     await ben.say('Shall we get Ada flowers?');
-    await ben.hasDelivery(t.delivery.sent);
+    await ben.hasSent();
     await ben.look('3-chat-of-two');
     // A guest rings the subscription that Ada's laptop knew last night.
     expect(ben.endpoints).toHaveLength(1);
@@ -167,7 +174,7 @@ test.runIf(process.platform === 'linux')(
     await cleo.look('4-request');
     await button(cleo, t.direct.accept).click();
     await cleo.say('Yes, tulips');
-    await cleo.hasDelivery(t.delivery.sent);
+    await cleo.hasSent();
     await cleo.look('4-answered');
     await cleo.close();
     const dev = await greet(await joinInChromium('Dev', url, false), 'Hello from Dev', 4);
@@ -177,7 +184,7 @@ test.runIf(process.platform === 'linux')(
     await ada.reads('Hello from Dev');
     await ben.open();
     await ben.reads('Yes, tulips');
-    await expect.poll(() => ben.textsOf('.row-delivery')).toBeOneOf([[], [t.delivery.read]]);
+    await ben.hasDelivery(t.delivery.read);
     await ben.look('4-tulips');
     await ben.close();
     await dev.open();

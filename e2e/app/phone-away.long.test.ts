@@ -11,6 +11,7 @@ import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browse
 import { launcher } from './launcher-per-file.ts';
 import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
+import { SENT_TICK } from './mailbox-steps.ts';
 
 test('with the laptop closed she writes, closes the page, and is notified when she is in', async () => {
   const service = await MockPushService.start();
@@ -28,7 +29,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
   await page.getByText(english.notifications.on).waitFor();
   await phone.say('I do');
-  await page.getByText(t.delivery.sent, { exact: true }).waitFor();
+  await page.locator(SENT_TICK).last().waitFor();
   await phone.app.saveScreenshots('phone-waiting-written');
   // The link, tapped again, leads to the chat, and Back leads out of it.
   await page.goto(site.url);
@@ -145,7 +146,7 @@ test('a link that was taken back says so, and the next one brings her in with he
   await phone.accept('Mia');
   await page.getByText(t.mailbox.joining.next('Ada')).waitFor();
   await phone.say('Hello');
-  await page.getByText(t.delivery.sent, { exact: true }).waitFor();
+  await page.locator(SENT_TICK).last().waitFor();
   const back = await restart();
   await page.getByRole('heading', { name: t.joining.needsInvitation }).waitFor();
   await phone.app.saveScreenshots('phone-invitation-ended');

@@ -14,6 +14,7 @@ import { groupOnSite, serveSite, shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
 import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
+import { SENT_TICK } from './mailbox-steps.ts';
 
 const PATIENT = { timeout: 240_000 };
 
@@ -57,7 +58,7 @@ test('three phones ring each other once, with no computer on', PATIENT, async ()
   // Mia asks while nobody is on, and never opens her page again. Ben's phone lets her in.
   const mia = await subscriber(service, url, 'Mia', false);
   await mia.phone.say('Hello');
-  await mia.phone.app.page.getByText(t.delivery.sent, { exact: true }).waitFor();
+  await mia.phone.app.page.locator(SENT_TICK).last().waitFor();
   await mia.close();
   await ben.phone.app.page.goto(home);
   await expect.poll(mia.rings).toEqual([t.joining.isIn]);

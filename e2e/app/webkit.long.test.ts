@@ -20,6 +20,7 @@ import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { finalTexts, groupAtPageServer, groupOnSite } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
 import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
+import { SENT_TICK } from './mailbox-steps.ts';
 
 const NAME = '//form//input';
 
@@ -114,7 +115,9 @@ describe.skipIf(WEBKIT_DRIVER === null)('in WebKit', () => {
     await phone.saveScreenshot('webkit-mail-2-form');
     await phone.type(NAME, '\uE007');
     await say(phone, 'I do');
-    await phone.read(t.delivery.sent);
+    await expect
+      .poll(() => phone.evaluate((tick) => document.querySelector(tick) !== null, SENT_TICK))
+      .toBe(true);
     await phone.saveScreenshot('webkit-mail-3-waiting');
     await phone.reload();
     await phone.read('I do');

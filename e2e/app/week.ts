@@ -27,6 +27,9 @@ function wordingOf(text: string): string {
     .replaceAll(/\d+/g, '#');
 }
 
+/** Runs in the page. */
+const newestTick = () => [...document.querySelectorAll('.tick')].at(-1)?.dataset.tick;
+
 export async function openWeek(launcher: AppLauncher) {
   const setClock = openCalendar(launcher.folder);
   const [push, forwarder] = [await MockPushService.start(), await startForwarder()];
@@ -53,6 +56,8 @@ export async function openWeek(launcher: AppLauncher) {
       reads: (text) => expect.poll(async () => (await textsOf('body'))[0]).toContain(text),
       /** Waits for the words below the user's newest message. */
       hasDelivery: (words) => expect.poll(() => textsOf('.row-delivery')).toEqual([words]),
+      /** Waits until the user's newest message has one tick. */
+      hasSent: () => expect.poll(() => evaluate(newestTick)).toBe('sent'),
       /** Collects the wordings of state, and expects at most one banner. */
       look: async (step) => {
         await expect.poll(() => textsOf('.header-words')).not.toContain(t.mailbox.fetching);

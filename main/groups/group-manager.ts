@@ -13,7 +13,7 @@ import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './grou
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
 import { joinRouteOf } from './attempt/join-route.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './attempt/open-params.ts';
-import { compareInList } from './session/list-preferences.ts';
+import { compareInList, type ListPosition, listPositionOf } from './session/list-preferences.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 import { type UnreplicatedCounts, unreplicatedMessagesOf } from './session/unreplicated.ts';
 
@@ -72,10 +72,9 @@ export class GroupManager {
 
   /** The groups in the order of the group list. */
   list(): readonly GroupSession[] {
-    const { store } = this.#deps;
-    return [...this.#listed.values()].sort((a, b) =>
-      compareInList(store.group(a.ref), store.group(b.ref)),
-    );
+    const positionOf = ({ context, earlyMessages }: GroupSession): ListPosition =>
+      listPositionOf(context.settings, earlyMessages.read());
+    return [...this.#listed.values()].sort((a, b) => compareInList(positionOf(a), positionOf(b)));
   }
 
   /** Null if the user is no longer in the group. */

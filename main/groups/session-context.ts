@@ -42,6 +42,12 @@ export class SessionContext {
     return this.store.group(this.ref);
   }
 
+  /** See `GroupCard.readAsGuestUntil`. It is stored with the pending join, and then with the group. */
+  get readAsGuestUntil(): number | undefined {
+    return (this.settings ?? this.store.joins().find(({ ref }) => ref === this.ref))
+      ?.readAsGuestUntil;
+  }
+
   /** Changes the group's settings, and writes them soon. */
   updateSettings(change: GroupChange): void {
     this.store.updateGroupLater(this.ref, change);

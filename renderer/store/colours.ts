@@ -6,6 +6,9 @@
 /** Few enough to be told apart at a glance. */
 export const COLOURS = 8;
 
+/** The colour of a waiting guest. A person's own colour follows from the order of admission. */
+export const GREY = 7;
+
 /** Probe step after a collision; adjacent colours look alike. */
 const STEP = 3;
 

@@ -77,10 +77,10 @@ function describeLoneChat(
   if (status.direct === undefined) return null;
   const partner = partnerOf(status);
   if (partner === null) {
-    const { empty, label } = t.direct;
+    const { empty } = t.direct;
     const name = sanitizeLine(status.direct.to);
     const isOwn = status.direct.founder === personKeyOf(status);
-    return isOwn ? { label, headline: empty.title(name), detail: empty.body } : null;
+    return isOwn ? { label: '', headline: empty.title(name), detail: empty.body } : null;
   }
   const { detail, headline, label } = t.direct.left;
   return partner.departed === true
@@ -101,8 +101,7 @@ function describeConnections(
   const quorum = viewQuorum(status);
   const { offline, online } = peopleOf(status);
   const others = online.filter((person) => !person.isSelf);
-  const partnerIs =
-    others.length + activeByMail > 0 ? t.status.online : partnerSeen || t.direct.label;
+  const partnerIs = others.length + activeByMail > 0 ? t.status.online : partnerSeen;
   const label =
     status.direct === undefined
       ? t.situation.members(online.length + offline.length, online.length + activeByMail)

@@ -43,7 +43,7 @@ import {
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
-import { isAlone, isSelf } from './selectors.ts';
+import { isAlone, isSelf, selectedGroup } from './selectors.ts';
 
 /** All IPC events and the renderer's own. */
 export type ChatEvent =
@@ -476,11 +476,19 @@ function applyPendingMessages(state: ChatState, messages: readonly PendingMessag
     (row) =>
       row.author !== selfPerson &&
       !known.has(row.id) &&
+      !wasReadAsGuest(state, row) &&
       !(row.isDetached === true && isHistory(state, row)),
   );
   const next = attentionAfterPending(state, arrived);
   const attention = withDividerPlaced(next, conversation, { before: state, selfPerson, arrived });
   return { ...state, conversation, attention };
+}
+
+function wasReadAsGuest(
+  { app }: ChatState,
+  { sentAt = Infinity }: { readonly sentAt?: number },
+): boolean {
+  return sentAt <= (selectedGroup(app)?.readAsGuestUntil ?? -Infinity);
 }
 
 /** Whether a pending message that arrives during the user's first visit was written before the user's admission. */
@@ -527,10 +535,9 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
   const selfPerson = userIn(state.phase);
-  const member = state.status?.members.find(({ key }) => key === state.status?.key);
-  const joined = member?.joined ?? Number.MAX_SAFE_INTEGER;
+  const joined = ownMemberOf(state.status)?.joined ?? Number.MAX_SAFE_INTEGER;
   const incoming = incomingIn(change, selfPerson, state.conversation).filter(
-    ({ seq }) => !attention.firstVisit || seq > joined,
+    (row) => (!attention.firstVisit || row.seq > joined) && !wasReadAsGuest(state, row),
   );
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
   const missed = unseen.find(

@@ -37,7 +37,7 @@ test.each([
 
 test.each([
   [new Date(2026, 10, 23, 7, 20), formatTime(new Date(2026, 10, 23, 7, 20).getTime())],
-  [new Date(2026, 10, 22, 23, 59), 'Sun'],
+  [new Date(2026, 10, 22, 23, 59), 'Yesterday'],
   [new Date(2026, 10, 17, 0, 0), 'Tue'],
   [new Date(2026, 10, 16, 12, 0), '16 Nov'],
   [new Date(2026, 11, 24, 12, 0), '24 Dec'],

@@ -51,10 +51,11 @@ export function formatDay(at: number, now: number): string {
   });
 }
 
-/** A compact form for lists: the time if today, the weekday if this week, else the date. */
+/** A compact form for lists: the time if today, “Yesterday”, the weekday if this week, else the date. */
 export function formatBrief(at: number, now: number): string {
   const daysAgo = Math.round((dayOf(now) - dayOf(at)) / DAY_MS);
   if (daysAgo === 0) return formatTime(at);
+  if (daysAgo === 1) return t.dates.yesterday;
   const isThisWeek = daysAgo > 0 && daysAgo < 7;
   return inWords(at, isThisWeek ? { weekday: 'short' } : { day: 'numeric', month: 'short' });
 }

@@ -108,6 +108,8 @@ export interface GroupCard {
   readonly colours?: ChatColours;
   /** For a direct chat: the user's first messages, which were sent along with the invitation, through the shared group. */
   readonly sentAhead?: readonly MessageId[];
+  /** The time of the newest greeting that the user saw while waiting for admission. No message up to that time is unread. */
+  readonly readAsGuestUntil?: number;
   /** One short sentence when something is wrong. */
   readonly trouble: string | null;
   readonly newest: NewestMessage | null;
@@ -333,6 +335,7 @@ export type GroupPhase =
       readonly isForbidden?: true;
       readonly preview?: InvitePreview;
       readonly notified?: readonly string[];
+      readonly willNotify?: true;
       readonly otherGreetings?: readonly GuestGreeting[];
     }
   | {

@@ -77,6 +77,8 @@ export interface MailboxStatus {
   readonly isRequestPosted?: boolean;
   /** While `joining`: the names of the members whose join push a push service has accepted. */
   readonly notified?: readonly string[];
+  /** While `joining`: join pushes are about to be sent. */
+  readonly willNotify?: true;
   /** While `joining`: the relays have been read since startup, and no welcome was found. */
   readonly isUnanswered?: true;
   /** While `joining`: the invite expired before a request was posted, or a notice says that it has ended. A welcome still counts. */

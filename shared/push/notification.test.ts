@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { declarativePush, directPush, PAYLOAD_BYTES_MAX } from './notification.ts';
+import { declarativePush, directPush, PAYLOAD_BYTES_MAX, payloadOfRing } from './notification.ts';
 import { decodeSubscription, encodeSubscription, type Subscription } from './subscription.ts';
 
 const SUBSCRIPTION: Subscription = {
@@ -35,6 +35,17 @@ test('a push is declarative, and has the text only if the user wants previews', 
   expect(shown({ ...SUBSCRIPTION, previews: false }, MESSAGE).notification.body).toBe(
     'Neue Nachricht',
   );
+});
+
+test.each([
+  ['🎤 Voice message', '', { media: 'sound', thumbnail: Uint8Array.of(1) }],
+  ['📷 Photo', '', { media: 'picture' }],
+  ['📷 My car', 'My car', { media: 'picture' }],
+  ['📎 score.pdf', '', { media: 'file', name: 'score.pdf' }],
+])('a push names a message’s file: %s', (preview, text, file) => {
+  const alert = { kind: 'text', id: 'm', text, file };
+  const ring = { alerts: [alert], shown: alert, subscriber: { subscription: SUBSCRIPTION } };
+  expect(decodeUtf8(payloadOfRing(ring, MESSAGE))).toContain(preview);
 });
 
 test('the push of a direct chat has its author as the title, and not again in the body', () => {

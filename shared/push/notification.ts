@@ -3,8 +3,10 @@ import { plainOwnText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { bidiIsolate, sanitizeLine } from '../sanitize-line.ts';
-import type { DirectNews, Ring } from './ringer.ts';
+import type { DirectNews, Ring, TextAlert } from './ringer.ts';
 import type { Subscription } from './subscription.ts';
+import { isVoice } from '../record/attachment.ts';
+import { messageSummaryOf } from '../view/row-text.ts';
 
 /** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
 export const PAYLOAD_BYTES_MAX = 3_993;
@@ -42,8 +44,16 @@ export function payloadOfRing(
       navigate: several === undefined ? navigate : `${navigate}&message=${shown.id}`,
       notice: previews ? notice : (summary ?? notice),
     },
-    { ...names, text: shown.text, summary },
+    { ...names, text: previewOf(shown), summary },
   );
+}
+
+/** A message's summary, after a sign for the kind of its file. “Photo” is in the sender's language, as a caption would be. */
+function previewOf(message: TextAlert): string {
+  const { file, text } = message;
+  if (file === undefined) return text;
+  const sign = file.media === 'picture' ? '📷' : '📎';
+  return `${isVoice(file) ? '🎤' : sign} ${messageSummaryOf(message)}`;
 }
 
 /** The push about a direct chat, sent through the subscription of a group that both people are in. With previews off it has no name. */

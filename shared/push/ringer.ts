@@ -10,6 +10,7 @@ import { isMutedForNow, notifies } from '../mute.ts';
 import { ClaimLedger, TEXTS_MAX } from './claim-ledger.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
 import type { Subscription } from './subscription.ts';
+import type { Attachment } from '../record/attachment.ts';
 
 /**
  * The throttle: for this long after a push notification, only mentions trigger another one on that device. Other messages wait for the next
@@ -60,6 +61,7 @@ export type Alert = {
       readonly sentAt: number;
       readonly topic: TopicId;
       text: string;
+      readonly file?: Attachment;
       /** The persons that the text mentions or replies to; null stands for everybody. */
       readonly mentioned: (PersonKey | null)[];
     }

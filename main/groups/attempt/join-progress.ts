@@ -23,7 +23,7 @@ export class JoinProgress {
   /** The join request's state in the mailbox, or null if it is not sent by mail. It replaces `#obstacle` on screen. */
   #byMail: Pick<
     JoiningPhase,
-    'mail' | 'notice' | 'notified' | 'otherGreetings' | 'preview'
+    'mail' | 'notice' | 'notified' | 'otherGreetings' | 'preview' | 'willNotify'
   > | null = null;
 
   constructor(params: OpenParams) {
@@ -44,12 +44,13 @@ export class JoinProgress {
   /** Returns whether the phase has changed. */
   applyMailboxStatus(mailbox: MailboxStatus | undefined): boolean {
     const [before, mail] = [this.#byMail, mailRequestStateOf(mailbox)];
-    const { notified, otherGreetings, teaser: preview } = mailbox ?? {};
+    const { notified, otherGreetings, teaser: preview, willNotify } = mailbox ?? {};
     this.#byMail = mail && {
       notice: null,
       mail,
       ...(preview && { preview }),
       ...(notified && { notified }),
+      ...(willNotify && { willNotify }),
       ...(otherGreetings && mail === 'posted' && { otherGreetings }),
     };
     return !isDeepEqual(this.#byMail, before);

@@ -37,6 +37,8 @@ export interface UnreadTrackerDeps {
   readonly joined: () => Seq | null;
   /** When the user joined, milliseconds since 1970. */
   readonly joinedAt: () => number;
+  /** See `GroupCard.readAsGuestUntil`. */
+  readonly readAsGuestUntil?: number | undefined;
   readonly topicReadState: () => TopicReadState;
   readonly listener: {
     /** The newest text or the number of unread messages may have changed. */
@@ -179,11 +181,11 @@ export class UnreadTracker {
   }
 
   get #unreadPending(): readonly PendingMessageRow[] {
-    const { selfPerson } = this.#deps;
+    const { readAsGuestUntil = -Infinity, selfPerson } = this.#deps;
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     return this.#source.pending.folded.rows.filter(
       (row) =>
-        row.sentAt > sentElsewhereAt &&
+        row.sentAt > Math.max(sentElsewhereAt, readAsGuestUntil) &&
         !isErasedOrHidden(row) &&
         !this.#alreadySeen.has(row.id) &&
         row.author !== selfPerson &&
@@ -237,6 +239,7 @@ export class UnreadTracker {
     const criteria = {
       after: this.unreadAfterSeq,
       sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.sentElsewhere?.(),
+      sentAfter: this.#deps.readAsGuestUntil,
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readPending].filter(

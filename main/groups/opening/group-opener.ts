@@ -26,7 +26,7 @@ import type { OpenGroup } from '../open-group/open-group.ts';
 import { warningText } from '../error-text.ts';
 import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
-import { rememberGroup } from './remember-group.ts';
+import { rememberGreetings, rememberGroup } from './remember-group.ts';
 import { joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
 import type { Prefill } from '../attempt/onboarding-defaults.ts';
 import type { WritableContext } from '../session-context.ts';
@@ -225,7 +225,9 @@ export class GroupOpener {
 
   #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
     const isWaiting = stage.kind === 'joining' && this.#context.phase.kind === 'joining';
-    if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
+    if (!isWaiting || !joinProgress.applyMailboxStatus(mailbox)) return;
+    rememberGreetings(this.#context, joinProgress.phase);
+    this.#setPhase(joinProgress.phase);
   }
 
   #onClosed(attempt: OpeningAttempt): void {

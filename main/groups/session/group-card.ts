@@ -60,6 +60,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
     state: phase.kind,
     ...(colours && { isDirect: true, colours }),
     ...(stored?.sentAhead && { sentAhead: stored.sentAhead }),
+    ...(stored?.readAsGuestUntil && { readAsGuestUntil: stored.readAsGuestUntil }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,

@@ -10,6 +10,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { GroupChange } from '../settings/settings-store.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 
 export class ListPreferences {
   readonly #context: SessionContext;
@@ -98,15 +99,23 @@ export class ListPreferences {
   }
 }
 
-/**
- * The order of the group list: pinned groups in the order of pinning, then the most recently active first, and
- * archived ones last. Null is a group that is being joined, and counts as the most recent.
- */
-export function compareInList(a: GroupSettings | null, b: GroupSettings | null): number {
+export type ListPosition = Pick<GroupSettings, 'activeAt' | 'isArchived' | 'pinnedAt'>;
+
+/** A group that is being joined counts as active at the user's newest message in it. Without one it counts as the most recent. */
+export function listPositionOf(
+  stored: GroupSettings | null,
+  early: readonly EarlyMessage[],
+): ListPosition {
+  const newest = early.at(-1);
+  return stored ?? { activeAt: newest?.kind === 'greeting' ? newest.sentAt : Number.MAX_VALUE };
+}
+
+/** The order of the group list: pinned groups in the order of pinning, then the most recently active first, and archived ones last. */
+export function compareInList(a: ListPosition, b: ListPosition): number {
   const last = Number.MAX_VALUE;
   return (
-    Number(a?.isArchived === true) - Number(b?.isArchived === true) ||
-    (a?.pinnedAt ?? last) - (b?.pinnedAt ?? last) ||
-    (b?.activeAt ?? last) - (a?.activeAt ?? last)
+    Number(a.isArchived === true) - Number(b.isArchived === true) ||
+    (a.pinnedAt ?? last) - (b.pinnedAt ?? last) ||
+    b.activeAt - a.activeAt
   );
 }

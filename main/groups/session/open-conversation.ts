@@ -71,6 +71,7 @@ export function openConversation(
     readTo,
     joinedAt: () => context.settings?.joinedAt ?? wallNow(),
     sentElsewhere: () => context.settings?.lastSentElsewhere,
+    readAsGuestUntil: context.readAsGuestUntil,
     isSentElsewhere: (message) => readTracker.sync.isSentElsewhere(message),
     topicReadState: () => {
       const { muted = [], readIn = {} } = context.settings ?? {};

@@ -140,6 +140,8 @@ export const groupSchema = v.object({
   relaysCheckedAt: v.optional(number),
   /** For a direct chat: the colours that its two people have in the group where it began. */
   colours: v.optional(v.object({ own: number, partner: number })),
+  /** See `GroupCard.readAsGuestUntil`. */
+  readAsGuestUntil: v.optional(number),
   /** See `GroupCard.sentAhead`. */
   sentAhead: v.optional(v.array(v.string())),
   /** This peer's log has diverged from the other peers'. The group has stopped, and can only be rejoined. */
@@ -163,6 +165,7 @@ export const joinSchema = v.object({
   pickedId: v.optional(groupSchema.entries.id),
   /** Only for a direct chat. */
   colours: groupSchema.entries.colours,
+  readAsGuestUntil: groupSchema.entries.readAsGuestUntil,
 });
 
 export const earlySchema = v.array(

@@ -59,10 +59,11 @@ function phonesNeedComputer({ online, mailStore, status }: StatusSources): boole
 
 function joinStatusOf({ isOn, service, mailStore }: StatusSources): Partial<MailboxStatus> {
   const { joining } = mailStore.data;
-  const { isUnanswered, otherGreetings = [], preview } = service?.joiner ?? {};
+  const { isUnanswered, otherGreetings = [], preview, willNotify } = service?.joiner ?? {};
   return {
     ...(!isOn && joining?.isRefused === true && { isRequestRefused: true }),
     ...(!isOn && joining?.notified && { notified: joining.notified }),
+    ...(willNotify === true && { willNotify }),
     ...(isUnanswered === true && { isUnanswered: true }),
     ...(otherGreetings.length > 0 && { otherGreetings }),
     ...(preview && { teaser: preview }),

@@ -21,7 +21,7 @@ export interface PushRecordTrackerDeps {
 type Source = 'letter' | 'replica';
 
 /** What is known about one id. A deletion or a hiding may come before its target. */
-interface Facts {
+interface TrackedRecord {
   readonly sources: Set<Source>;
   /** The author's previous record. */
   after?: MessageId | null;
@@ -35,7 +35,7 @@ interface Facts {
 
 export class PushRecordTracker {
   readonly #deps: PushRecordTrackerDeps;
-  readonly #facts = new Map<MessageId, Facts>();
+  readonly #tracked = new Map<MessageId, TrackedRecord>();
   /** The replies whose addressee is not looked up yet, with their targets. */
   #replies: (readonly [TextAlert, MessageId])[] = [];
   #resolving: Promise<unknown> = Promise.resolve();
@@ -50,12 +50,12 @@ export class PushRecordTracker {
     source: Source,
   ): readonly TextAlert[] {
     return records.flatMap((record) => {
-      const facts = this.#factsOf(record.id);
-      if (record.seq !== undefined) facts.seq = record.seq;
-      if (facts.sources.has(source)) return [];
-      facts.after = record.after;
-      if (facts.sources.add(source).size === 1) this.#apply(record, facts);
-      return facts.alert ?? [];
+      const tracked = this.#trackedOf(record.id);
+      if (record.seq !== undefined) tracked.seq = record.seq;
+      if (tracked.sources.has(source)) return [];
+      tracked.after = record.after;
+      if (tracked.sources.add(source).size === 1) this.#apply(record, tracked);
+      return tracked.alert ?? [];
     });
   }
 
@@ -64,14 +64,14 @@ export class PushRecordTracker {
     const { group, history } = this.#deps;
     const lookups = this.#replies.splice(0).map(async ([alert, target]) => {
       const found =
-        this.#facts.get(target)?.alert ?? (await history.find(target).catch(() => null));
+        this.#tracked.get(target)?.alert ?? (await history.find(target).catch(() => null));
       if (found !== null) alert.mentioned.push(group.personOf(found.author));
     });
     await (this.#resolving = Promise.all([this.#resolving, ...lookups]).then(() => null));
   }
 
   isPosted(id: MessageId): boolean {
-    return this.#facts.get(id)?.sources.has('letter') === true;
+    return this.#tracked.get(id)?.sources.has('letter') === true;
   }
 
   /**
@@ -79,36 +79,40 @@ export class PushRecordTracker {
    * author.
    */
   isCovered(id: MessageId, seen: Seq, head: AckRange | undefined): boolean {
-    if ((this.#facts.get(id)?.seq ?? Infinity) <= seen) return true;
+    if ((this.#tracked.get(id)?.seq ?? Infinity) <= seen) return true;
     let at: MessageId | null | undefined = head?.last;
     for (let steps = 0; at && at !== id && at !== head?.first && steps < RECORDS_MAX; steps++)
-      at = this.#facts.get(at)?.after;
+      at = this.#tracked.get(at)?.after;
     return at === id;
   }
 
-  #factsOf(id: MessageId): Facts {
-    const facts = this.#facts.get(id) ?? { sources: new Set() };
-    this.#facts.set(id, facts);
-    const [oldest = id] = this.#facts.keys();
-    if (this.#facts.size > RECORDS_MAX) this.#facts.delete(oldest);
-    return facts;
+  #trackedOf(id: MessageId): TrackedRecord {
+    const tracked = this.#tracked.get(id) ?? { sources: new Set() };
+    this.#tracked.set(id, tracked);
+    const [oldest = id] = this.#tracked.keys();
+    if (this.#tracked.size > RECORDS_MAX) this.#tracked.delete(oldest);
+    return tracked;
   }
 
-  #apply(record: Message, facts: Facts): void {
+  #apply(record: Message, tracked: TrackedRecord): void {
     const { group, history } = this.#deps;
     const [payload, person] = [payloadOf(record.body), group.personOf(record.author)];
-    if (payload.kind === 'text') facts.alert = this.#alertOf(record, payload, facts);
-    if (payload.kind === 'topic-assignment') facts.topic = payload.topic;
+    if (payload.kind === 'text') tracked.alert = this.#alertOf(record, payload, tracked);
+    if (payload.kind === 'topic-assignment') tracked.topic = payload.topic;
     if (payload.kind !== 'edit' && payload.kind !== 'deletion' && payload.kind !== 'hiding') return;
     if (!history.hasEffect(record)) return;
-    const target = this.#factsOf(payload.message);
+    const target = this.#trackedOf(payload.message);
     if (payload.kind === 'hiding') target.isHidden = payload.isHidden;
     else if (payload.kind === 'deletion') target.deleters = [...(target.deleters ?? []), person];
     else if (target.alert && group.personOf(target.alert.author) === person)
       target.alert.text = payload.text;
   }
 
-  #alertOf(record: Message, { mentions = [], re, text }: Text, facts: Facts): TextAlert {
+  #alertOf(
+    record: Message,
+    { file, mentions = [], re, text }: Text,
+    tracked: TrackedRecord,
+  ): TextAlert {
     const { group, history } = this.#deps;
     const { after, author, id, sentAt } = record;
     let hasValidSignature: boolean | undefined;
@@ -118,11 +122,12 @@ export class PushRecordTracker {
       author,
       sentAt,
       text,
-      topic: this.#facts.get(after ?? '')?.topic ?? '',
+      ...(file && { file }),
+      topic: this.#tracked.get(after ?? '')?.topic ?? '',
       mentioned: mentions.map(({ who }) => who),
       isValid: () =>
-        facts.isHidden !== true &&
-        facts.deleters?.includes(group.personOf(author)) !== true &&
+        tracked.isHidden !== true &&
+        tracked.deleters?.includes(group.personOf(author)) !== true &&
         group.roster.isMember(author) &&
         (hasValidSignature ??= history.hasEffect(record)),
     };

@@ -26,14 +26,24 @@ export class UnreadRows {
    * replies.
    */
   find(
-    { after, sentElsewhere, except, muted = [], readIn = {}, selfPerson, topic }: UnreadQuery,
+    {
+      after,
+      sentAfter = -1,
+      sentElsewhere,
+      except,
+      muted = [],
+      readIn = {},
+      selfPerson,
+      topic,
+    }: UnreadQuery,
     limit = UNREAD_MAX,
   ): readonly UnreadColumns[] {
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
     const common = {
+      sentAfter,
       sentElsewhereSeq: sentElsewhere?.seq ?? 0,
       sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
-      self: keyBytes(selfPerson),
+      selfPerson: keyBytes(selfPerson),
       except: ids,
       from: this.#rowIndexOf(after + 1),
       limit,
@@ -56,13 +66,13 @@ const REFERS = `coalesce(substr(body, 1, 1) BETWEEN x'02' AND x'04', 0)`;
 
 /**
  * SQL for messages by others, except those that the user read while they were pending, and those that precede a text that
- * the user sent from another device (`UnreadQuery.answer`).
+ * the user sent from another device (`UnreadQuery.sentElsewhere`).
  */
 function othersIn(rows: string, condition: string): string {
   return `SELECT place, ${REFERS} FROM ${rows}
           WHERE ${condition} AND kind < ${HIDDEN_ROW} AND NOT ${isBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
-            AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
+            AND sent_at > @sentAfter AND (seq > @sentElsewhereSeq OR sent_at >= @sentElsewhereAt)`;
 }
 
 function prepare(db: SqlDatabase) {

@@ -156,6 +156,8 @@ export interface SentElsewhere {
 /** Defines which messages are unread. */
 export interface UnreadQuery {
   readonly sentElsewhere?: SentElsewhere | undefined;
+  /** Only messages that were written after this time can be unread. */
+  readonly sentAfter?: number | undefined;
   /** Only messages with a higher seq are unread. */
   readonly after: Seq;
   /** The local user, whose own messages are never unread. */

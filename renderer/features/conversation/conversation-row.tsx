@@ -8,7 +8,7 @@ import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
-import { deliveryOf, isDeliveryStale } from '../../store/conversation/delivery.ts';
+import { deliveryOf } from '../../store/conversation/delivery.ts';
 import {
   continuesGroup,
   describeJoin,
@@ -131,10 +131,7 @@ function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
     name: authorName(chat.status, author),
     colour: shownColourOf(chat, author),
     state: stateIn(chat, row),
-    isNewestOwn:
-      author === selfPerson &&
-      id === newestOwnMessage(chat.conversation, selfPerson) &&
-      !isDeliveryStale(chat, row),
+    isNewestOwn: author === selfPerson && id === newestOwnMessage(chat.conversation, selfPerson),
     repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
   };
 }

@@ -45,7 +45,6 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
             <h1 className="header-title">
               <bdi>{name}</bdi>
             </h1>
-            <p className="header-words joining-state">{t.direct.label}</p>
           </div>
           {card && (
             <MenuButton label={t.common.more} icon={<More size={18} aria-hidden />}>

@@ -190,7 +190,8 @@ function GroupLine(props: {
   readonly onChoose: () => void;
 }) {
   const { group, isSelected } = props;
-  const { newest, trouble } = group;
+  const { early, newest, trouble } = group;
+  const sentAt = newest?.sentAt ?? early?.findLast((one) => one.kind === 'greeting')?.sentAt;
   const today = useToday();
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
@@ -226,8 +227,8 @@ function GroupLine(props: {
                 <BellOff size={12} aria-label={describeTimedMute(group) || t.groups.muted} />
               )}
               {group.isPinned && <Pin size={12} aria-label={t.marks.pinned} />}
-              {newest !== null && (
-                <time className="group-time">{formatBrief(newest.sentAt, today)}</time>
+              {sentAt !== undefined && (
+                <time className="group-time">{formatBrief(sentAt, today)}</time>
               )}
             </span>
             <span className="group-bottom">

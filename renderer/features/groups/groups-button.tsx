@@ -1,7 +1,7 @@
 /** Opens the group list when the window is too narrow to show it beside the conversation. */
 import { PanelLeft } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { isMuted } from '../../store/selectors.ts';
+import { titleUnreadCount } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
@@ -10,10 +10,10 @@ import { BackButton } from '../touch/back-button.tsx';
 
 export function GroupsButton({ side }: { readonly side: SidebarState }) {
   const hasGroups = useChat((state) => state.app.groups.length > 0);
-  const unreadElsewhere = useChat(({ app }) =>
-    app.groups
-      .filter((group) => group.ref !== app.selected && group.isArchived !== true && !isMuted(group))
-      .reduce((sum, { unread }) => sum + unread, 0),
+  const unreadElsewhere = useChat((state) =>
+    state.app.groups
+      .filter(({ ref }) => ref !== state.app.selected)
+      .reduce((sum, group) => sum + titleUnreadCount(state, group), 0),
   );
   const isTouch = useIsTouch();
   if (!side.over || !hasGroups) return null;

@@ -92,13 +92,13 @@ describe.each([
     );
   });
 
-  test('the only member’s welcome is offered as a pin beside an earlier pin', async () => {
+  test('the only member’s welcome is offered as a pin, but displaces an earlier pin only on request', async () => {
     const rows = ['12 June', 'Welcome!'].map((text, at) =>
       textRow(at + 1, { id: crypto.randomUUID(), author: keyOf(1), text }),
     );
     const pins = [{ message: rows[0].id, ...made }];
     await invite({ members: status().members.slice(0, 1), peers: [], pins }, byMail, rows);
-    expect(screen.getByLabelText(t.mailbox.invite.pinForGuests('Welcome!')).checked).toBe(true);
+    expect(screen.getByLabelText(t.mailbox.invite.pinForGuests('Welcome!')).checked).toBe(false);
   });
 
   test('the offer stays after copying, and closing the editor keeps the draft', async () => {

@@ -73,17 +73,21 @@ export interface PreviewPin {
   readonly apply: () => void;
 }
 
-/** While the founder is alone, preselects their last message as a pin for an invite preview without a description. Null if there is nothing to pin. */
+/**
+ * While the founder is alone, offers their last message as a pin for an invite preview without a description. It is preselected unless
+ * it would displace an earlier pin. Null if there is nothing to pin.
+ */
 export function usePreviewPin(link: string): PreviewPin | null {
   const { pinMessage } = useActions();
   const message = useChat((state) => founderMessageIn(state)?.id);
   const isOffered = useChat(({ status }) => mayPinForGuests(status, message)) && isMailLink(link);
   const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
+  const [hadPin] = useState(useChat(({ status }) => (status?.pins ?? []).length > 0));
   const [choice, setChoice] = useState<boolean | null>(null);
   const [isApplied, setApplied] = useState(false);
   const line = sanitizeLine(concealSpoilers(text));
   if (message === undefined || line === '' || !(isOffered || isApplied)) return null;
-  const isOn = choice ?? !declined.has(message);
+  const isOn = choice ?? !(hadPin || declined.has(message));
   return {
     quote: truncateWithEllipsis(line, QUOTE_LENGTH_MAX),
     isOn,

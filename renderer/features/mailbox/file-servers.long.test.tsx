@@ -98,7 +98,8 @@ test.each([
     [{ kind: 'stored', copies: 2 }, t.delivery.sent, 'sent'],
   ]) {
     act(() => fake.emit('file-changed', sent(mail)));
-    within(line).getByText(words);
+    expect(line.getAttribute('aria-label')).toContain(words);
+    expect(line.textContent.includes(words)).toBe(tick !== 'sent');
     expect(line.querySelector('.tick').dataset.tick).toBe(tick);
   }
 });

@@ -106,7 +106,7 @@ test('a message in the mailbox whose file is only here has one status', async ()
   };
   renderApp({ ...fake, bridge: { ...fake.bridge, getFile: () => Promise.resolve(state) } });
   await screen.findByText(t.delivery.sending);
-  expect(screen.queryByText(t.delivery.sent)).toBeNull();
+  expect(tickOf(screen.getByRole('article'))).toBe('sending');
 });
 
 test('the user’s newest message counts its readers, also above an answer', async () => {
@@ -129,7 +129,7 @@ test('a receipt names nobody, since members who are not connected may have the m
   show({ status: status({ mailbox: mailbox(), peers }), conversation });
   const line = await screen.findByRole('article');
   expect(line.textContent).not.toContain(ben.name);
-  within(line).getByText(t.delivery.delivered);
+  expect(tickOf(line)).toBe('delivered');
 });
 
 test.each([

@@ -128,15 +128,8 @@ const two = status({
 });
 
 test.each([
-  ['an unanswered message', two, { authors: [3, 1], readTo: 0 }, t.delivery.delivered],
-  ['an answered message in a chat of two', two, { authors: [1, 3], readTo: 0 }, undefined],
+  ['a delivered message', two, { authors: [1, 3], readTo: 0 }, undefined],
   ['an answered message with a read receipt', two, { authors: [1, 3], readTo: 2 }, t.delivery.read],
-  [
-    'an answered message in a larger group',
-    benIsAway,
-    { authors: [1, 3], readTo: 0 },
-    t.delivery.delivered,
-  ],
 ])('the delivery line of %s', async (_, group, { authors, readTo }, words) => {
   const rows = authors.map((id, at) => textRow(at + 1, { author: keyOf(id) }));
   const presence = { ...snapshot().presence, readTo: { [keyOf(3)]: readTo } };

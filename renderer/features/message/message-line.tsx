@@ -14,7 +14,7 @@ import {
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey, Seq } from '../../../shared/model.ts';
 import type { AlbumTile } from '../../store/conversation/albums.ts';
-import { type Delivery, describeDelivery } from '../../store/conversation/delivery.ts';
+import { type Delivery, describeDelivery, needsWords } from '../../store/conversation/delivery.ts';
 import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -53,7 +53,7 @@ type MessageLineProps = MessageRow &
     /** Sequence number of the row above; null if that row is pending or not loaded. */
     readonly seqAbove: Seq | null;
     readonly delivery: Delivery | null;
-    /** True for the user's newest message, which shows its delivery state as text; false if `isDeliveryStale` hides that text. */
+    /** True for the user's newest message, which spells out its delivery state. */
     readonly isNewestOwn: boolean;
     /** How many times the file was repaired after corruption. */
     readonly repairs: number;
@@ -331,7 +331,7 @@ function deliveryLineOf(row: MessageLineProps) {
 }
 
 function hasDeliveryLine({ columns, delivery, isNewestOwn }: MessageLineProps): boolean {
-  return isNewestOwn && columns === 1 && delivery !== null;
+  return isNewestOwn && columns === 1 && delivery !== null && needsWords(delivery);
 }
 
 /**
@@ -340,7 +340,7 @@ function hasDeliveryLine({ columns, delivery, isNewestOwn }: MessageLineProps): 
  */
 function hasDeliveryNote(row: MessageLineProps): boolean {
   const { delivery, isNewestOwn } = row;
-  if (delivery === null || hasDeliveryLine(row)) return false;
+  if (delivery === null || !needsWords(delivery) || hasDeliveryLine(row)) return false;
   return isNewestOwn || delivery.kind === 'refused' || 'percent' in delivery;
 }
 

@@ -7,7 +7,7 @@ import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/result.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { preferredColourOf } from '../../store/colours.ts';
+import { GREY, preferredColourOf } from '../../store/colours.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -52,8 +52,8 @@ export function EarlyMessages() {
   const rows: EarlyRowProps[] = [
     ...theirs.map((text) => ({ ...text, face: chat ?? self, tick: null })),
     ...others.map(({ name, sentAt, text, who }) => {
-      const face = { name, colour: preferredColourOf(who) };
-      return { face, isGuest: true, sentAt, text, tick: null };
+      const face = { name, colour: GREY };
+      return { face, guest: who, sentAt, text, tick: null };
     }),
     ...own.map((message, index): EarlyRowProps =>
       message.kind === 'greeting'
@@ -79,7 +79,7 @@ export function EarlyMessages() {
             {beginsDay && <DayDivider day={formatDay(sentAt, today)} />}
             <EarlyRow
               {...row}
-              first={beginsDay || JSON.stringify(above.face) !== JSON.stringify(row.face)}
+              first={beginsDay || authorOf(above) !== authorOf(row)}
               isLast={index === lastOwn}
             />
           </Fragment>
@@ -87,6 +87,10 @@ export function EarlyMessages() {
       })}
     </div>
   );
+}
+
+function authorOf({ face, guest }: EarlyRowProps): string {
+  return guest ?? JSON.stringify(face);
 }
 
 /** On admission the greetings vanish from the `GroupCard` a moment before the conversation shows them, so this keeps the last ones. */

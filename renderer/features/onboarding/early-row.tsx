@@ -14,11 +14,12 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { RowNumber } from '../conversation/row-number.tsx';
 import { Bubble } from '../touch/message-touch.tsx';
+import type { PeerKey } from '../../../shared/model.ts';
 
 export interface EarlyRowProps {
   readonly face: ChatFace;
-  /** By another waiting guest. The label keeps a guest from posing as the inviter. */
-  readonly isGuest?: boolean;
+  /** The author's key, if that is another waiting guest. The label keeps a guest from posing as the inviter. */
+  readonly guest?: PeerKey;
   readonly text: string;
   /** Absent for a queued message, which gets its timestamp when it is sent. */
   readonly sentAt?: number;
@@ -44,11 +45,11 @@ export function EarlyRow(
   const head = first && (
     <header className="row-head">
       <bdi className="row-author">{name}</bdi>
-      {props.isGuest && <span className="row-time">{t.joining.early.guest}</span>}
+      {props.guest !== undefined && <span className="row-time">{t.joining.early.guest}</span>}
       {!isTouch && <span className="row-time">{time}</span>}
     </header>
   );
-  const delivery = isOwn && props.isLast && <p className="row-delivery">{state}</p>;
+  const delivery = tick === 'sending' && props.isLast && <p className="row-delivery">{state}</p>;
   const body = (
     <div className="row-body">
       <div className="early-text">

@@ -13,7 +13,7 @@ afterEach(cleanup);
 
 test.each([
   ['checking', t.mailbox.fetching],
-  ['posted', t.mailbox.joining.invitedBy('')],
+  ['posted', ''],
   ['refused', t.joining.needsInvitation],
 ] as const)('while the request is %s, the header says “%s”', async (mail, words) => {
   const phase = { kind: 'joining', target: '', notice: null, mail } as const;
@@ -66,4 +66,11 @@ test('a waiting guest sees who is in the group, who has been notified, and other
   await screen.findByText(t.mailbox.joining.notified(['Ada', 'Ben']));
   expect(screen.getByRole('article').textContent).toMatch(/Adaguest.*Hi/);
   expect(screen.getByRole('main').textContent).toContain(t.invitation.people(['Ada', 'Ben'], 3));
+});
+
+test('a guest whose request is about to ring a member is not asked to chase that member', async () => {
+  const phase = { kind: 'joining', target: '', notice: null, mail: 'posted', willNotify: true };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+  await screen.findByText(t.mailbox.joining.next(''));
+  expect(screen.queryByRole('button', { name: t.mailbox.joining.tell('') })).toBeNull();
 });

@@ -94,9 +94,7 @@ function stateOf(phase: JoiningPhase): string {
   if (needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.mail === undefined) return t.joining.waiting;
   // Say “fetching” until the relays have been read, because a welcome may already be stored on them.
-  return phase.mail === 'posted'
-    ? t.mailbox.joining.invitedBy(inviterIn(phase))
-    : t.mailbox.fetching;
+  return phase.mail === 'posted' ? '' : t.mailbox.fetching;
 }
 
 function inviterIn({ invited }: JoiningPhase): string {
@@ -113,9 +111,9 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
     <>
       <p className="joining-step" role="status">
         {names.length > 0 && <strong>{notified(names)} </strong>}
-        {next(names.length > 0 ? '' : by)}
+        {next(by)}
       </p>
-      {names.length === 0 && (
+      {names.length === 0 && phase.willNotify !== true && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>

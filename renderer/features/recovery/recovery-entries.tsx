@@ -1,7 +1,7 @@
 /** The entry points of the lazily loaded recovery dialogs, and the banners about the recovery file. */
 import { LifeBuoy } from 'lucide-react';
-import { lazy } from 'react';
-import { DAY_MS } from '../../../shared/durations.ts';
+import { lazy, useEffect } from 'react';
+import { DAY_MS, HOUR_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
@@ -13,6 +13,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { Banner, NoticeBanner } from '../shell/banner.tsx';
+import { tryStorage } from '../../store/site-storage.ts';
 
 const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
 const RestoreDialog = lazy(async () => ({
@@ -23,6 +24,11 @@ const RestoreDialog = lazy(async () => ({
 const OFFER_AFTER_MS = 7 * DAY_MS;
 /** An admin on a phone is asked sooner: Safari erases an unused page after seven days, which may leave the group without an admin. */
 const PHONE_ADMIN_AFTER_MS = DAY_MS;
+
+/** An offer that the user lets pass stays for this long, and is then left out until {@link REPEAT_AFTER_MS} has passed. */
+const SHOWN_FOR_MS = HOUR_MS;
+const REPEAT_AFTER_MS = 90 * DAY_MS;
+const SHOWN_AT_KEY = 'lockstep recovery offered';
 
 export function RecoveryDialog(props: {
   readonly kind: 'recovery' | 'restore';
@@ -50,19 +56,39 @@ function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
 
 /** Offers a recovery file while the user has only this device, and the window has room beside the messages. */
 export function RecoveryOffer() {
-  const { dismissRecoveryNotice, openDialog } = useActions();
   const isTouch = useIsTouch();
   const hasRoom = useMediaQuery('(min-height: 480px)');
-  if (!useChat((state) => isOffered(state, isTouch)) || !hasRoom) return null;
+  const isDue = useChat((state) => isOffered(state, isTouch) && !wasPassedOver());
+  if (!isDue || !hasRoom) return null;
   return (
     <Banner kind="recovery">
-      <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>
-        {t.recovery.offer}{' '}
-        <Button look="link" onClick={() => openDialog({ kind: 'recovery' })}>
-          {t.recovery.make}
-        </Button>
-      </ComposerHint>
+      <RecoveryHint />
     </Banner>
+  );
+}
+
+function msSinceShown(): number {
+  return Date.now() - Number(tryStorage(() => localStorage.getItem(SHOWN_AT_KEY)));
+}
+
+function wasPassedOver(): boolean {
+  const ms = msSinceShown();
+  return ms > SHOWN_FOR_MS && ms < REPEAT_AFTER_MS;
+}
+
+function RecoveryHint() {
+  const { dismissRecoveryNotice, openDialog } = useActions();
+  useEffect(() => {
+    if (Math.abs(msSinceShown()) > SHOWN_FOR_MS)
+      tryStorage(() => localStorage.setItem(SHOWN_AT_KEY, String(Date.now())));
+  }, []);
+  return (
+    <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>
+      {t.recovery.offer}{' '}
+      <Button look="link" onClick={() => openDialog({ kind: 'recovery' })}>
+        {t.recovery.make}
+      </Button>
+    </ComposerHint>
   );
 }
 

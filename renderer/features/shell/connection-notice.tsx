@@ -7,9 +7,11 @@ import { isAlone, isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { NoticeBanner } from './banner.tsx';
+import { usesMailbox } from '../../../shared/mailbox/availability.ts';
 
 /** Delays the notice, so that it does not flash during a reload or a wake-up; milliseconds. */
 const SHOWN_AFTER_MS = 3_000;
+const NETWORK_EVENTS = ['online', 'offline'] as const;
 
 /** Whether this is a browser peer that was served by a member's computer and has no connection to it. */
 export function useIsHostGone(): boolean {
@@ -27,13 +29,34 @@ export function isOffline({ status }: ChatState): boolean {
 
 export function ConnectionNotice() {
   const isHostGone = useIsHostGone();
-  const hasNoConnection = useChat(isOffline);
+  const hasLostNetwork = useHasLostNetwork();
+  const hasNoConnection = useChat(
+    (chat) => isOffline(chat) || (hasLostNetwork && needsNetwork(chat)),
+  );
   // Show no notice in a hidden tab, because it closes its connections on purpose.
   const isVisible = useSyncExternalStore(subscribeVisibility, () => !document.hidden);
   if (!isVisible || !(isHostGone || hasNoConnection)) return null;
   return (
     <DelayedNotice>{isHostGone ? <HostGone /> : <p>{t.situation.noConnection}</p>}</DelayedNotice>
   );
+}
+
+function needsNetwork({ status }: ChatState): boolean {
+  return status !== null && isAlone(status) && usesMailbox(status);
+}
+
+/**
+ * Whether the system has reported the loss of its network, which a socket notices only after a timeout. It follows the events and not
+ * `navigator.onLine`, which is also false where relays on this computer work.
+ */
+function useHasLostNetwork(): boolean {
+  const [isLost, setLost] = useState(false);
+  useEffect(() => {
+    const update = ({ type }: Event): void => setLost(type === 'offline');
+    for (const type of NETWORK_EVENTS) addEventListener(type, update);
+    return () => NETWORK_EVENTS.forEach((type) => removeEventListener(type, update));
+  }, []);
+  return isLost;
 }
 
 function subscribeVisibility(onChange: () => void): () => void {

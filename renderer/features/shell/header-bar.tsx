@@ -53,8 +53,8 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
           type="button"
           className="header-here"
           data-tone={health?.tone}
-          // The members are unknown while the group opens.
-          aria-label={health === null ? t.people.title : undefined}
+          // The subtitle is empty while the group opens, and in a direct chat whose partner has not been seen.
+          aria-label={health?.label ? undefined : t.people.title}
           title={details.shown ? undefined : t.header.showDetails}
           onClick={() => {
             if (isSearching || !details.shown) toggleDetails();

@@ -15,7 +15,7 @@ export function BackButton(props: {
       Icon={ArrowLeft}
       label={props.label}
       title={undefined}
-      data-unread={unread > 0 ? Math.min(unread, 99) : undefined}
+      data-unread={unread > 99 ? '99+' : unread || undefined}
       onClick={props.onClick}
     />
   );

@@ -42,7 +42,7 @@ export function TouchHeader(props: {
           type="button"
           className="header-here"
           data-tone={health?.tone}
-          aria-label={health === null ? t.people.title : undefined}
+          aria-label={health?.label ? undefined : t.people.title}
           aria-expanded={sides.details.shown}
           onClick={sides.details.toggle}
         >

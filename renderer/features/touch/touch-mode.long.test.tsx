@@ -1,7 +1,7 @@
 /** Tests the behaviour of touch mode, and that a browser offers only what it can do. */
 import userEvent from '@testing-library/user-event';
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
@@ -329,6 +329,22 @@ test.each([true, false])(
     await waitFor(() => expect(screen.queryByText(t.recovery.offer) !== null).toBe(admin));
   },
 );
+
+test.each([
+  [0, true],
+  [2, false],
+  [100, true],
+])('a recovery offer that was passed over %d days ago is shown: %s', async (days, isShown) => {
+  localStorage.setItem('lockstep recovery offered', String(Date.now() - days * 86_400_000));
+  onTestFinished(() => localStorage.clear());
+  const recovery = { file: null, coverable: ['Lake'], uncovered: [], refused: [] };
+  onTouchScreen(BROWSER_CAPABILITIES, {
+    app: appView({ recovery, groups: [groupCard({ joinedAt: 1 })] }),
+    snapshot: snapshot({ conversation: conversationOf([textRow(1)]) }),
+  });
+  await screen.findByRole('log');
+  expect(screen.queryByText(t.recovery.offer) !== null).toBe(isShown);
+});
 
 test('the way back to the list counts what is unread in the other chats, unless they are muted', async () => {
   const others = [

@@ -21,7 +21,13 @@ export type Delivery =
   /** No file server has taken its file. The upload is retried. */
   | { readonly kind: 'refused' };
 
-type Facts = Pick<ChatState, 'app' | 'deliveries' | 'files' | 'presence' | 'status' | 'unsent'>;
+type Facts = Pick<
+  ChatState,
+  'app' | 'conversation' | 'deliveries' | 'files' | 'presence' | 'status' | 'unsent'
+>;
+
+/** How many rows at the start of a direct chat are searched for the first answer. */
+const OPENING_ROWS_MAX = 50;
 
 const SENDING: Delivery = { kind: 'sending' };
 const SENT: Delivery = { kind: 'sent' };
@@ -45,20 +51,32 @@ export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
 function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): Delivery | null {
   const [by, of] = [readersOf(facts, row).length, recipientsOf(status).length];
   if (by > 0) return { kind: 'read', by, of };
+  const isSentAhead = selectedGroup(facts.app)?.sentAhead?.includes(row.id) === true;
+  if (isSentAhead && hasPartnerAnswered(facts, status)) return { kind: 'read', by: 1, of };
   const isOther = (key: string): boolean => !isSelf(status, key);
   const { lacking, leftFor, stored } = holdersOf(facts, row);
   if (stored.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
   if (wasBroadcast(facts, status, row)) return DELIVERED;
   // A direct chat's first messages travel inside the invitation, so they are delivered once the other person has accepted it.
-  if (selectedGroup(facts.app)?.sentAhead?.includes(row.id) === true)
-    return partnerOf(status) === null ? SENT : DELIVERED;
+  if (isSentAhead) return partnerOf(status) === null ? SENT : DELIVERED;
   if (leftFor.some(isOther)) return SENT;
   if (status.direct !== undefined && partnerOf(status) === null) return SENDING;
   if (of === 0) return null;
   const isLacked = row.seq === null || lacking.some(isOther);
   if (!usesMailbox(status)) return isLacked ? SENDING : null;
   return deliveryByMail(facts, status, row, isLacked);
+}
+
+/**
+ * Whether the other person of a direct chat has written near its start. They have then read the messages in the invitation, although
+ * they can send no read receipt until they are admitted.
+ */
+function hasPartnerAnswered({ app, conversation }: Facts, status: PeerStatus): boolean {
+  const count = Math.min(newestMessageIndex(conversation), OPENING_ROWS_MAX);
+  const rows = Array.from({ length: count }, (_, at) => rowAt(conversation, at + 1));
+  const hasAnswer = rows.some((row) => row.kind === 'message' && !isSelf(status, row.author));
+  return hasAnswer && app.settings.showReading;
 }
 
 /**
@@ -118,18 +136,9 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
   return isReduced ? DELIVERED : SENDING;
 }
 
-/**
- * Whether to hide “Delivered” because the other person of a two-person group wrote the newest message. The state can't be upgraded to
- * “Read” without a read receipt: the two messages may have crossed, and either person may have switched receipts off.
- */
-export function isDeliveryStale(
-  facts: Facts & Pick<ChatState, 'conversation'>,
-  row: MessageRow,
-): boolean {
-  const { conversation, status } = facts;
-  const newest = rowAt(conversation, newestMessageIndex(conversation));
-  if (newest.kind !== 'message' || newest.author === row.author) return false;
-  return recipientsOf(status).length === 1 && deliveryOf(facts, row)?.kind === 'delivered';
+/** Whether the state is spelled out below a message. One and two grey ticks need no words. */
+export function needsWords({ kind }: Pick<Delivery, 'kind'>): boolean {
+  return kind !== 'sent' && kind !== 'delivered';
 }
 
 export function describeDelivery(delivery: Delivery): string {

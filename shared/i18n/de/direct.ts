@@ -39,7 +39,6 @@ export const direct = {
     began: (who: string) => `${who} hat diesen Chat begonnen`,
     accepted: (who: string) => `${who} hat angenommen`,
     mailboxOn: 'Ist einer von euch weg, warten Nachrichten verschlüsselt auf Servern',
-    label: 'Privater Chat',
     leave: 'Chat löschen …',
     leaving: {
       title: (name: string) => `Den Chat mit ${name} löschen?`,

@@ -114,7 +114,6 @@ export const mailbox = {
     },
     joining: {
       welcome: 'Willkommen in der Gruppe',
-      invitedBy: (by: string) => (by === '' ? 'Eingeladen' : `Eingeladen von ${by}`),
       next: (by: string) =>
         `Du kannst schon schreiben. Frühere Nachrichten kommen, sobald ${admitter(by)} Lockstep öffnet.`,
       notified: (names: readonly string[]) =>

@@ -41,7 +41,6 @@ export const direct = {
     began: (who: string) => `${who} began this chat`,
     accepted: (who: string) => `${who} accepted`,
     mailboxOn: 'While one of you is away, messages wait sealed on servers',
-    label: 'Private chat',
     leave: 'Delete chat…',
     leaving: {
       title: (name: string) => `Delete the chat with ${name}?`,

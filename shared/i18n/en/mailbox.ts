@@ -114,7 +114,6 @@ export const mailbox = {
     },
     joining: {
       welcome: 'Welcome to the group',
-      invitedBy: (by: string) => (by === '' ? 'Invited' : `Invited by ${by}`),
       next: (by: string) =>
         `You can write already. Earlier messages arrive when ${admitter(by)} opens Lockstep.`,
       notified: (names: readonly string[]) =>

@@ -138,9 +138,10 @@ export class MailAdmitter {
     this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
+    const greeters: JoinRequest[] = [];
     this.#isAdmitting = true;
     for (const request of [...this.#requests.values()].sort((a, b) => a.createdAt - b.createdAt)) {
-      const { admission, greetings, isLearner, keys, dueAt } = request;
+      const { admission, isLearner, dueAt } = request;
       if (!skipsDelays && dueAt > monotonicNow()) {
         nextDueAt = dueAt;
         break;
@@ -171,9 +172,10 @@ export class MailAdmitter {
           verdict.sentAt,
         );
       const needsKeys = !isAdmitted || this.#lacksKeys(admission.who);
-      if (!needsKeys || (await this.#publishKeys(request)))
-        this.#deliverGreetings(keys.member, greetings);
+      if (!needsKeys || (await this.#publishKeys(request))) greeters.push(request);
     }
+    // The greetings follow all admissions, so that the conversation shows those as one line.
+    for (const { greetings, keys } of greeters) this.#deliverGreetings(keys.member, greetings);
     this.#isAdmitting = false;
     return nextDueAt;
   }

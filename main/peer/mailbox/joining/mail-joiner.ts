@@ -57,6 +57,7 @@ export class MailJoiner {
   #pushing: Promise<void> | null = null;
   #hasRefusalNotice = false;
   #isUnanswered = false;
+  #hasTriedPush = false;
   #isClosed = false;
   #otherGuests: WaitingGuests | null = null;
 
@@ -143,6 +144,12 @@ export class MailJoiner {
     return this.#isFirstRequest || this.#isUnanswered;
   }
 
+  /** Whether join pushes are due, and no attempt to send them has ended yet. */
+  get willNotify(): boolean {
+    const hasPushes = (this.#previewReader?.joinPushes ?? []).length > 0;
+    return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush;
+  }
+
   #trackChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
     const invite = this.#invite;
@@ -166,8 +173,9 @@ export class MailJoiner {
     const pushes = this.#previewReader?.joinPushes ?? [];
     if (!this.#maySendJoinPush || pushes.length === 0) return;
     await (this.#pushing ??= joinPushes.ring(pushes).then((sent) => {
-      if (sent.length === 0 || this.#isClosed) return;
-      mailStore.updateJoin({ notified: sent.map(({ name }) => name) });
+      if (this.#isClosed) return;
+      this.#hasTriedPush = true;
+      if (sent.length > 0) mailStore.updateJoin({ notified: sent.map(({ name }) => name) });
       this.#deps.onChange();
     }));
   }

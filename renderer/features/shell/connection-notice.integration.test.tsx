@@ -1,0 +1,25 @@
+import { act, cleanup, screen } from '@testing-library/react';
+import { afterEach, expect, test, vi } from 'vitest';
+import { t } from '../../../shared/i18n/texts.ts';
+import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { renderApp } from '../../testing/render-app.tsx';
+import { snapshot, status } from '../../testing/samples.ts';
+
+afterEach(() => {
+  cleanup();
+  vi.useRealTimers();
+});
+
+test('a lost network is reported while the sockets still look open, and until it is back', async () => {
+  const relays = [{ url: 'wss://a.example', state: 'ok' }];
+  const mailbox = { state: 'on', relays, unreachable: [], unposted: 0 };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ peers: [], mailbox }) }) }));
+  await screen.findByRole('textbox', { name: t.composer.field });
+  vi.useFakeTimers();
+  const isShownAfter = async (event) => {
+    act(() => void window.dispatchEvent(new Event(event)));
+    await act(() => vi.advanceTimersByTimeAsync(5_000));
+    return screen.queryByText(t.situation.noConnection) !== null;
+  };
+  expect([await isShownAfter('offline'), await isShownAfter('online')]).toEqual([true, false]);
+});
