@@ -1,11 +1,26 @@
 /**
- * The layers of `main/`, as a configuration for the linter. It is separate from .oxlintrc.json, where it would replace the other
+ * The layers of `shared/`, `main/` and `renderer/`, as a configuration for the linter. It is separate from .oxlintrc.json, where it would replace the other
  * options of `no-restricted-imports`.
  */
 import type { OxlintConfig, OxlintOverride } from 'oxlint';
 
 /** For each folder, its entries from the bottom up. An entry may import only from earlier lines, types included. */
 export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  'shared/': [
+    ['util/', 'browsers.ts', 'ui-commands.ts', 'webrtc/'],
+    ['model.ts'],
+    ['protocol/', 'status/', 'features.ts', 'mute.ts', 'recipient.ts'],
+    ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],
+    ['files/', 'fork-policy.ts', 'names.ts'],
+    ['record/'],
+    ['group-info/', 'view/'],
+    ['archive/', 'i18n/'],
+    ['diagnostics/', 'push/'],
+    ['mailbox/'],
+    ['ipc/', 'sim/'],
+    ['direct.ts'],
+  ],
+  'renderer/': [['text/'], ['store/'], ['hooks/'], ['ui/'], ['features/']],
   'main/': [
     ['util/'],
     ['peer/'],
@@ -55,25 +70,31 @@ function forbiddenFor(path: string): string[] {
   });
 }
 
-function overrideFor(path: string): OxlintOverride {
+function overridesFor(path: string): OxlintOverride[] {
   // In the peer, `platform/` is its own folder of interfaces. The compiler keeps out Node's implementations.
-  const isForbidden = (entry: string): boolean =>
-    entry !== 'platform/' || !path.startsWith('main/peer/');
-  const regex = `^[./]+(${forbiddenFor(path).filter(isForbidden).join('|')})`;
-  const message = 'This import points up or sideways: see oxlint.layers.ts.';
-  return {
-    files: [path.endsWith('/') ? `${path}**` : path],
-    rules: { 'no-restricted-imports': ['error', { patterns: [{ regex, message }] }] },
-  };
+  const forbidden = forbiddenFor(path).filter(
+    (entry) => entry !== 'platform/' || !path.startsWith('main/peer/'),
+  );
+  if (forbidden.length === 0) return [];
+  const isFolder = path.endsWith('/');
+  // A folder's own files, which start with `./`, may have the name of an entry.
+  const regex = `^${isFolder ? '(\\.\\./)+' : '[./]+'}(${forbidden.join('|')})`;
+  const patterns = [{ regex, message: 'This import points up or sideways: see oxlint.layers.ts.' }];
+  return [
+    {
+      files: [isFolder ? `${path}**` : path],
+      rules: { 'no-restricted-imports': ['error', { patterns }] },
+    },
+  ];
 }
 
 const config: OxlintConfig = {
   plugins: [],
-  ignorePatterns: ['**/*.test.ts', '**/*.acceptance.ts', '**/testing/**'],
+  ignorePatterns: ['**/*.test.{ts,tsx}', '**/*.acceptance.ts', '**/testing/**'],
   categories: { correctness: 'off' },
   // The last match counts, so a subfolder's entry follows its parent's.
   overrides: Object.entries(LAYERS).flatMap(([folder, layers]) =>
-    layers.flat().map((entry) => overrideFor(folder + entry)),
+    layers.flat().flatMap((entry) => overridesFor(folder + entry)),
   ),
 };
 

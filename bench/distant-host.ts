@@ -6,7 +6,7 @@ import { freePort } from '../e2e/free-port.ts';
 import { lastOf, openHistory } from '../e2e/long-history.ts';
 import { createLogger } from '../main/platform/logger.ts';
 import { PageHost } from '../main/platform/pages/page-host.ts';
-import { must } from '../shared/assert.ts';
+import { must } from '../shared/util/assert.ts';
 import { payloadOf } from '../shared/record/payload.ts';
 import { absentVoters, startPeer } from './local-peer.ts';
 

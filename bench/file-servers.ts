@@ -15,7 +15,7 @@ import { randomSigner, signEvent } from '../main/peer/mailbox/nostr/event.ts';
 import { startTestFileServer } from '../main/platform/test-relay/test-file-server.ts';
 import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
 import { readOptions } from '../scripts/lib/options.mjs';
-import { assert } from '../shared/assert.ts';
+import { assert } from '../shared/util/assert.ts';
 import { percentilesOf, throughput } from './measure.ts';
 
 const FILE_BYTES = 25_000_000;

@@ -5,7 +5,7 @@ import { openPeer, type Peer, type PeerOptions } from '../main/peer/assembly/pee
 import { createLogger } from '../main/platform/logger.ts';
 import type { PeerId } from '../shared/model.ts';
 import type { PeerEvent } from '../main/peer/peer-event.ts';
-import { ok } from '../shared/result.ts';
+import { ok } from '../shared/util/result.ts';
 
 export async function startPeer(
   given: Pick<PeerOptions, 'data' | 'id'> & Partial<PeerOptions>,

@@ -7,7 +7,7 @@ import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { leaves, mailboxOf } from '../e2e/processes/fixtures/mailbox.ts';
 import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
-import { must } from '../shared/assert.ts';
+import { must } from '../shared/util/assert.ts';
 import { percentilesOf } from './measure.ts';
 
 const STARTS = 3;

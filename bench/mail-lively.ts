@@ -8,7 +8,7 @@ import { freePort } from '../e2e/free-port.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { mailboxOf, reads } from '../e2e/processes/fixtures/mailbox.ts';
 import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
-import { assert } from '../shared/assert.ts';
+import { assert } from '../shared/util/assert.ts';
 import { percentilesOf } from './measure.ts';
 
 const LINES = 60;

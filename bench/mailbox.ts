@@ -10,11 +10,12 @@ import { fragmentsOf, LETTER_OVERHEAD, LetterAssembler } from '../main/peer/mail
 import { mailIdentityOf } from '../main/peer/mailbox/mail-identity.ts';
 import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter } from '../main/peer/record/record-writer.ts';
-import { assert, must } from '../shared/assert.ts';
-import { encodeLetter, recipientOf } from '../shared/mailbox/letter.ts';
+import { assert, must } from '../shared/util/assert.ts';
+import { encodeLetter } from '../shared/mailbox/letter.ts';
 import { ackRangesOf, type Planned, selectMail } from '../shared/mailbox/select-records.ts';
 import type { Message } from '../shared/protocol/types.ts';
 import { TEXT } from '../shared/record/record-types.ts';
+import { recipientOf } from '../shared/recipient.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 const [MEMBERS, MESSAGES, OPENED] = [40, 300, 500];

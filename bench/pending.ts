@@ -5,12 +5,12 @@ import './set-up.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
 import { withPending } from '../main/peer/view/export-source.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
-import type { PendingMessage } from '../shared/model.ts';
 import { idOf, keyOf } from '../shared/protocol/testing/entries.ts';
 import { foldPending } from '../shared/view/changes.ts';
 import { orderPending } from '../shared/view/pending-order.ts';
 import { matchSearchTerms, parseSearch } from '../shared/view/search-text.ts';
 import { timeEach } from './measure.ts';
+import type { PendingMessage } from '../shared/record/payload.ts';
 
 const AUTHORS = 40;
 const RUNS = 11;

@@ -11,7 +11,7 @@ import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter } from '../main/peer/record/record-writer.ts';
 import { packEntries } from '../main/peer/storage/write-codec.ts';
 import { Projector } from '../main/peer/view/projector.ts';
-import { must } from '../shared/assert.ts';
+import { must } from '../shared/util/assert.ts';
 import { parseText } from '../shared/markup/parse-text.ts';
 import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.ts';
 import { keyOf, messageOf } from '../shared/protocol/testing/entries.ts';

@@ -1,7 +1,7 @@
 /** The colours of avatars, as tokens.css defines them for both themes. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MEMBER_COLOURS } from '../shared/group-info/limits.ts';
+import { MEMBER_COLOURS } from '../shared/record/group-info-limits.ts';
 
 const tokens = readFileSync(new URL('../renderer/styles/tokens.css', import.meta.url), 'utf8');
 const faces = Array.from(tokens.matchAll(/--face-\d+: #(\w{6});/g), ([, hex = '']) =>

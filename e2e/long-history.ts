@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Seq } from '../shared/model.ts';
 import { encodeVoters, groupHash } from '../shared/protocol/wire/codec.ts';
 import type { Entry, UnhashedEntry } from '../shared/protocol/types.ts';
-import { Random } from '../shared/random.ts';
+import { Random } from '../shared/util/random.ts';
 import { encodeAdmission } from '../shared/record/membership.ts';
 import { ADMISSION, TEXT } from '../shared/record/record-types.ts';
 import { recordId } from '../shared/record/record.ts';

@@ -6,7 +6,7 @@
 import type { Server } from 'node:net';
 import type { Writable } from 'node:stream';
 import { version } from '../package.json';
-import { DAY_MS } from '../shared/durations.ts';
+import { DAY_MS } from '../shared/util/durations.ts';
 import { runCheckCommand } from './cli/commands/check.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
 import type { SubcommandResult } from './cli/commands/subcommand.ts';

@@ -19,7 +19,6 @@ import { setAppLanguage, t } from '../shared/i18n/texts.ts';
 import { isInviteLink } from '../shared/invites/link.ts';
 import type { GroupRef, LinkPreviewData, RendererEvent, Settings } from '../shared/ipc/contract.ts';
 import { DESKTOP_CAPABILITIES } from '../shared/ipc/capabilities.ts';
-import type { PeerStatus } from '../shared/model.ts';
 import { DEFAULT_FILE_SERVERS } from '../shared/mailbox/default-file-servers.ts';
 import { DEFAULT_RELAYS } from '../shared/mailbox/default-relays.ts';
 import { DEFAULT_STUN_SERVERS } from '../shared/webrtc/default-stun-servers.ts';
@@ -97,6 +96,7 @@ import { PageHost } from './platform/pages/page-host.ts';
 import { endSpareWorkers } from './platform/workers/worker-thread.ts';
 import { UserServices } from './groups/user-services.ts';
 import { computerName } from './platform/computer-name.ts';
+import type { PeerStatus } from '../shared/status/peer.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { t } from '../shared/i18n/texts.ts';
 import { TEXT_BYTES_MAX } from '../shared/model.ts';
 import type { Payload } from '../shared/record/payload.ts';
-import { err, ok } from '../shared/result.ts';
+import { err, ok } from '../shared/util/result.ts';
 import { createFakeBridge, type FakeAnswers, type FakeBridge } from './testing/fake-bridge.ts';
 import { renderApp } from './testing/render-app.tsx';
 import {

@@ -1,6 +1,6 @@
 /** Root component: the group list, the screen for the selected group's phase, the theme and the window title. */
 import { useEffect, useState } from 'react';
-import { assertNever } from '../shared/assert.ts';
+import { assertNever } from '../shared/util/assert.ts';
 import { language as spoken } from '../shared/i18n/texts.ts';
 import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';

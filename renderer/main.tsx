@@ -4,7 +4,7 @@ import './styles/tokens.css';
 import './styles/base.css';
 import './styles/contrast.css';
 import { createRoot } from 'react-dom/client';
-import { must } from '../shared/assert.ts';
+import { must } from '../shared/util/assert.ts';
 import { App } from './app.tsx';
 import { findBridge } from './bridge.ts';
 import { stopCaretWhenIdle } from './resting-caret.ts';

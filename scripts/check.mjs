@@ -20,7 +20,7 @@ const checks = /** @type {const} */ ([
   ['types, oldest Electron', 'typescript/bin/tsc', ['-p', 'main/tsconfig.electron-33.json']],
   ['types, portable peer', 'typescript/bin/tsc', ['-p', 'main/peer']],
   ['lint', 'oxlint/bin/oxlint', []],
-  ['lint, layers', 'oxlint/bin/oxlint', ['-c', 'oxlint.layers.ts', 'main']],
+  ['lint, layers', 'oxlint/bin/oxlint', ['-c', 'oxlint.layers.ts', 'shared', 'main', 'renderer']],
   ['format', 'oxfmt/bin/oxfmt', ['--check']],
   ['dead code', 'knip/bin/knip.js', []],
 ]);

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { hasFeature, membersWithout } from './features.ts';
 import type { MemberDevice } from './model.ts';
+import { expect, test } from 'vitest';
 
 const member = { id: 1, key: 'a', name: 'Ada', address: '', voter: true };
 

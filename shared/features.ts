@@ -2,10 +2,7 @@
  * Feature flags for capabilities added since the first release. Each feature has a fixed bit number. A peer advertises
  * its bits in the HELLO of each connection, and in a log record so that they are known while it is offline.
  */
-import { isCurrentMember, type MemberDevice } from './model.ts';
-
-/** A bit set of the features that an app supports. */
-export type Features = number;
+import { type Features, isCurrentMember, type MemberDevice } from './model.ts';
 
 /** Bit numbers, 0 to 29, by feature name. Bits 13 and 15 are free: no version has used them. */
 export const FEATURE = {

@@ -1,7 +1,7 @@
 /** Whether a peer follows an announced fork. */
-import { expect, test } from 'vitest';
 import { type ForkAnnouncement, reactionToFork, type ForkObservations } from './fork-policy.ts';
 import { keyOf } from './protocol/testing/entries.ts';
+import { expect, test } from 'vitest';
 
 const NOW = 1_000_000;
 

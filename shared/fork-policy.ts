@@ -3,8 +3,9 @@
  * time, so only the peer's own observations count: it never follows automatically while its group has a quorum. The
  * user is notified anyway, or two forks could continue side by side unnoticed.
  */
-import type { PeerStatus, PeerKey, Seq } from './model.ts';
+import type { PeerKey, Seq } from './model.ts';
 import { viewQuorum } from './quorum-view.ts';
+import type { PeerStatus } from './status/peer.ts';
 
 /**
  * The time without a quorum after which the other voters are treated as missing, milliseconds. It exceeds the 4 to 8 seconds that a

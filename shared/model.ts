@@ -1,14 +1,8 @@
 /**
- * The public data model shared by the peer, the renderer and the CLI: ids, statuses and events. Everything is plain
- * data that survives structured clone and JSON; hashes and keys are hex strings. The protocol core has its own richer
- * types (protocol/types.ts).
+ * The vocabulary of all programs: ids, limits, members and errors. Everything is plain data that survives structured clone and JSON;
+ * hashes and keys are hex strings. The protocol core has its own richer types (protocol/types.ts).
  */
-import type { Features } from './features.ts';
-import type { GroupInfoView, PictureView } from './group-info/views.ts';
-import type { TurnedAway } from './invites/turned-away.ts';
-import type { FileMail, MailboxStatus } from './mailbox/status.ts';
-import type { Payload } from './record/payload.ts';
-import type { Result } from './result.ts';
+import type { Result } from './util/result.ts';
 
 /** A peer's id in its group, 1 … 2^31-1. A higher id has priority in elections. */
 export type PeerId = number;
@@ -111,31 +105,6 @@ export interface Hiding {
   readonly isHidden: boolean;
 }
 
-/** A message that this peer holds and that is not final yet. */
-export interface PendingMessage {
-  readonly id: MessageId;
-  readonly author: PersonKey;
-  /** The signing device, if it is not the person's first. */
-  readonly device?: PeerKey;
-  /** The record's timestamp, usually from the author's hybrid clock (record/hybrid-clock.ts); milliseconds since 1970. */
-  readonly sentAt: number;
-  /** The signed timestamp, if the app has corrected `sentAt` for clock skew. A backlog is sorted by this field. */
-  readonly signedAt?: number;
-  readonly payload: Payload;
-  /** Position assigned by a provisional leader, from 1; null while it has none. */
-  readonly provisionalSeq: number | null;
-  /** The author's previous record; null for the first one. */
-  readonly after?: MessageId | null;
-  /** Earlier records of its author are missing, so it is kept outside the log until they arrive. */
-  readonly isDetached?: true;
-  /** The message's topic; added by the app for the renderer. */
-  readonly topic?: TopicId;
-  /** When the message reached this computer, if long after it was written; also added by the app. */
-  readonly arrivedAt?: number;
-  /** The user read the message before this browser lost its log; added by the app. */
-  readonly isRead?: true;
-}
-
 export type Role = 'leader' | 'follower' | 'candidate' | 'joining';
 
 /** A remote peer, as this peer sees it. */
@@ -153,6 +122,24 @@ export interface PeerView {
   /** The peer's last reported commit index. */
   readonly commit: Seq;
 }
+
+/** Who made a change, and when by their clock, milliseconds since 1970. */
+export interface Attribution {
+  readonly by: string;
+  readonly at: number;
+}
+
+export interface PictureView extends Attribution {
+  /** The id of the record, by which the file is requested like a message's attachment. */
+  readonly message: string;
+  readonly digest: string;
+  readonly size: number;
+  /** The file is on this disk. */
+  readonly isHere: boolean;
+}
+
+/** A bit set of the features that an app supports. */
+export type Features = number;
 
 /** One device of a member, online or offline. `name` and `since` are those of its person. */
 export interface MemberDevice extends MemberView {
@@ -325,45 +312,6 @@ export interface SafetyNumber {
   readonly words: readonly string[];
 }
 
-/** A connection that is not a direct one between two machines. */
-export interface IndirectConnection {
-  readonly to: PeerId;
-  /** The member that relays the encrypted bytes; null if no relay is needed. */
-  readonly through: PeerId | null;
-}
-
-/** Whether this peer is reachable from other networks. */
-export type Reachability =
-  /** NAT traversal is disabled. */
-  | 'off'
-  | 'seeking'
-  | 'on'
-  /** The DHT does not answer. */
-  | 'blocked';
-
-/** A peer's complete status, as the status panel needs it. Members carry their self-chosen names. */
-export interface PeerStatus extends ReplicaStatus, GroupInfoView {
-  /** The user, if this peer is a linked device. */
-  readonly person?: PersonKey;
-  /** The group id used in invites, hex. It changes when the group forks. Absent while unknown. */
-  readonly groupId?: string;
-  /** The group's name; empty until a member sets one. */
-  readonly groupName: string;
-  /** Oldest first; absent until a member creates a topic. */
-  readonly topics?: readonly TopicView[];
-  /** Present in a direct chat: its founder, and the addressee's name. */
-  readonly direct?: { readonly founder: PersonKey; readonly to: string };
-  /** An admin has forbidden learners. */
-  readonly browsersForbidden?: true;
-  /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
-  readonly turnedAway?: readonly TurnedAway[];
-  readonly anywhere: Reachability;
-  /** Absent while the group does not use the mailbox. */
-  readonly mailbox?: MailboxStatus;
-  /** The connections through the DHT or a relay. The JSON interface fixes the name of this field. */
-  readonly farLinks: readonly IndirectConnection[];
-}
-
 /** Errors that stop the peer. */
 export type FatalCode =
   | 'PORT_IN_USE'
@@ -487,33 +435,6 @@ export function requiresRejoin({ code }: Pick<PeerError, 'code'>): boolean {
 export interface ForkPoint {
   readonly from: Seq;
   readonly by: PersonKey;
-}
-
-/** The local download state of a file. */
-export interface FileState {
-  /** The digest that identifies the file, hex. */
-  readonly digest: string;
-  readonly size: number;
-  /** Bytes stored locally. */
-  readonly here: number;
-  /** The file is being downloaded from any peer that has it. */
-  readonly isWanted: boolean;
-  /** Number of connected peers that have part of the file, among those asked; 1 while a file server delivers it. */
-  readonly sources: number;
-  /** The file is downloaded only on request, because the user deleted the local copy or the disk quota is full. */
-  readonly isHeldBack: boolean;
-  /** The local user sent the file, or has played it on this computer. */
-  readonly isPlayedOrOwn: boolean;
-  /** Other members, online or offline, known to have the complete file. */
-  readonly holders: readonly PeerKey[];
-  /** The browsers known to have had the complete file. They don't count as `holders`, since their storage can vanish. */
-  readonly browsers?: readonly PeerKey[];
-  /** The local user sent the file, and only their own devices have it: no other person has all of it, and no file server. */
-  readonly isUndelivered: boolean;
-  /** How often the file was found corrupt and repaired since the group was opened. */
-  readonly repairs: number;
-  /** Absent unless the group has file servers. */
-  readonly mail?: FileMail;
 }
 
 /** Result of sending a message: its id, or why it was refused. */

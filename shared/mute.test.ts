@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { isMentioned, notifies } from './mute.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['all', true, true],

@@ -1,7 +1,9 @@
 /** Which messages notify, on the desktop and by push: a group's notification level, overridden for a while by a timed mute. */
-import { DAY_MS, HOUR_MS } from './durations.ts';
-import type { NotificationLevel } from './ipc/contract.ts';
 import type { Mention, PersonKey } from './model.ts';
+import { DAY_MS, HOUR_MS } from './util/durations.ts';
+
+/** Notification level: none, mentions and replies only, or all messages. */
+export type NotificationLevel = 'off' | 'calls' | 'all';
 
 /** A group's mute as the settings store holds it. */
 export interface StoredMute {

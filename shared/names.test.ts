@@ -1,5 +1,4 @@
 /** Mentions and the disambiguation of display names. */
-import { expect, test } from 'vitest';
 import { APP_FOUNDER_ID, type MemberDevice } from './model.ts';
 import {
   displayNamesOf,
@@ -8,6 +7,7 @@ import {
   seniorNamesakeOf,
   windowNamesOf,
 } from './names.ts';
+import { expect, test } from 'vitest';
 
 const members = ['Ben', 'Ben Okafor', 'Ann', 'Ann', 'Zoë'].map((name, i): MemberDevice => {
   return { id: i + 1, key: `key ${i + 1}`, name, address: '', voter: true };

@@ -1,7 +1,10 @@
 /**
  * Display names and @-mentions. Equal or confusable names are disambiguated, so that no member can impersonate another.
  */
-import { skeletonOf } from './confusables.ts';
+import { foldCaseAndDiacritics } from './markup/fold-case.ts';
+import { parseText } from './markup/parse-text.ts';
+import { proseIn } from './markup/prose.ts';
+import { REFERENCE_START, wordEndAfter } from './markup/word-boundaries.ts';
 import {
   APP_FOUNDER_ID,
   isFormerMember,
@@ -11,12 +14,9 @@ import {
   type PersonKey,
 } from './model.ts';
 import { personOf, personsOf } from './persons.ts';
-import { sanitizeLine } from './sanitize-line.ts';
 import { encodeUtf8 } from './protocol/wire/utf8.ts';
-import { proseIn } from './markup/prose.ts';
-import { parseText } from './markup/parse-text.ts';
-import { foldCaseAndDiacritics } from './markup/fold-case.ts';
-import { REFERENCE_START, wordEndAfter } from './markup/word-boundaries.ts';
+import { skeletonOf } from './util/confusables.ts';
+import { sanitizeLine } from './util/sanitize-line.ts';
 
 /** Limit on the mentions in one message. */
 export const MENTIONS_MAX = 32;

@@ -2,11 +2,11 @@
 import {
   isFormerMember,
   type MemberDevice,
-  type PeerStatus,
   type PeerId,
   type PeerKey,
   type PersonKey,
 } from './model.ts';
+import type { PeerStatus } from './status/peer.ts';
 
 /** The person that a member entry or a peer's status belongs to: `person` for a linked device, otherwise the device's own key. */
 export function personKeyOf({ key, person }: Pick<MemberDevice, 'key' | 'person'>): PersonKey {

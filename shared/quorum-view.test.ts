@@ -1,7 +1,7 @@
 /** Which absent voters the UI names, checked against a brute-force search of all subsets. */
-import { expect, test } from 'vitest';
 import type { PeerId, PeerView } from './model.ts';
 import { viewQuorum } from './quorum-view.ts';
+import { expect, test } from 'vitest';
 
 /** What peer 1 sees while these others are connected. */
 function viewOf(lists: readonly (readonly PeerId[])[], connected: readonly PeerId[]) {

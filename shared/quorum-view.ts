@@ -2,8 +2,9 @@
  * The quorum as the UI explains it: which voters are connected, whether they suffice, and which absent voters could
  * complete it. The quorum rule itself is in protocol/quorum.ts.
  */
-import { isLive, type PeerId, type PeerStatus } from './model.ts';
+import { isLive, type PeerId } from './model.ts';
 import { isQuorum } from './protocol/quorum.ts';
+import type { PeerStatus } from './status/peer.ts';
 
 export interface QuorumView {
   /** Ids of all voters in the active voter sets. */

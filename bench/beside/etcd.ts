@@ -1,7 +1,7 @@
 /** etcd with its default settings. A message is a Put under a key of its own, sent by gRPC. */
 import { type ClientHttp2Session, connect } from 'node:http2';
 import { join } from 'node:path';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { type Send, Servers, type ReplicaTrio } from './contender.ts';
 
 const urlOf = (port: number): string => `http://127.0.0.1:${port}`;

@@ -2,7 +2,7 @@
 import { createInterface } from 'node:readline';
 import { Cluster } from '../../e2e/processes/cluster.ts';
 import type { PeerProcess } from '../../e2e/processes/peer-process.ts';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { drain } from '../measure.ts';
 import type { Send, ReplicaTrio } from './contender.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { type Send, Servers, type ReplicaTrio } from './contender.ts';
 
 const STREAM = { name: 'chat', subjects: ['chat'], storage: 'file', num_replicas: 3 };

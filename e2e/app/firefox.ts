@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 
 /** Undefined if it is not installed. */
 export const FIREFOX = (process.env['PATH'] ?? '')

@@ -6,7 +6,7 @@
 import decodeQR from 'qr/decode.js';
 import type { CDPSession, Locator } from '@playwright/test';
 import { networkInterfaces } from 'node:os';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import manifest from '../../web/peer/manifest.json' with { type: 'json' };
 import { siteEnglish } from '../../web/site/i18n/en.ts';

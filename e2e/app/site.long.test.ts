@@ -13,7 +13,7 @@ import { createInvite, ticketOf } from '../../main/peer/keys/invite.ts';
 import { founder, testGroup, ticketBy } from '../../main/peer/keys/testing/groups.ts';
 import { buildSite } from '../../scripts/lib/build-site.mjs';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { siteGerman } from '../../web/site/i18n/de.ts';
 import { axeViolations } from './axe.ts';

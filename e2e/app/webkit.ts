@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
 import { findInPath } from '../../scripts/lib/paths.mjs';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { freePort } from '../free-port.ts';
 import { type AppLauncher, screenshots, WINDOW_TIMEOUT_MS } from './electron-app.ts';
 import { startLoopbackProxy } from './loopback-proxy.ts';

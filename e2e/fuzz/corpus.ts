@@ -5,7 +5,7 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { Random } from '../../shared/random.ts';
+import { Random } from '../../shared/util/random.ts';
 import type { FuzzInput, FuzzTarget } from './fuzz-target.ts';
 
 /** Parts longer than this are stored compressed, bytes. */

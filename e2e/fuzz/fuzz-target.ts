@@ -2,7 +2,7 @@
  * The interface of a fuzz target: an input generator and the invariants to check. Every input is a list of byte arrays
  * (a frame, stream chunks, command-line arguments), so all targets share mutation, shrinking and the corpus.
  */
-import type { Random } from '../../shared/random.ts';
+import type { Random } from '../../shared/util/random.ts';
 
 /** One input. A single-part target reads only the first element. */
 export type FuzzInput = readonly Uint8Array[];

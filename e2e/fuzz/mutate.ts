@@ -2,7 +2,7 @@
  * Mutates valid inputs: bit flips, boundary values, and ranges that are deleted, duplicated, moved or spliced from
  * another input.
  */
-import type { Random } from '../../shared/random.ts';
+import type { Random } from '../../shared/util/random.ts';
 import type { FuzzInput } from './fuzz-target.ts';
 
 /** Maximum number of mutations per input. */

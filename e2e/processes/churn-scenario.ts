@@ -3,7 +3,7 @@
  * `runChurnScenario` generates and runs one from a seed; the other exports are steps for scripted scenarios.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import { Random } from '../../shared/random.ts';
+import { Random } from '../../shared/util/random.ts';
 import type { StatusEvent } from './peer-process.ts';
 import { Trial, plainNetwork } from './trial.ts';
 import { type TestNetwork, loopback } from './test-network.ts';

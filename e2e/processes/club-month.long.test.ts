@@ -1,7 +1,7 @@
 /** A seeded month of a club whose members are never online together: wrong clocks, a newcomer, a removal, and a released peer. */
 import { expect, onTestFinished, test } from 'vitest';
-import { DAY_MS, HOUR_MS } from '../../shared/durations.ts';
-import { Random } from '../../shared/random.ts';
+import { DAY_MS, HOUR_MS } from '../../shared/util/durations.ts';
+import { Random } from '../../shared/util/random.ts';
 import { clockAhead } from './clock-skew.ts';
 import { Cluster, historyViolations } from './cluster.ts';
 import { hasRead, leaves, mailboxOf, reads, twoRelays } from './fixtures/mailbox.ts';

@@ -6,11 +6,11 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/testing/peers.ts';
 import { PLACE, photoOf } from '../../shared/files/testing/photo.ts';
-import type { PeerStatus } from '../../shared/model.ts';
 import { groupOf, leaves, reads, twoRelays } from './fixtures/mailbox.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import type { PeerProcess } from './peer-process.ts';
 import { released } from './releases.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const statusOf = async (peer: PeerProcess) => (await peer.status()) as unknown as PeerStatus;
 

@@ -38,7 +38,7 @@ function fieldsUnder(heading: string): readonly string[] {
 
 /** `status` publishes these types whole, so their optional fields count as emitted. */
 function optionalFieldsOf(...types: readonly string[]): readonly string[] {
-  const source = read('shared/model.ts') + read('shared/group-info/views.ts');
+  const source = read('shared/model.ts') + read('shared/status/group-info.ts');
   return types.flatMap((type) => {
     const body = new RegExp(`^export interface ${type} .*?^}`, 'ms').exec(source)?.[0] ?? '';
     return body.match(/(?<=^ {2}readonly )\w+(?=\?:)/gm) ?? [];

@@ -15,7 +15,7 @@ import { temporaryFolder, until, valueOf } from '../../main/peer/testing/peers.t
 import { pack } from '../../main/platform/testing/tarballs.ts';
 import { archiveLines } from '../../shared/archive/archive.ts';
 import { importOf } from '../../shared/archive/testing/exports.ts';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { finalTexts, groupAtPageServer, shownTexts } from '../app/browser-peer.ts';
 import { dumpStorage, STORAGE_KINDS } from '../app/browser-storage.ts';
 import { pastePicture, pictureSizes } from '../app/file-steps.ts';
@@ -49,7 +49,7 @@ test('the apps of Ada, her tablet and Ben, and her recovery file', async () => {
 
   const choir = ada.group('Choir');
   ada.store.saveSettings({ ...ada.store.settings(), theme: 'dark', showReading: false });
-  ada.session.composer.saveDraft({ group: choir.ref, text: 'Shall I bring' });
+  ada.session.drafts.saveDraft({ group: choir.ref, text: 'Shall I bring' });
   choir.listPreferences.pinGroup({ isOn: true });
   for (const app of [ada, tablet, ben]) await app.untilSettled(...app.groupNames);
   await until(() => {

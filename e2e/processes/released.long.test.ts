@@ -11,7 +11,7 @@ import { createLogger } from '../../main/platform/logger.ts';
 import { OWN_FEATURES } from '../../shared/features.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { REDUCED_PICTURE } from '../../shared/record/record-types.ts';
-import { ok } from '../../shared/result.ts';
+import { ok } from '../../shared/util/result.ts';
 import { group, sendAndCommitOnAll } from './fixtures/released.ts';
 import { cliPath } from './peer-process.ts';
 import { released, RELEASES } from './releases.ts';

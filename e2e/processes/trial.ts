@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Random } from '../../shared/random.ts';
+import type { Random } from '../../shared/util/random.ts';
 import { Cluster, isAgreed, type StartOptions, startTogether } from './cluster.ts';
 import { ProcessHistoryChecker } from './histories.ts';
 import { type PeerProcess, type StatusEvent, PEER_TIMEOUT_MS } from './peer-process.ts';

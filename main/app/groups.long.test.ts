@@ -17,7 +17,7 @@ import {
 import { encodeDeletion } from '../../shared/record/record.ts';
 import { unsigned, unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { encodeTopicAssignment } from '../../shared/record/topic.ts';
-import { ok } from '../../shared/result.ts';
+import { ok } from '../../shared/util/result.ts';
 import type { Correction } from '../../shared/view/changes.ts';
 import { markFolderForDeletion } from '../groups/group-folders.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
@@ -618,8 +618,8 @@ describe('joining', () => {
     test('keeps them over a restart, and sends each once when the group answers', async () => {
       await controller.startScreen.joinGroup(invited);
       for (const text of ['Hello', 'Oops', 'I am Tess'])
-        controller.composer.queueEarlyMessage({ group: selected(), text });
-      controller.composer.deleteEarlyMessage({ group: selected(), index: 1 });
+        controller.drafts.queueEarlyMessage({ group: selected(), text });
+      controller.drafts.deleteEarlyMessage({ group: selected(), index: 1 });
       await restart();
       await untilShown({ kind: 'joining' });
       expect(controller.view().groups).toMatchObject([
@@ -627,7 +627,7 @@ describe('joining', () => {
       ]);
       fakePeer.emit(ready);
       await untilShown({ kind: 'open' });
-      controller.composer.queueEarlyMessage({ group: selected(), text: 'Just now' });
+      controller.drafts.queueEarlyMessage({ group: selected(), text: 'Just now' });
       await vi.waitFor(() =>
         expect(fakePeer.sentTexts).toEqual(['Hello', 'I am Tess', 'Just now']),
       );
@@ -636,7 +636,7 @@ describe('joining', () => {
 
     test('sends them with the next invite if the first is refused', async () => {
       await controller.startScreen.joinGroup(invited);
-      controller.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
+      controller.drafts.queueEarlyMessage({ group: selected(), text: 'Hello' });
       fakePeer.fail('INVITE_EXPIRED');
       await untilShown({ kind: 'start' });
       fakePeer.startupEvents = [ready];
@@ -646,8 +646,8 @@ describe('joining', () => {
 
     test.each([invited, form])('forgets them when the join is cancelled', async (asked) => {
       await controller.startScreen.joinGroup(asked);
-      controller.composer.queueEarlyMessage({ group: selected(), text: 'Hello' });
-      controller.composer.saveDraft({ group: selected(), text: 'Hello again' });
+      controller.drafts.queueEarlyMessage({ group: selected(), text: 'Hello' });
+      controller.drafts.saveDraft({ group: selected(), text: 'Hello again' });
       await controller.startScreen.cancelJoin({ group: selected() });
       expect(filesWith('Hello')).toEqual([]);
     });
@@ -913,12 +913,12 @@ describe('an open group', () => {
       settle = resolve;
     });
     const ref = await openGroup();
-    const sending = controller.composer.sendText({
+    const sending = controller.drafts.sendText({
       group: ref,
       text: 'hello',
       replyTo: null,
     });
-    controller.composer.saveDraft({ group: ref, text: '' });
+    controller.drafts.saveDraft({ group: ref, text: '' });
     store.flush();
     expect(openSettingsStore(root, logger).draft(ref)).toBe('hello');
     expect((await controller.getSnapshot({ group: ref }))?.draft).toBe('');

@@ -12,7 +12,7 @@ import {
   powerMonitor,
 } from 'electron';
 import { isInviteLink } from '../../shared/invites/link.ts';
-import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { quitWarning, unfinishedFilesWarning } from '../groups/window/quit-warning.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';

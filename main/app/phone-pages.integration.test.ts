@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { PeerStatus } from '../../shared/model.ts';
-import { err, ok } from '../../shared/result.ts';
+import { err, ok } from '../../shared/util/result.ts';
 import { DamageReports } from '../groups/settings/damage-reports.ts';
 import type { GroupEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
 import { PhonePages } from './phone-pages.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const BROWSER = { learner: true, departed: false, removed: false };
 

@@ -6,8 +6,8 @@
 import * as v from 'valibot';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../shared/ipc/contract.ts';
-import { isFormerMember, type PeerError, type PeerStatus } from '../../shared/model.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import { isFormerMember, type PeerError } from '../../shared/model.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { GroupListener } from '../groups/group-manager.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';
 import { JsonDocument } from '../util/json-document.ts';
@@ -15,6 +15,7 @@ import type { Logger } from '../util/logger.ts';
 import type { AttachEndpoint } from '../peer/network/pages/group-endpoint.ts';
 import { nextFreePort } from '../platform/network/free-port.ts';
 import type { PageHost, PageHostFailure } from '../platform/pages/page-host.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** Browsers block some ports, such as 6000 and 6665 to 6669, but none between this one and 10079. */
 const FIRST_PORT = 8601;

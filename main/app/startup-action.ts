@@ -7,7 +7,7 @@
  * clipboard for an invite, once, and keeps nothing else from it.
  */
 import type { FormError } from '../../shared/ipc/contract.ts';
-import type { Result } from '../../shared/result.ts';
+import type { Result } from '../../shared/util/result.ts';
 import { startsOrJoins, type AppCommandLine } from './command-line.ts';
 import { formatInvite, parseInvite } from '../peer/keys/invite.ts';
 import type { SettingsStore } from '../groups/settings/settings-store.ts';

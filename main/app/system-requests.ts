@@ -7,7 +7,7 @@ import type { ExportFormat, LinkPreviewData, Settings } from '../../shared/ipc/c
 import { isInviteLink } from '../../shared/invites/link.ts';
 import { type Handlers, type SYSTEM_REQUESTS, REQUESTS } from '../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../shared/ipc/recovery.ts';
-import { ok } from '../../shared/result.ts';
+import { ok } from '../../shared/util/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { EXPORT_FORMATS } from '../export/formats.ts';
 import type { DiskQuota } from '../peer/files/disk-quota.ts';

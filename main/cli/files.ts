@@ -6,7 +6,7 @@ import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../shared/files/chunks.ts';
 import { sanitizeFileName } from '../../shared/files/names.ts';
 import { probe } from '../../shared/files/probe.ts';
 import { stripMetadata } from '../../shared/files/strip-metadata.ts';
-import { PICTURE_BYTES_MAX } from '../../shared/group-info/limits.ts';
+import { PICTURE_BYTES_MAX } from '../../shared/record/group-info-limits.ts';
 import type { MessageId, SendOutcome } from '../../shared/model.ts';
 import { type CompleteFile, streamChunks } from '../peer/files/complete-file.ts';
 import { BAD_PICTURE } from '../peer/group-info/info-commands.ts';

@@ -6,7 +6,7 @@ import type { PeerError } from '../../shared/model.ts';
 import type { PeerEvent } from '../peer/peer-event.ts';
 import { chain, epoch, idOf, keyOf, messageOf } from '../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import { createLogger } from '../platform/logger.ts';
 import type { Peer, PeerOptions } from '../peer/assembly/peer.ts';
 import type { LineInput, InputHandlers } from './input.ts';

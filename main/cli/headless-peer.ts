@@ -192,7 +192,7 @@ export class HeadlessPeer {
         return;
       case 'file-holders':
         return;
-      case 'fork-offered':
+      case 'fork-announced':
         this.#announcedFork = event.roots;
         if (event.followsAutomatically) this.fork('follow');
         break;

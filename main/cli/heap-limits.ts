@@ -8,7 +8,7 @@
  */
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
-import type { FileState } from '../../shared/model.ts';
+import type { FileState } from '../../shared/status/peer.ts';
 
 /**
  * Maximum size of the young generation. A limit of a quarter of this costs 10 % more CPU time per message; a higher limit

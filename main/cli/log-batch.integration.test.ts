@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize } from 'node:v8';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { GroupState } from '../peer/group/group-state.ts';
 import {
   finalAt,

@@ -1,8 +1,8 @@
 /** Encodes a running peer's log for the control socket. `export` reads it there, because the peer locks its database. */
 import { deserialize, serialize } from 'node:v8';
-import type { PendingMessage, Seq } from '../../shared/model.ts';
+import type { Seq } from '../../shared/model.ts';
 import type { List } from '../../shared/record/list.ts';
-import type { Payload } from '../../shared/record/payload.ts';
+import type { Payload, PendingMessage } from '../../shared/record/payload.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import type { ControlLogBatch, ControlMessage } from '../platform/control-socket.ts';
 

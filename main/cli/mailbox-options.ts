@@ -1,5 +1,5 @@
 /** The headless peer's access to relays and file servers. It has no default list: it uses those of its group and its options. */
-import { lazy } from '../../shared/lazy.ts';
+import { lazy } from '../../shared/util/lazy.ts';
 import type { Logger } from '../util/logger.ts';
 import type { Relays } from '../peer/network/nostr-relays.ts';
 import type { MailboxOptions } from '../peer/peer-options.ts';

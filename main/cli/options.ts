@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
 import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
 import { parseAddress } from '../util/addresses.ts';

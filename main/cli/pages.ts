@@ -1,6 +1,6 @@
 /** The headless peer's options `--pages` and `--pages-url`, and the HTTP server for the web client that they start. */
 import { fileURLToPath } from 'node:url';
-import { err, ok, type Result } from '../../shared/result.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type Address, formatAddress, parseAddress } from '../util/addresses.ts';
 import { PageHost } from '../platform/pages/page-host.ts';

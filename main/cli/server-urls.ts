@@ -5,7 +5,7 @@ import {
   normalizeFileServerUrl,
 } from '../../shared/record/file-servers.ts';
 import { isRelayUrl, RELAYS_MAX } from '../../shared/record/mailbox.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 
 export const SERVER_OPTIONS = {
   '--mailbox': {

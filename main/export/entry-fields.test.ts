@@ -1,9 +1,9 @@
 /** The output equals that of JSON.stringify for all strings, except for control characters. */
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
 import { chain, epoch, messageOf } from '../../shared/protocol/testing/entries.ts';
 import { unsignedText } from '../../shared/record/testing/unsigned.ts';
 import { entryFields } from './entry-fields.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
 
 /** The JSON of the `text` field. */
 function written(text: Uint8Array): string {

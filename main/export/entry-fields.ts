@@ -1,14 +1,14 @@
 /** The JSON fields of a log entry, shared by the `final`, `provisional` and `history` events and by the JSON export. */
-import { assertNever } from '../../shared/assert.ts';
-import type { InfoChange } from '../../shared/group-info/records.ts';
+import type { Attachment } from '../../shared/files/attachment.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { HASH_BYTES, votersIn } from '../../shared/protocol/wire/entry-codec.ts';
-import type { Attachment } from '../../shared/record/attachment.ts';
+import type { InfoChange } from '../../shared/record/group-info.ts';
 import type { List } from '../../shared/record/list.ts';
 import { assignedTopicIn, type Payload, payloadOf } from '../../shared/record/payload.ts';
 import { textIn } from '../../shared/record/record.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
+import { assertNever } from '../../shared/util/assert.ts';
 import { safeJson } from './json-writer.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });

@@ -1,4 +1,29 @@
 /** Exports: the content of each format, and tamper detection in the JSON format. */
+import { setAppLanguage } from '../../shared/i18n/texts.ts';
+import { asSpoiler } from '../../shared/markup/spoilers.ts';
+import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
+import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
+import {
+  DELETION,
+  EDIT,
+  LIST,
+  MEMBER_NAME,
+  REFERRING_TEXT,
+  TEXT,
+} from '../../shared/record/record-types.ts';
+import { encodeDeletion } from '../../shared/record/record.ts';
+import type { Row } from '../../shared/view/row.ts';
+import { verifyFile } from '../cli/commands/verify.ts';
+import { createGroup } from '../peer/keys/group-id.ts';
+import { createIdentity } from '../peer/keys/identity.ts';
+import { Author, logOf } from '../peer/storage/testing/conversation.ts';
+import { packEntries } from '../peer/storage/write-codec.ts';
+import { ExportInterrupted, type ExportSource } from '../peer/view/export-source.ts';
+import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
+import { jsonExportOf } from './json.ts';
+import { sourceOfLog } from './log-source.ts';
+import { plainTextOf } from './plain-text.ts';
+import { webPageOf } from './web-page.ts';
 import {
   mkdirSync,
   mkdtempSync,
@@ -12,31 +37,6 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { encodeVoters } from '../../shared/protocol/wire/codec.ts';
-import { encodeEdit, encodeList, encodeText } from '../../shared/record/contents.ts';
-import {
-  DELETION,
-  EDIT,
-  LIST,
-  MEMBER_NAME,
-  REFERRING_TEXT,
-  TEXT,
-} from '../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../shared/record/record.ts';
-import { setAppLanguage } from '../../shared/i18n/texts.ts';
-import type { Row } from '../../shared/view/row.ts';
-import { verifyFile } from '../cli/commands/verify.ts';
-import { createGroup } from '../peer/keys/group-id.ts';
-import { createIdentity } from '../peer/keys/identity.ts';
-import { Author, logOf } from '../peer/storage/testing/conversation.ts';
-import { packEntries } from '../peer/storage/write-codec.ts';
-import { jsonExportOf } from './json.ts';
-import { sourceOfLog } from './log-source.ts';
-import { plainTextOf } from './plain-text.ts';
-import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
-import { ExportInterrupted, type ExportSource } from '../peer/view/export-source.ts';
-import { webPageOf } from './web-page.ts';
-import { asSpoiler } from '../../shared/markup/spoilers.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-export-'));
 afterAll(() => rmSync(folder, { recursive: true }));

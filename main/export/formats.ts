@@ -1,8 +1,8 @@
 /** The export formats. */
 import type { ExportFormat } from '../../shared/ipc/contract.ts';
+import type { ExportSource } from '../peer/view/export-source.ts';
 import { jsonExportOf } from './json.ts';
 import { plainTextOf } from './plain-text.ts';
-import type { ExportSource } from '../peer/view/export-source.ts';
 import { webPageOf } from './web-page.ts';
 
 interface ExportFormatWriter {

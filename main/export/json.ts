@@ -2,16 +2,16 @@
  * The JSON export format, which verifier.ts can check offline; README.md describes it. Each entry has its own line, so
  * that a file of any length can be streamed.
  */
-import * as v from 'valibot';
 import { MESSAGE_ID, PEER_ID_MAX, type PersonKey } from '../../shared/model.ts';
-import { parseJson } from '../../shared/parse-json.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import { isOfFirstRelease } from '../../shared/record/record.ts';
-import { entryFields } from './entry-fields.ts';
+import { parseJson } from '../../shared/util/parse-json.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { readExportEntries, type ExportSource } from '../peer/view/export-source.ts';
+import { entryFields } from './entry-fields.ts';
 import { LinkedAuthors } from './linked-authors.ts';
+import * as v from 'valibot';
 
 const FORMAT = 'lockstep-conversation';
 const VERSION = 1;

@@ -4,32 +4,32 @@
  */
 import { GroupInfo } from '../../shared/group-info/group-info.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { orderDecodedBacklog } from '../../shared/mailbox/backlog-order.ts';
 import type {
   MemberDevice,
   MemberView,
   PeerKey,
-  PendingMessage,
   PersonKey,
   Seq,
   TopicView,
 } from '../../shared/model.ts';
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
+import { votersIn } from '../../shared/protocol/wire/entry-codec.ts';
 import { GroupProfile } from '../../shared/record/group-profile.ts';
+import type { PendingMessage } from '../../shared/record/payload.ts';
 import { isControlRecord } from '../../shared/record/record.ts';
 import { type Verdicts, Roster } from '../../shared/record/roster.ts';
-import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { TopicDirectory } from '../../shared/record/topic-directory.ts';
+import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
+import { orderDecodedBacklog } from '../../shared/view/backlog-order.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
-import { hexOf } from '../util/bytes.ts';
 import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
 import { forkPointsOf, type GroupIdentity, isChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
 import { type ExportSource, readExportEntries, withPending } from '../peer/view/export-source.ts';
 import { ViewDatabase } from '../peer/view/view-database.ts';
-import { votersIn } from '../../shared/protocol/wire/entry-codec.ts';
+import { hexOf } from '../util/bytes.ts';
 
 /** The log of a group. */
 export interface ExportableLog {

@@ -1,9 +1,9 @@
 /** Messages that are not final, in the exports for people. */
-import { expect, test, vi } from 'vitest';
 import { idOf, keyOf } from '../../shared/protocol/testing/entries.ts';
 import { withPending } from '../peer/view/export-source.ts';
 import { plainTextOf } from './plain-text.ts';
 import { webPageOf } from './web-page.ts';
+import { expect, test, vi } from 'vitest';
 
 const FINAL = {
   kind: 'text',

@@ -1,9 +1,9 @@
 /** The text of a row, shared by the export formats. Pure, except for the time zone. */
-import type { PersonKey, TopicView } from '../../shared/model.ts';
-import { sanitizeLine } from '../../shared/sanitize-line.ts';
-import type { Row } from '../../shared/view/row.ts';
+import { resultLines, rowAsText } from '../../shared/i18n/row-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { resultLines, rowAsText } from '../../shared/view/row-text.ts';
+import type { PersonKey, TopicView } from '../../shared/model.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
+import type { Row } from '../../shared/view/row.ts';
 
 /** Control characters in untrusted text, which a terminal would interpret after `cat`. Newline and tab are harmless. */
 const CONTROLS = /(?![\n\t])\p{Cc}/gu;

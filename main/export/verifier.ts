@@ -3,12 +3,12 @@
  * the records, and the signatures. It needs no peer and no key.
  */
 import type { Seq } from '../../shared/model.ts';
-import { groupHash } from '../../shared/protocol/wire/codec.ts';
 import { bytesEqual, type Entry } from '../../shared/protocol/types.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
-import { escapeJsonControls } from './json-writer.ts';
+import { groupHash } from '../../shared/protocol/wire/codec.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import { sha256 } from '../peer/keys/identity.ts';
 import { chainHash, RecordVerifier } from '../peer/record/verification.ts';
+import { escapeJsonControls } from './json-writer.ts';
 import {
   EXPORT_LAST_LINE,
   parseExportEntry,

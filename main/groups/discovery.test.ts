@@ -1,7 +1,7 @@
-import { expect, test, vi } from 'vitest';
 import { createLogger } from '../platform/logger.ts';
 import type { MdnsDiscovery } from '../platform/mdns/discovery.ts';
 import { AppDiscovery } from './discovery.ts';
+import { expect, test, vi } from 'vitest';
 
 const opened = vi.hoisted(() => vi.fn<() => void>());
 

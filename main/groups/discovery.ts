@@ -6,15 +6,15 @@ import { network } from '#platform/network';
 import { runtime } from '#platform/runtime';
 import type { GroupRef, NearbyView } from '../../shared/ipc/contract.ts';
 import type { Args } from '../../shared/ipc/requests.ts';
-import { sanitizeLine } from '../../shared/sanitize-line.ts';
-import { TokenBucket } from '../../shared/token-bucket.ts';
-import { wallNow } from '../util/clock.ts';
-import type { Logger } from '../util/logger.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
+import { TokenBucket } from '../../shared/util/token-bucket.ts';
 import type {
   InviteRequester,
   LocalDiscovery,
   DiscoveringPeer,
 } from '../peer/network/local-discovery.ts';
+import { wallNow } from '../util/clock.ts';
+import type { Logger } from '../util/logger.ts';
 
 /** How long a group stays visible. */
 const VISIBLE_MS = 15 * 60_000;

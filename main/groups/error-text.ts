@@ -2,11 +2,11 @@
  * Translates a peer's errors into localised text for the user. The peer's own messages are English, for logs and
  * programs. Pure.
  */
-import { PINS_MAX } from '../../shared/group-info/limits.ts';
 import { groupEndingText } from '../../shared/i18n/endings.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { JoinFailureCause, PeerError, RejectionReason } from '../../shared/model.ts';
-import { err, type Result } from '../../shared/result.ts';
+import { PINS_MAX } from '../../shared/record/group-info-limits.ts';
+import { err, type Result } from '../../shared/util/result.ts';
 import { hasDhtAddress } from '../util/addresses.ts';
 
 /** The text for a warning from a running peer. */

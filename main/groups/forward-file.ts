@@ -2,9 +2,9 @@
  * Forwards a file message to another group by copying the blob locally. Members download the file in the target group even if they have it
  * in another group. If blobs were shared across groups, a member who knows a digest could obtain the file by naming that digest.
  */
+import { t } from '../../shared/i18n/texts.ts';
 import type { Answer, Args } from '../../shared/ipc/requests.ts';
 import { REQUESTS } from '../../shared/ipc/requests.ts';
-import { t } from '../../shared/i18n/texts.ts';
 import type { GroupManager } from './group-manager.ts';
 
 export async function forwardFile(

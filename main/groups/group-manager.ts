@@ -5,17 +5,17 @@
 import { t } from '../../shared/i18n/texts.ts';
 import type { FormError, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
-import { isLoopbackHost } from '../util/addresses.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { StopMode } from '../peer/assembly/peer.ts';
+import { isLoopbackHost } from '../util/addresses.ts';
 import { withTimeout } from '../util/with-timeout.ts';
-import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
-import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
 import { joinRouteOf } from './attempt/join-route.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './attempt/open-params.ts';
+import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
+import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
 import { compareInList, type ListPosition, listPositionOf } from './session/list-preferences.ts';
-import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 import { type UnreplicatedCounts, unreplicatedMessagesOf } from './session/unreplicated.ts';
+import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 
 /** Receives the events of all groups; each window has one. */
 export interface GroupListener {

@@ -1,6 +1,6 @@
 /** The title of a group without a name. */
-import { expect, test } from 'vitest';
 import { groupTitleOf } from './group-title.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   [['Ben', 'Cleo', 'Dev'], 'Ben, Cleo and Dev', 'Ben, Cleo and Dev'],

@@ -1,8 +1,9 @@
 /** The title of a group, which may have no name. */
 import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
-import { isCurrentMember, type PeerStatus } from '../../shared/model.ts';
+import { isCurrentMember } from '../../shared/model.ts';
 import { personKeyOf, personsOf } from '../../shared/persons.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** Maximum number of names in a title. Further members appear only as a count. */
 const NAMED_MAX = 3;

@@ -1,8 +1,8 @@
 /** What an app remembers of who has the user's messages. */
-import { expect, test } from 'vitest';
 import { until } from '../peer/testing/peers.ts';
 import { TestApp } from './devices/testing/apps.ts';
 import { meet } from './direct/testing/chats.ts';
+import { expect, test } from 'vitest';
 
 test('a pending message is remembered as held by the leader that has ordered it, and by no other', async () => {
   const apps = await Promise.all(['A', 'B', 'C', 'D', 'E'].map((name) => TestApp.open(name)));

@@ -1,10 +1,10 @@
 /** What an app learns by mail about when a member was last seen. */
-import { expect, onTestFinished, test } from 'vitest';
-import { startTestRelay } from '../platform/test-relay/test-relay.ts';
 import { SILENT, until, valueOf } from '../peer/testing/peers.ts';
+import { startTestRelay } from '../platform/test-relay/test-relay.ts';
 import { TestApp } from './devices/testing/apps.ts';
 import { meet, peerIn } from './direct/testing/chats.ts';
 import { RelayProvider } from './mailbox/relay-provider.ts';
+import { expect, onTestFinished, test } from 'vitest';
 
 test('a member who only reads, and one who writes without read receipts, were seen at that time', async () => {
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);

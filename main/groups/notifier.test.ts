@@ -1,7 +1,7 @@
 /** Which notifications are shown, and when. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Settings } from '../../shared/ipc/contract.ts';
 import { Notifier, type NotifiableMessage } from './notifier.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const news: NotifiableMessage = {
   group: 'lake',

@@ -3,20 +3,15 @@
  * qualify. In each group, the first message is notified at once, and later ones are throttled into batches. Messages missed while
  * offline get one summary. A notification never reveals more than the settings allow.
  */
-import type {
-  NotificationLevel,
-  GroupRef,
-  ListNotice,
-  Settings,
-} from '../../shared/ipc/contract.ts';
-import type { MessageId, PersonKey } from '../../shared/model.ts';
-import { notifies } from '../../shared/mute.ts';
-import { bidiIsolate, sanitizeLine } from '../../shared/sanitize-line.ts';
-import { truncateToLength } from '../../shared/markup/truncate.ts';
-import { plainOwnText } from '../../shared/markup/plain-text.ts';
+import { describeListNotification } from '../../shared/i18n/row-text.ts';
 import { t } from '../../shared/i18n/texts.ts';
+import type { GroupRef, ListNotice, Settings } from '../../shared/ipc/contract.ts';
+import { plainOwnText } from '../../shared/markup/plain-text.ts';
+import { truncateToLength } from '../../shared/markup/truncate.ts';
+import type { MessageId, PersonKey } from '../../shared/model.ts';
+import { type NotificationLevel, notifies } from '../../shared/mute.ts';
+import { bidiIsolate, sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import type { Correction } from '../../shared/view/changes.ts';
-import { describeListNotification } from '../../shared/view/row-text.ts';
 import { Timeouts } from '../util/clock.ts';
 
 /** A new message from another member. */

@@ -1,10 +1,11 @@
 /** The state that all parts of one group's session share: its settings, its phase, its current peer, and its last status. */
 import type { GroupEvent, GroupPhase, GroupRef } from '../../shared/ipc/contract.ts';
-import { isLive, type PeerStatus, type PersonKey } from '../../shared/model.ts';
+import { isLive, type PersonKey } from '../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../shared/persons.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import type { OpeningAttempt } from './attempt/attempt.ts';
 import type { Conversation } from './conversation/conversation.ts';
 import type { OpenGroup } from './open-group/open-group.ts';
-import type { OpeningAttempt } from './attempt/attempt.ts';
 import type { PeerHandle } from './peer-handle/peer-handle.ts';
 import type { GroupSettings } from './settings/settings-schema.ts';
 import type { GroupChange, SettingsStore } from './settings/settings-store.ts';

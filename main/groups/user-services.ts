@@ -4,8 +4,8 @@
  */
 import type { AppView, GroupEvent, GroupRef } from '../../shared/ipc/contract.ts';
 import { DIRECT_REQUESTS, RECOVERY_REQUESTS } from '../../shared/ipc/requests.ts';
-import { lazy } from '../../shared/lazy.ts';
-import type { PeerStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import { lazy } from '../../shared/util/lazy.ts';
 import type { Peer } from '../peer/assembly/peer.ts';
 import { sleep } from '../util/clock.ts';
 import { withTimeout } from '../util/with-timeout.ts';
@@ -13,8 +13,8 @@ import type { DeviceServiceDeps } from './devices/device-service-deps.ts';
 import { LazyDeviceService } from './devices/lazy-device-service.ts';
 import type { DirectService, DirectServiceDeps } from './direct/direct-service.ts';
 import type { GroupListener } from './group-manager.ts';
-import type { GroupSession } from './session/group-session.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
+import type { GroupSession } from './session/group-session.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */

@@ -1,9 +1,5 @@
 /** Deletions and hidings take effect everywhere before they are final. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
-import { expect, onTestFinished, test } from 'vitest';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { exportAs } from '../cli/commands/export.ts';
 import { plainTextOf } from '../export/plain-text.ts';
 import { openPeer, type Peer } from '../peer/assembly/peer.ts';
@@ -19,6 +15,10 @@ import {
 } from '../peer/testing/peers.ts';
 import { openSettingsStore } from './settings/settings-store.ts';
 import { createGroupFixture } from './testing/group-fixture.ts';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
 
 function appAt(root: string) {
   const store = openSettingsStore(root, SILENT);
@@ -121,21 +121,21 @@ test('a deletion removes the drafts that edit its message, in every topic', asyn
   const edit = (of: string, typed: string) =>
     ({ kind: 'edit', message: of, text: '', typed }) as const;
   const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
-  controller.composer.saveDraftTarget({
+  controller.drafts.saveDraftTarget({
     group,
     draftTarget: edit(message, 'under the quincetree!'),
   });
-  controller.composer.saveDraftTarget({
+  controller.drafts.saveDraftTarget({
     group,
     draftTarget: edit(message, 'under the quincebush!'),
     topic: trip,
   });
-  controller.composer.saveDraftTarget({
+  controller.drafts.saveDraftTarget({
     group,
     draftTarget: edit(waiting, 'still not final'),
     topic: food,
   });
-  controller.composer.saveDraft({ group, text: 'a new message' });
+  controller.drafts.saveDraft({ group, text: 'a new message' });
   store.flush();
   expect(settings()).toMatch(SECRET);
   valueOf(await node.messages.deleteMessage({ message }));

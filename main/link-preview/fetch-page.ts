@@ -6,7 +6,7 @@
 import { get, type IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { REDIRECT_CODES } from '../../shared/http-redirects.ts';
+import { REDIRECT_CODES } from '../../shared/util/http-redirects.ts';
 import { isPublicIpAddress } from '../platform/ssrf-guard.ts';
 
 /** A checked IP address, and the host name that its certificate must match. */

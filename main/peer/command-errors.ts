@@ -1,6 +1,6 @@
 /** The errors with which commands are rejected. */
 import type { PeerError, Rejection, SendOutcome } from '../../shared/model.ts';
-import { err, type Result } from '../../shared/result.ts';
+import { err, type Result } from '../../shared/util/result.ts';
 
 /** The rejection for a request that arrives while the peer is closing. */
 export const CLOSED_BEFORE_STORED: PeerError = {

@@ -1,5 +1,6 @@
 /** The status of a peer that has no running replica: before it has joined, and after it has closed its connections. */
-import type { PeerStatus, ReplicaStatus } from '../../shared/model.ts';
+import type { ReplicaStatus } from '../../shared/model.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** The status of a peer that has not found its group yet. */
 export function joiningStatus({ id, key }: Pick<PeerStatus, 'id' | 'key'>): PeerStatus {

@@ -1,16 +1,9 @@
 /** The events that a peer emits to its host (app or CLI), in order. */
-import type { MailDelivery } from '../../shared/mailbox/status.ts';
-import type {
-  FileState,
-  PeerError,
-  PeerId,
-  PeerKey,
-  PeerStatus,
-  PendingMessage,
-  PersonKey,
-  Seq,
-} from '../../shared/model.ts';
+import type { PeerError, PeerId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import type { PendingMessage } from '../../shared/record/payload.ts';
+import type { MailDelivery } from '../../shared/status/mailbox.ts';
+import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 export type PeerEvent =
   | {
@@ -37,7 +30,7 @@ export type PeerEvent =
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** The group has forked without this peer, which may follow the fork. */
   | {
-      readonly kind: 'fork-offered';
+      readonly kind: 'fork-announced';
       /** The member who created the fork. */
       readonly by: PersonKey;
       /** This peer follows the fork without asking the user, because it was connected to that member (fork-policy.ts). */

@@ -3,12 +3,12 @@
  * BAD_OPTION.
  */
 import { runtime } from '#platform/runtime';
-import type { Features } from '../../shared/features.ts';
+import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
 import {
+  type Features,
   NAME_BYTES_MAX,
-  type PeerError,
-  type PeerStatus,
   PEER_ID_MAX,
+  type PeerError,
   type PeerId,
   type PeerKey,
   type Rejection,
@@ -20,24 +20,24 @@ import {
   type ProtocolConfig,
   validateConfig,
 } from '../../shared/protocol/config.ts';
-import type { PendingReads } from '../../shared/protocol/pending-reads.ts';
 import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
+import type { PendingReads } from '../../shared/protocol/pending-reads.ts';
 import { decodeUtf8, encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import type { PushTransport } from '../../shared/push/transport.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
+import { parseAddress } from '../util/addresses.ts';
+import type { Logger } from '../util/logger.ts';
 import type { DiskQuota } from './files/disk-quota.ts';
 import type { InviteStore } from './keys/invite-store.ts';
-import type { PushTransport } from '../../shared/push/transport.ts';
 import { type ParsedInviteLink, parseDeviceLink, parseInvite } from './keys/invite.ts';
 import { parseJoinCode } from './keys/join-code.ts';
-import type { Logger } from '../util/logger.ts';
-import type { Relays } from './network/nostr-relays.ts';
-import { parseAddress } from '../util/addresses.ts';
 import type { LocalDiscovery } from './network/local-discovery.ts';
+import type { Relays } from './network/nostr-relays.ts';
 import type { AttachEndpoint } from './network/pages/group-endpoint.ts';
 import type { Transport } from './network/transport.ts';
 import type { WebRtcOptions } from './network/webrtc/peer-connections.ts';
 import type { StoreOpener } from './storage/log-store.ts';
-import type { EarlyMessage } from '../../shared/mailbox/early-message.ts';
 
 export interface PeerOptions {
   /** The data folder; created if it is missing. */

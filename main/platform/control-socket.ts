@@ -10,11 +10,13 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { RelayProbe } from '../../shared/mailbox/status.ts';
-import type { PeerStatus, PendingMessage, Seq } from '../../shared/model.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import type { RelayProbe } from '../../shared/status/mailbox.ts';
+import type { Seq } from '../../shared/model.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
 import { type Pin, pinDatabase } from '../peer/storage/sqlite-log-store.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import type { PendingMessage } from '../../shared/record/payload.ts';
 
 /** The response type of each request. */
 export interface ControlResponses {

@@ -1,5 +1,4 @@
 /** Parsing and formatting of typed and advertised addresses. */
-import { describe, expect, test } from 'vitest';
 import {
   formatAddress,
   isOwnAddress,
@@ -7,6 +6,7 @@ import {
   parseAddressList,
   advertisedAddress,
 } from './addresses.ts';
+import { describe, expect, test } from 'vitest';
 
 describe('an address', () => {
   test.each([

@@ -4,7 +4,7 @@
  */
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
 import { ADDRESS_BYTES_MAX } from '../../shared/protocol/wire/codec.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 import { isIPv4, isIPv6 } from './ip.ts';
 
 /** The first port that the app proposes for a new group. */

@@ -1,6 +1,6 @@
+import { isDeepEqual } from './deep-equal.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
-import { isDeepEqual } from './deep-equal.ts';
 
 test("agrees with Node's isDeepStrictEqual on plain data", () => {
   const leaves = [null, undefined, 0, -0, Number.NaN, '0', false, [], {}];

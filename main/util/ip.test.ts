@@ -1,6 +1,6 @@
+import { isIPv4, isIPv6 } from './ip.ts';
 import * as net from 'node:net';
 import { expect, test } from 'vitest';
-import { isIPv4, isIPv6 } from './ip.ts';
 
 /** Up to nine groups, with `::` at each position, and with good and bad beginnings and endings. */
 function candidates() {

@@ -1,10 +1,10 @@
+import { createLogger } from '../platform/logger.ts';
+import { JsonDocument } from './json-document.ts';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createLogger } from '../platform/logger.ts';
-import { JsonDocument } from './json-document.ts';
 
 let folder: string;
 let path: string;

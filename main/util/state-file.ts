@@ -2,11 +2,11 @@
  * Reads and validates the JSON state files. It distinguishes a damaged file from a missing one, because the lost content may have
  * forbidden something that the defaults permit.
  */
-import * as v from 'valibot';
 import { files } from '#platform/files';
 import type { PeerError } from '../../shared/model.ts';
-import { parseJson } from '../../shared/parse-json.ts';
+import { parseJson } from '../../shared/util/parse-json.ts';
 import type { Logger } from './logger.ts';
+import * as v from 'valibot';
 
 export interface StateFileOptions<Data> {
   readonly folder: string;

@@ -1,6 +1,6 @@
 /** The state of a request that the user starts and that can fail. */
 import { useState } from 'react';
-import type { Result } from '../../shared/result.ts';
+import type { Result } from '../../shared/util/result.ts';
 
 /** Runs one command at a time, and ignores others meanwhile. `problem` is null unless the last one failed, and after `clear`. */
 export function useCommand() {

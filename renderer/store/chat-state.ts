@@ -10,20 +10,14 @@ import type {
   ListNotice,
   PresenceView,
 } from '../../shared/ipc/contract.ts';
-import type { MailDelivery } from '../../shared/mailbox/status.ts';
-import type {
-  FileState,
-  MessageId,
-  PeerError,
-  PeerStatus,
-  PersonKey,
-  TopicId,
-} from '../../shared/model.ts';
+import type { MailDelivery } from '../../shared/status/mailbox.ts';
+import type { MessageId, PeerError, PersonKey, TopicId } from '../../shared/model.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ConversationState } from './conversation/conversation.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
+import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 /** Renderer-only phases: before the first snapshot, after failing to load it, and while no group is selected. */
 export type LocalPhase =

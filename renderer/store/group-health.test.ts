@@ -1,8 +1,8 @@
 /** Tests of the exact text for each state of the group. */
 import { describe, expect, test } from 'vitest';
-import type { PeerStatus } from '../../shared/model.ts';
 import { keyOf, member, peer, status } from '../testing/samples.ts';
 import { describeGroupHealth, healthDisplayDelay } from './group-health.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const gone = { connected: false } as const;
 const silent = { suspected: true } as const;

@@ -2,15 +2,15 @@
  * Describes the group's health in everyday words; protocol terms belong in the “Under the hood” tab. Pure. It must
  * never claim more than the status shows, nor name a cause that the status does not carry.
  */
-import type { PeerStatus } from '../../shared/model.ts';
 import { partnerOf } from '../../shared/direct.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { personKeyOf } from '../../shared/persons.ts';
-import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { offlineNamesText, nameOf, peopleOf, removerName } from './selectors.ts';
 import type { Person } from './selectors.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
 export type HealthTone = 'calm' | 'busy' | 'waiting' | 'alarm';

@@ -1,9 +1,10 @@
 /** Selectors for pins and pictures. Pure. */
 import { FEATURE, membersWithout } from '../../shared/features.ts';
-import type { PictureView, PinView } from '../../shared/group-info/views.ts';
-import type { MessageId, PeerStatus, PersonKey } from '../../shared/model.ts';
+import type { PinView } from '../../shared/status/group-info.ts';
+import type { MessageId, PersonKey, PictureView } from '../../shared/model.ts';
 import { devicesOf, personOf } from '../../shared/persons.ts';
 import { authorName, canSendToGroup, isAdmin } from './selectors.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** Whether the user may pin, and change the group's description and picture. */
 export function mayEditInfo(status: PeerStatus | null): boolean {

@@ -2,7 +2,7 @@
  * The reducer: (state, event) → state, for all IPC events and the few local ones (snapshot loaded, page loaded,
  * attention changed). It is the only place where the state changes. Pure: no IPC and no clock.
  */
-import { assertNever } from '../../shared/assert.ts';
+import { assertNever } from '../../shared/util/assert.ts';
 import { DESKTOP_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import {
   type AppView,
@@ -18,15 +18,7 @@ import {
   type Settings,
 } from '../../shared/ipc/contract.ts';
 import { usesMailbox } from '../../shared/mailbox/availability.ts';
-import {
-  type FileState,
-  isLive,
-  type MessageId,
-  type PeerStatus,
-  type PendingMessage,
-  type PersonKey,
-  type Seq,
-} from '../../shared/model.ts';
+import { isLive, type MessageId, type PersonKey, type Seq } from '../../shared/model.ts';
 import { ownMemberOf, personKeyOf } from '../../shared/persons.ts';
 import type { PendingMessageRow } from '../../shared/view/changes.ts';
 import { pendingOrderOf } from '../../shared/view/pending-order.ts';
@@ -44,6 +36,8 @@ import {
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
 import { isAlone, isSelf, selectedGroup } from './selectors.ts';
+import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
+import type { PendingMessage } from '../../shared/record/payload.ts';
 
 /** All IPC events and the renderer's own. */
 export type ChatEvent =

@@ -1,11 +1,12 @@
 /** Text for this peer's role and its leader, used by the status panel, the header and the window title. Pure. */
 import { t } from '../../shared/i18n/texts.ts';
-import type { PeerId, PeerStatus } from '../../shared/model.ts';
+import type { PeerId } from '../../shared/model.ts';
 import { hasTypedIds } from '../../shared/names.ts';
 import { formatTime } from '../text/dates.ts';
 import { isDhtAddress } from '../text/address-scope.ts';
 import type { ChatState } from './chat-state.ts';
 import { authorName, isLearner, nameOf, titleUnreadCount, withId } from './selectors.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 export function describeRole(status: PeerStatus): string {
   const { diverged, established, role } = status;

@@ -1,7 +1,6 @@
 /** Tests of the selectors for members, names and unread counts. */
 import { describe, expect, test } from 'vitest';
 import type { PresenceView } from '../../shared/ipc/contract.ts';
-import type { PeerStatus } from '../../shared/model.ts';
 import { appView, groupCard, keyOf, member, openPhase, peer, status } from '../testing/samples.ts';
 import { INITIAL_STATE } from './reducer.ts';
 import { titleOf } from './role.ts';
@@ -13,6 +12,7 @@ import {
   nameOf,
   peopleOf,
 } from './selectors.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 test('a group has the same colour for all members, whatever other groups they are in', () => {
   const lake = { group: 'c0ffee00c0ffee00', name: 'Lake weekend' };

@@ -1,6 +1,6 @@
 /** Selectors for members, names and unread counts. Pure. */
 import { partnerOf } from '../../shared/direct.ts';
-import { DAY_MS } from '../../shared/durations.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
 import {
@@ -9,7 +9,6 @@ import {
   type MemberDevice,
   type PeerId,
   type PeerKey,
-  type PeerStatus,
   type PersonKey,
   type Seq,
 } from '../../shared/model.ts';
@@ -23,10 +22,11 @@ import {
   personsOf,
 } from '../../shared/persons.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
-import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** Maximum number of offline members that are listed by name, as in “Ben or Cleo”. */
 const AWAITED_MAX = 2;

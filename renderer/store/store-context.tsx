@@ -2,7 +2,7 @@
 import { createContext, use } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import type { ChatState } from './chat-state.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatStore } from './chat-store.ts';

@@ -1,9 +1,10 @@
 /** Selectors for the selected group's topics. Pure. */
 import type { GroupRef, TopicUnreadState } from '../../shared/ipc/contract.ts';
-import type { MessageId, PeerStatus, TopicId, TopicView } from '../../shared/model.ts';
+import type { MessageId, TopicId, TopicView } from '../../shared/model.ts';
 import type { ChatState } from './chat-state.ts';
 import { messageById } from './conversation/references.ts';
 import { canSendToGroup, isAdmin, isSelf, selectedGroup } from './selectors.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const NONE: readonly TopicView[] = [];
 const NOTHING_HERE: TopicUnreadState = { unread: {}, muted: [] };

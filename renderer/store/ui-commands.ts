@@ -3,7 +3,6 @@ import type { StoreApi } from 'zustand/vanilla';
 import {
   type AppView,
   type GroupRef,
-  type NotificationLevel,
   type Settings,
   TEXT_SIZES,
 } from '../../shared/ipc/contract.ts';
@@ -20,6 +19,7 @@ import {
   titleUnreadCount,
 } from './selectors.ts';
 import { shownTopic } from './topics.ts';
+import type { NotificationLevel } from '../../shared/mute.ts';
 
 export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
   const { app, phase } = state;

@@ -22,18 +22,13 @@ import {
   type Requests,
   REQUESTS,
 } from '../../shared/ipc/requests.ts';
-import type { RelayProbe } from '../../shared/mailbox/status.ts';
-import type {
-  FileState,
-  SafetyNumber,
-  InviteView,
-  MessageId,
-  PeerError,
-} from '../../shared/model.ts';
-import { ok } from '../../shared/result.ts';
-import type { Result } from '../../shared/result.ts';
+import type { RelayProbe } from '../../shared/status/mailbox.ts';
+import type { SafetyNumber, InviteView, MessageId, PeerError } from '../../shared/model.ts';
+import { ok } from '../../shared/util/result.ts';
+import type { Result } from '../../shared/util/result.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { appView, safetyNumber, inviteView, keyOf, snapshot, waitingMessage } from './samples.ts';
+import type { FileState } from '../../shared/status/peer.ts';
 
 /** The fake's canned responses, each with a default. */
 export interface FakeAnswers {

@@ -7,7 +7,7 @@
 import '../styles/tokens.css';
 import '../styles/base.css';
 import { createRoot } from 'react-dom/client';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import {
   type LanguageChoice,
   setAppLanguage,

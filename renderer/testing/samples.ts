@@ -16,13 +16,13 @@ import type {
   SafetyNumber,
   InviteView,
   MemberView,
-  PeerStatus,
   PeerId,
   PeerKey,
   PeerView,
-  PendingMessage,
 } from '../../shared/model.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
+import type { PeerStatus } from '../../shared/status/peer.ts';
+import type { PendingMessage } from '../../shared/record/payload.ts';
 
 /** The fixtures' wall clock: noon UTC on a weekday. */
 export const SAMPLE_NOW = Date.UTC(2026, 10, 23, 12, 0, 0);

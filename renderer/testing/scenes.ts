@@ -6,8 +6,8 @@ import {
   type JoiningPhase,
   NOBODY_NEARBY,
 } from '../../shared/ipc/contract.ts';
-import type { FileState, JoinFailureCause, MessageId, PeerStatus } from '../../shared/model.ts';
-import { ok } from '../../shared/result.ts';
+import type { JoinFailureCause, MessageId } from '../../shared/model.ts';
+import { ok } from '../../shared/util/result.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ChatState } from '../store/chat-state.ts';
 import type { FakeAnswers } from './fake-bridge.ts';
@@ -32,6 +32,7 @@ import {
   waitingMessage,
 } from './samples.ts';
 import { albumRows, fileRows, pollRows, taskRows } from './sent-things.ts';
+import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 
 export interface Clicks {
   readonly menuOf?: MessageId;

@@ -1,5 +1,5 @@
 /** Fixture rows for the gallery: messages with lists and with files. */
-import type { Attachment } from '../../shared/record/attachment.ts';
+import type { Attachment } from '../../shared/files/attachment.ts';
 import type { List } from '../../shared/record/list.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { keyOf, textRow } from './samples.ts';

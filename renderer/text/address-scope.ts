@@ -1,5 +1,6 @@
 /** Classifies addresses by where they are reachable from. Pure: it only parses them, and probes nothing. */
-import type { PeerId, Reachability } from '../../shared/model.ts';
+import type { PeerId } from '../../shared/model.ts';
+import type { Reachability } from '../../shared/status/peer.ts';
 
 /** Where a peer can be reached from: this computer only, the local network, or the internet. */
 export type AddressScope = 'computer' | 'network' | 'everywhere';

@@ -2,7 +2,7 @@
  * Formats dates and times for display. Pure: the caller supplies the clock and the time zone. A timestamp from another
  * peer may be any number, so nothing here throws: an invalid one has no day and is shown as unknown.
  */
-import { DAY_MS } from '../../shared/durations.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 import { locale, t } from '../../shared/i18n/texts.ts';
 import { daysAfter } from './month.ts';
 

@@ -1,6 +1,6 @@
 /** Helpers for invite links: their seed addresses, and the message in which they are shared. */
 import { findInvite, type InviteLink } from '../../shared/invites/link.ts';
-import { ok } from '../../shared/result.ts';
+import { ok } from '../../shared/util/result.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { addressScopeOf } from './address-scope.ts';
 

@@ -1,6 +1,6 @@
 /** One-line message previews, for lists and quotes. Pure. */
 import type { Mention } from '../../shared/model.ts';
-import { sanitizeLine } from '../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { truncateToLength } from '../../shared/markup/truncate.ts';
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { plainOwnText } from '../../shared/markup/plain-text.ts';

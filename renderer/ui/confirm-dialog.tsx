@@ -1,7 +1,7 @@
 /** A confirmation dialog: its content, why the action has failed, if it has, and the buttons to cancel and to confirm. */
 import { type ReactNode, useState } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
-import type { Result } from '../../shared/result.ts';
+import type { Result } from '../../shared/util/result.ts';
 import { Button } from './button.tsx';
 import { Dialog } from './dialog.tsx';
 

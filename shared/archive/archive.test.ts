@@ -1,15 +1,15 @@
-import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { archiveFileName, archiveTitleIn } from '../files/archive-name.ts';
 import { canBeOpened, isFileName } from '../files/names.ts';
 import { asSpoiler } from '../markup/spoilers.ts';
 import { parseSearch } from '../view/search-text.ts';
 import { ARCHIVE_BYTES_MAX, archivedName, archiveLines } from './archive.ts';
-import { archiveFileName, archiveTitleIn } from './file-name.ts';
 import { readArchiveFile } from './read-export.ts';
 import { searchArchive } from './search.ts';
 import { linesOf } from './streams.ts';
 import { fileOf, nodeHost, sampleMessages } from './testing/exports.ts';
+import fc from 'fast-check';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
 
 const written = (messages) =>
   [...archiveLines({ title: 'Lake', source: 'WhatsApp', messages })].join('');

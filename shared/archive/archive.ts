@@ -1,6 +1,6 @@
 /** The chat archive: a chat imported from another messenger, and the text file format that stores it (README.md). Pure. */
-import { err, ok, type Result } from '../result.ts';
 import { truncateToLength } from '../markup/truncate.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import { isLocalTime, type LocalTime } from './calendar.ts';
 
 /** Below the size up to which members download a new file automatically. */

@@ -1,5 +1,5 @@
 /** Dates as the exporting phone showed them. Exports name no time zone, so none is applied. Pure. */
-import { DAY_MS } from '../durations.ts';
+import { DAY_MS } from '../util/durations.ts';
 
 /** `2024-03-05` */
 export type LocalDay = string;

@@ -1,5 +1,5 @@
 /** Reads a file that the user has chosen for import, or an archive that a member has sent. Pure. */
-import { err, ok, type Result } from '../result.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import { type Archive, ARCHIVE_BYTES_MAX, type ArchiveError, readArchive } from './archive.ts';
 import type { LocalDay } from './calendar.ts';
 import type { ImportedChat } from './imported-chat.ts';

@@ -1,5 +1,5 @@
 /** Parses a value from Telegram's JSON export, repairing the invalid JSON that Telegram sometimes writes. Pure. */
-import { parseJson } from '../parse-json.ts';
+import { parseJson } from '../util/parse-json.ts';
 
 /** A backslash with what it escapes, or a control character that is no white space. */
 const ESCAPE = /\\(?:x[\da-f]{2}|u[\da-f]{4}|["\\/bfnrt])?|(?![\t\n\r])\p{Cc}/giu;

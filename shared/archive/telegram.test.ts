@@ -1,9 +1,9 @@
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
 import { asSpoiler } from '../markup/spoilers.ts';
 import { JsonSplitter } from './json-splitter.ts';
 import { telegramMessage } from './telegram-message.ts';
 import { importOf, sampleMessages, telegramChat } from './testing/exports.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
 
 const MESSAGES = sampleMessages(400).filter(({ author }) => author !== '');
 const CHAT = JSON.stringify(telegramChat('Lake', MESSAGES), null, 1);

@@ -1,5 +1,5 @@
 /** Reads `result.json` of Telegram Desktop: the export of one chat, or of a whole account. Pure. */
-import { err, ok, type Result } from '../result.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import {
   type ArchivedMessage,
   type ArchiveError,

@@ -3,7 +3,7 @@
  * (`Ada added you to a group in the community: Lake`), and so may a contact's name (`Choir: Ada: hello`). A single line is
  * ambiguous, so a first pass collects statistics on all lines. A wrong guess only misplaces the split, and loses no words. Pure.
  */
-import { lazy } from '../lazy.ts';
+import { lazy } from '../util/lazy.ts';
 import { archivedName, NAME_LENGTH_MAX } from './archive.ts';
 import {
   type AuthoredText,

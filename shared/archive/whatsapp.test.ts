@@ -1,5 +1,5 @@
-import { describe, expect, test } from 'vitest';
 import { importOf, sampleMessages, whatsAppExport } from './testing/exports.ts';
+import { describe, expect, test } from 'vitest';
 
 const MESSAGES = sampleMessages(60);
 

@@ -1,5 +1,5 @@
 /** Reads the text of WhatsApp's *Export chat*, from Android and iPhone. Pure. */
-import { err, ok, type Result } from '../result.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import {
   ARCHIVE_MESSAGES_MAX,
   type ArchivedMessage,

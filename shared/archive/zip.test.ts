@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import { readExport } from './read-export.ts';
 import {
   fileOf,
@@ -9,6 +8,7 @@ import {
   whatsAppExport,
   zipOf,
 } from './testing/exports.ts';
+import { expect, test } from 'vitest';
 
 const MESSAGES = sampleMessages(60);
 const content = whatsAppExport(MESSAGES, { locale: 'en-GB', system: 'iphone' });

@@ -1,7 +1,7 @@
 /** Localised sentences for the findings of the connection diagnostics. */
-import { assertNever } from '../assert.ts';
-import type { Finding } from './findings.ts';
 import type { Texts } from '../i18n/en.ts';
+import { assertNever } from '../util/assert.ts';
+import type { Finding } from './findings.ts';
 
 export function describeFinding(
   finding: Finding,

@@ -1,5 +1,5 @@
 /** The CRC-32 of PNG and ZIP. */
-import { lazy } from '../lazy.ts';
+import { lazy } from '../util/lazy.ts';
 
 const table = lazy(() =>
   Int32Array.from({ length: 256 }, (_, byte) => {

@@ -1,10 +1,10 @@
-import { expect, test } from 'vitest';
 import { keyOf } from '../protocol/testing/entries.ts';
-import { decodeFileFrame, encodeFileFrame, type FileFrame } from './frames.ts';
-import { MIN_OTHER_REPLICAS, replicasBefore } from './replica-placement.ts';
-import { canBeOpened, sanitizeFileName, isFileName } from './names.ts';
 import { fileDigest, fileChunkLength, fileChunkCount, FILE_CHUNK_BYTES } from './chunks.ts';
+import { decodeFileFrame, encodeFileFrame, type FileFrame } from './frames.ts';
+import { canBeOpened, sanitizeFileName, isFileName } from './names.ts';
+import { MIN_OTHER_REPLICAS, replicasBefore } from './replica-placement.ts';
 import { sizeOfWebp } from './webp.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['Hütte.jpg', 'Hütte.jpg'],

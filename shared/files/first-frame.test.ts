@@ -1,8 +1,8 @@
 /** Animated pictures reduced to their first frame. Each fixture is minimal for its format. */
-import { expect, test } from 'vitest';
-import { sizeOfGif } from './gif.ts';
 import type { FilePart } from './bytes.ts';
 import { firstFrameOf } from './first-frame.ts';
+import { sizeOfGif } from './gif.ts';
+import { expect, test } from 'vitest';
 
 const text = (signs: string): number[] => Array.from(signs, (sign) => sign.charCodeAt(0));
 const cut = (bytes: readonly number[], parts: readonly FilePart[]): readonly number[] =>

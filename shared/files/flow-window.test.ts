@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { CongestionWindow } from './flow-window.ts';
+import { expect, test } from 'vitest';
 
 /** The window size after many repetitions of these round-trip times. */
 function after(answersMs: readonly number[]): number {

@@ -1,6 +1,6 @@
 /** Validation and sanitising of file names, which come from untrusted senders. */
-import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { truncateToBytes } from '../markup/truncate.ts';
+import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 
 /** The longest file name that common file systems allow, in UTF-8 bytes. */
 const NAME_BYTES_MAX = 255;

@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import { probe } from './probe.ts';
 import {
   box,
@@ -14,6 +13,7 @@ import {
   track,
   webp,
 } from './testing/samples.ts';
+import { expect, test } from 'vitest';
 
 const profile = segment(0xe2, 'ICC_PROFILE\0'.padEnd(65_000)).repeat(20);
 const bmp = (height: number) => `BM${'\0'.repeat(12)}${le32(40)}${le32(40)}${le32(height)}`;

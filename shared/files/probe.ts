@@ -2,15 +2,15 @@
  * Probes a file's media kind and size from its headers. Nothing is decoded, so it works for codecs that this computer
  * lacks.
  */
-import { type Attachment, PIXELS_MAX } from '../record/attachment.ts';
+import { type Attachment, PIXELS_MAX } from './attachment.ts';
 import { brandsOf, isBoxed, loadBox, topBoxesOf } from './boxes.ts';
 import { type ByteSource, indexOfLatin1, latin1At, unlessMalformed } from './bytes.ts';
 import { swapsDimensions } from './exif.ts';
 import { headerOfHeif } from './heif.ts';
 import { headerOfJpeg } from './jpeg.ts';
-import { readSniffHead, sniffMedia } from './sniff.ts';
 import { videoSizeOf } from './movie.ts';
 import { orientationOfPng } from './png.ts';
+import { readSniffHead, sniffMedia } from './sniff.ts';
 import type { Size } from './webp.ts';
 
 export type Probed = Pick<Attachment, 'height' | 'media' | 'width'>;

@@ -1,5 +1,4 @@
 /** For every format, a location is either stripped or reported to the sender. */
-import { expect, test } from 'vitest';
 import { type ByteSource, latin1Bytes } from './bytes.ts';
 import { STRIPPED_BYTES_MAX, stripMetadata } from './strip-metadata.ts';
 import { PLACE } from './testing/photo.ts';
@@ -19,6 +18,7 @@ import {
   u16,
   u32,
 } from './testing/samples.ts';
+import { expect, test } from 'vitest';
 
 const jpeg = JPEG_SEGMENTS.join('');
 

@@ -1,6 +1,6 @@
 /** Stripping keeps a picture's pixels, colours and rotation, and removes its location. */
-import { expect, test } from 'vitest';
 import { stripPicture } from './strip-metadata.ts';
+import { expect, test } from 'vitest';
 
 const bytes = (signs: string): number[] => Array.from(signs, (sign) => sign.charCodeAt(0));
 const SECRET = 'GPS 46.5 N';

@@ -9,7 +9,7 @@ const WEBP = 0x57_45_42_50;
 const LOSSY = 0x56_50_38_20;
 const LOSSLESS = 0x56_50_38_4c;
 const EXTENDED = 0x56_50_38_58;
-/** Enough bytes to read the size from any of the three. */
+/** Enough bytes to read the size from a lossy, lossless or extended chunk. */
 const HEAD_BYTES = 30;
 
 export interface Size {

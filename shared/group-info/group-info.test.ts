@@ -1,6 +1,7 @@
-import { describe, expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import { encodeHiding } from '../record/contents.ts';
+import { PINS_MAX } from '../record/group-info-limits.ts';
+import { type InfoChange, encodeInfoChange, encodePicture } from '../record/group-info.ts';
 import {
   ADMIN_GROUP_INFO,
   DELETION,
@@ -11,8 +12,7 @@ import {
 import { encodeDeletion } from '../record/record.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { GroupInfo } from './group-info.ts';
-import { PINS_MAX } from './limits.ts';
-import { type InfoChange, encodeInfoChange, encodePicture } from './records.ts';
+import { describe, expect, test } from 'vitest';
 
 const [ADMIN, BEN, CLEO, BENS_PHONE, STRANGER] = [1, 2, 3, 4, 9];
 const isMember = (key: string): boolean => key !== keyOf(STRANGER);

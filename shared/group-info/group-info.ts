@@ -6,22 +6,21 @@
  * - A pin ends when its message is deleted or hidden. Unhiding does not restore it.
  * - A member's picture is set by that member alone.
  */
-import {
-  type MessageId,
-  type PeerKey,
-  type PendingMessage,
-  type PersonKey,
-  type Seq,
-} from '../model.ts';
+import type { Attribution, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { deletionTargetOf } from '../record/device-deletion.ts';
-import { type SignatureCheck, type Payload, payloadOf } from '../record/payload.ts';
+import { PINS_MAX } from '../record/group-info-limits.ts';
+import { type InfoChange, type PictureFile, isPermitted } from '../record/group-info.ts';
+import {
+  type Payload,
+  payloadOf,
+  type PendingMessage,
+  type SignatureCheck,
+} from '../record/payload.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, HIDING, MEMBER_PICTURE } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
 import type { Roster } from '../record/roster.ts';
-import { PINS_MAX } from './limits.ts';
-import { type InfoChange, type PictureFile, isPermitted } from './records.ts';
-import type { Attribution, DescriptionView, PinView } from './views.ts';
+import type { DescriptionView, PinView } from '../status/group-info.ts';
 
 /** A pin may follow its message's deletion in the log, if the two were concurrent. This many deletions are remembered for that. */
 const DELETIONS_KEPT = 1_000;

@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
-import { MEMBER_COLOURS } from './limits.ts';
+import { MEMBER_COLOURS } from '../record/group-info-limits.ts';
 import { memberColoursOf } from './member-colours.ts';
+import { expect, test } from 'vitest';
 
 const final = (id: number, seq: number) => [keyOf(id), { seq, voucher: null }] as const;
 const pending = (id: number) => [keyOf(id), { seq: null, voucher: messageOf(id, 1) }] as const;

@@ -1,6 +1,6 @@
 /** Which files count as a member's or a group's picture. Senders and receivers apply the same rule. */
 import { sniffMedia } from '../files/sniff.ts';
-import { PICTURE_BYTES_MAX, PICTURE_PIXELS_MAX } from './limits.ts';
+import { PICTURE_BYTES_MAX, PICTURE_PIXELS_MAX } from '../record/group-info-limits.ts';
 
 const TYPES: ReadonlySet<string> = new Set(['image/jpeg', 'image/png', 'image/webp']);
 

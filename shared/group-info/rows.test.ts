@@ -1,12 +1,12 @@
 /** The rows that changes of the group info get in the conversation. */
-import { expect, test } from 'vitest';
+import { rowAsText } from '../i18n/row-text.ts';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
+import { type InfoChange, encodeInfoChange } from '../record/group-info.ts';
 import { ADMIN_GROUP_INFO, GROUP_INFO, MEMBER_PICTURE } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { EMPTY_VIEW, NO_VERDICTS, foldEntries } from '../view/fold.ts';
-import { rowAsText } from '../view/row-text.ts';
 import { story } from '../view/testing/log-builder.ts';
-import { type InfoChange, encodeInfoChange } from './records.ts';
+import { expect, test } from 'vitest';
 
 test('a change gets a row only if it counts', () => {
   const pin: InfoChange = { verb: 'pin', message: idOf(99), author: keyOf(1) };

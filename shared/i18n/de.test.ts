@@ -1,6 +1,6 @@
 /** Style rules that every German text must follow and that a translator easily overlooks. */
-import { expect, test } from 'vitest';
 import { german } from './de.ts';
+import { expect, test } from 'vitest';
 
 /** All strings in a subtree of the catalogue; for a function, its source text. */
 function textsIn(part: unknown): readonly string[] {

@@ -1,8 +1,8 @@
 /** Tests the catalogues as a browser shows them. */
-import { expect, test } from 'vitest';
 import { german } from './de.ts';
 import { DEVICE_WORDING, reworded } from './device-wording.ts';
 import { english } from './en.ts';
+import { expect, test } from 'vitest';
 
 const en = reworded(english, DEVICE_WORDING.en);
 const de = reworded(german, DEVICE_WORDING.de);

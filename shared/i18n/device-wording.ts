@@ -2,7 +2,7 @@
  * Rewords a catalogue for a browser, which may run on a phone: the user's own “computer” becomes a “device”. Other
  * members' computers keep their name.
  */
-import { lazy } from '../lazy.ts';
+import { lazy } from '../util/lazy.ts';
 
 type Rule = readonly [pattern: RegExp, replacement: string];
 

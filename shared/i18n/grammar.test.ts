@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { grammarOf } from './grammar.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   [0, '0 bytes'],

@@ -1,6 +1,6 @@
 /** Locale-aware plurals, lists and numbers for the message catalogues. Pure. */
+import { lazy } from '../util/lazy.ts';
 import { regionalLocale } from './region.ts';
-import { lazy } from '../lazy.ts';
 
 /** Units of a file's size, the largest first. */
 const UNITS = [

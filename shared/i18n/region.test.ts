@@ -1,6 +1,6 @@
 /** Words are in the language of the app; numbers and times are written as the system's regional settings say. */
-import { afterEach, expect, test } from 'vitest';
 import { locale, setAppLanguage, t } from './texts.ts';
+import { afterEach, expect, test } from 'vitest';
 
 afterEach(() => setAppLanguage('en', 'en-GB'));
 

@@ -7,7 +7,7 @@
  */
 import { NAME_BYTES_MAX } from '../model.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { err, ok, type Result } from '../result.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import { type LinkKind, linkQueriesIn } from './link-text.ts';
 import { type InvitePeople, parseInvitePeople } from './people.ts';
 

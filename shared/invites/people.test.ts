@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { invitePeople, parseInvitePeople } from './people.ts';
+import { expect, test } from 'vitest';
 
 test('a link names at most three people, by first names that fit', () => {
   const names = ['Ada Lovelace', 'Wolfeschlegelsteinhausen', 'Dr. Ben Okafor', 'Cleo,Dan', 'Eve'];

@@ -1,6 +1,6 @@
 /** Who is in a group, as an invite link says in its optional field `people=12,Ada,Ben,Cleo`. Not authenticated. */
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { sanitizeLine } from '../sanitize-line.ts';
+import { sanitizeLine } from '../util/sanitize-line.ts';
 
 export interface InvitePeople {
   /** The number of people in the group, at least two. */

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { parseSite } from './site.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   [' https://School.example/chat/ ', 'https://school.example/chat'],

@@ -2,26 +2,25 @@
  * The IPC data types: the state that the renderer draws and the events that it receives. Requests are in requests.ts.
  * All groups are open at once, so everything about a conversation names its group.
  */
-import type { Inferred } from '../inferred.ts';
 import type { InvitePeople } from '../invites/people.ts';
-import type { TurnedAway } from '../invites/turned-away.ts';
-import type { EarlyMessage, GuestGreeting } from '../mailbox/early-message.ts';
-import type { MailDelivery } from '../mailbox/status.ts';
-import type { InvitePreview } from '../mailbox/invite-preview.ts';
+import type { EarlyMessage } from '../mailbox/early-message.ts';
 import type {
-  FileState,
   JoinFailureCause,
   MessageId,
   PeerError,
-  PeerStatus,
   PeerId,
   PeerKey,
-  PendingMessage,
   PersonKey,
   Seq,
   TopicId,
 } from '../model.ts';
+import type { NotificationLevel } from '../mute.ts';
+import type { PendingMessage } from '../record/payload.ts';
+import type { GuestGreeting, InvitePreview, MailDelivery } from '../status/mailbox.ts';
+import type { FileState, PeerStatus } from '../status/peer.ts';
+import type { TurnedAway } from '../status/turned-away.ts';
 import type { UiCommand } from '../ui-commands.ts';
+import type { Inferred } from '../util/inferred.ts';
 import type { ListNotice, SkippedRows, Unread } from '../view/results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../view/row.ts';
 import type { Capabilities } from './capabilities.ts';
@@ -454,9 +453,6 @@ export interface GroupSnapshot {
 
 /** Export formats: a self-contained web page, plain text, or verifiable JSON. */
 export type ExportFormat = 'page' | 'text' | 'json';
-
-/** Notification level: none, mentions and replies only, or all messages. */
-export type NotificationLevel = 'off' | 'calls' | 'all';
 
 export type Theme = 'system' | 'light' | 'dark';
 

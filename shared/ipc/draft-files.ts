@@ -1,8 +1,8 @@
 /** A draft's attachments, as the main process persists them across restarts. */
-import * as v from 'valibot';
+import { THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
-import { THUMBNAIL_BYTES_MAX } from '../record/attachment.ts';
 import { integer, line, listOf, positiveInteger, topic } from './schemas.ts';
+import * as v from 'valibot';
 
 /**
  * Total bytes of draft attachments that are persisted; voice recordings may exceed it. Of other files only the name is

@@ -2,10 +2,10 @@
  * The IPC contract of the inspector, lab and recording windows. Such a window can read trace events, save them, and
  * control the lab's peers. It has no other access to the app.
  */
+import type { Language } from '../i18n/texts.ts';
 import type { MessageId } from '../model.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import type { Language } from '../i18n/texts.ts';
-import type { Inferred } from '../inferred.ts';
+import type { Inferred } from '../util/inferred.ts';
 import type { labAction } from './lab-action.ts';
 
 export type LabAction = Inferred<typeof labAction>;

@@ -1,6 +1,6 @@
 /** Validates the actions that the lab's renderer requests. */
-import * as v from 'valibot';
 import { type LabAction, SCENARIOS } from './inspector.ts';
+import * as v from 'valibot';
 
 const peer = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
 

@@ -1,6 +1,6 @@
 /** The IPC data types for features that span all groups: saved messages and search. */
+import type { Media } from '../files/attachment.ts';
 import type { MessageId } from '../model.ts';
-import type { Media } from '../record/attachment.ts';
 import type { HighlightRange } from '../view/search-text.ts';
 import type { GroupRef } from './contract.ts';
 

@@ -1,10 +1,10 @@
 /** Which request arguments pass validation unchanged, and which are refused. */
+import { PEER_ID_MAX } from '../model.ts';
+import { checkArgs, COPIED_LENGTH_MAX, REQUEST_NAMES, type RequestName } from './requests.ts';
+import { LINE_LENGTH_MAX, TEXT_LENGTH_MAX } from './schemas.ts';
+import { fieldsOf, validArgs } from './testing/valid-args.ts';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { PEER_ID_MAX } from '../model.ts';
-import { LINE_LENGTH_MAX, TEXT_LENGTH_MAX } from './schemas.ts';
-import { checkArgs, COPIED_LENGTH_MAX, REQUEST_NAMES, type RequestName } from './requests.ts';
-import { fieldsOf, validArgs } from './testing/valid-args.ts';
 
 const message = '01890a5d-ac96-774b-bcce-b302099a8057';
 

@@ -5,13 +5,10 @@
  * Errors are values, because only an exception's message would survive IPC. Each request also defines its fallback
  * answer, used when the user is no longer in the group or the request cannot be handled.
  */
-import * as v from 'valibot';
 import type { Finding } from '../diagnostics/findings.ts';
+import { PIXELS_MAX, REDUCED_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_CHUNK_BYTES } from '../files/chunks.ts';
-import { PICTURE_BYTES_MAX } from '../group-info/limits.ts';
-import type { RelayProbe } from '../mailbox/status.ts';
 import {
-  type FileState,
   type SafetyNumber,
   INVITE_USES_MAX,
   type InviteView,
@@ -22,11 +19,13 @@ import {
   TIME_MAX,
   type TopicId,
 } from '../model.ts';
-import { PIXELS_MAX, REDUCED_BYTES_MAX } from '../record/attachment.ts';
+import { PICTURE_BYTES_MAX } from '../record/group-info-limits.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
-import { err, ok, type Result } from '../result.ts';
-import type { SeqGap } from '../view/seq-gap.ts';
+import type { RelayProbe } from '../status/mailbox.ts';
+import type { FileState } from '../status/peer.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import type { RowIndex, Row } from '../view/row.ts';
+import type { SeqGap } from '../view/seq-gap.ts';
 import type {
   AppView,
   FileUsage,
@@ -65,6 +64,7 @@ import {
   text,
   topic,
 } from './schemas.ts';
+import * as v from 'valibot';
 
 /** Maximum pixels of an image copied to the clipboard. */
 export const COPIED_PIXELS_MAX = 16_000_000;

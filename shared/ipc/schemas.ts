@@ -2,13 +2,13 @@
  * The bounded schemas that request arguments are built from. Some also validate the settings file. Unknown fields are
  * errors.
  */
-import * as v from 'valibot';
+import { MEDIA, PIXELS_MAX, THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';
+import { LANGUAGE_CHOICES } from '../i18n/texts.ts';
 import { parseSite } from '../invites/site.ts';
 import { MESSAGE_ID, PEER_ID_MAX, PEER_KEY, TOPIC_ID } from '../model.ts';
-import { MEDIA, PIXELS_MAX, THUMBNAIL_BYTES_MAX } from '../record/attachment.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../record/list.ts';
-import { LANGUAGE_CHOICES } from '../i18n/texts.ts';
 import { FILE_QUOTAS_GB, TEXT_SIZES } from './contract.ts';
+import * as v from 'valibot';
 
 /**
  * Longest text of a message or draft, in UTF-16 units. Four times the peer's limit, so that a moderately long text gets

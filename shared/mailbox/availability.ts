@@ -1,6 +1,7 @@
 /** Pure predicates on a peer's status: whether it can reach other members through the mailbox. */
-import { isCurrentMember, type PeerStatus } from '../model.ts';
-import type { MailboxStatus } from './status.ts';
+import { isCurrentMember } from '../model.ts';
+import type { MailboxStatus } from '../status/mailbox.ts';
+import type { PeerStatus } from '../status/peer.ts';
 
 /** The group uses the mailbox, and this peer takes part. */
 export function usesMailbox(status: Pick<PeerStatus, 'mailbox'> | null): boolean {

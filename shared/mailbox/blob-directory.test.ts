@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import { encodeBlobPointer } from '../record/file-servers.ts';
 import { BLOB_POINTER } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { BlobDirectory } from './blob-directory.ts';
+import { expect, test } from 'vitest';
 
 const TARGET = idOf(99);
 

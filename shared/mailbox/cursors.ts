@@ -2,7 +2,7 @@
  * Tracks from which time on each relay must be read. Relays filter by an event's timestamp, which comes from its author's clock. So
  * there is a cursor for each author, on that author's clock, and each author's timestamps only grow (`MailMachine.stamp`).
  */
-import { HOUR_MS } from '../durations.ts';
+import { HOUR_MS } from '../util/durations.ts';
 import { CLOCK_ERROR_MS, type Cursor, type MailState } from './state.ts';
 
 /**

@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { unsignedText } from '../record/testing/unsigned.ts';
 import { Deliveries } from './deliveries.ts';
+import { expect, test } from 'vitest';
 
 const ben = keyOf(2);
 

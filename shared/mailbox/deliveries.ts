@@ -1,12 +1,13 @@
 /** Tracks which devices have stored the user's recent records. */
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
+import { recipientOf } from '../recipient.ts';
 import { hasTrait } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
-import { type AckRange, recipientOf } from './letter.ts';
+import type { MailDelivery } from '../status/mailbox.ts';
+import { type AckRange } from './letter.ts';
 import type { Needs } from './needs.ts';
 import type { OwnRecord } from './state.ts';
-import type { MailDelivery } from './status.ts';
 
 const RECORDS_MAX = 200;
 /** In a large group fewer records are reported, so that one report names at most this many members. */

@@ -1,9 +1,9 @@
 /**
  * The ledger of deposits: which relay stores which records for which devices. An event counts as stored only once a relay has served it.
  */
-import { DAY_MS, HOUR_MS } from '../durations.ts';
 import type { MessageId, Seq } from '../model.ts';
-import { type Deposit, type MailState, type Now, RETENTION_MS } from './state.ts';
+import { DAY_MS, HOUR_MS, type Now } from '../util/durations.ts';
+import { type Deposit, type MailState, RETENTION_MS } from './state.ts';
 
 /** A deposit counts as gone a day early, so that it is renewed before a reader finds nothing. */
 export const LIFETIME_MS = RETENTION_MS - DAY_MS;

@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
 import { idOf, keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
 import { encodeMailKeys, encodeRelayChoice } from '../record/mailbox.ts';
 import { MAILBOX, MAILBOX_KEY } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { MailDirectory } from './directory.ts';
+import { expect, test } from 'vitest';
 
 const [A, B, C] = ['wss://a.example', 'wss://b.example', 'wss://c.example'];
 const admins = new Set([keyOf(1), keyOf(2)]);

@@ -22,12 +22,3 @@ export type EarlyMessage = QueuedText | Greeting;
 
 /** The room for greetings in a join request, in bytes of their records. */
 export const GREETINGS_BYTES_MAX = 5 * 1024;
-
-/** A greeting of another guest who waits with the same invite. Guests choose their own names. */
-export interface GuestGreeting {
-  /** The guest's key. */
-  readonly who: string;
-  readonly name: string;
-  readonly text: string;
-  readonly sentAt: number;
-}

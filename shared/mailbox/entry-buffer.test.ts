@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
 import { chain, epoch, idOf, messageOf, readableHash } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { EntryBuffer } from './entry-buffer.ts';
+import { expect, test } from 'vitest';
 
 const entries = chain(epoch(1, 1), [
   [1],

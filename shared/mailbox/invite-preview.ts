@@ -10,6 +10,7 @@ import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { JoinPush } from '../push/join-push.ts';
+import type { InvitePreview, InvitePreviewPin } from '../status/mailbox.ts';
 
 /** Room for the longest description, the join pushes and several long pins. */
 export const INVITE_PREVIEW_BYTES = 28_000;
@@ -17,19 +18,6 @@ export const INVITE_PREVIEW_BYTES = 28_000;
 const JOIN_PUSHES_BYTES_MAX = 16_000;
 /** In UTF-16 units. */
 const PIN_LENGTH_MAX = 1_000;
-
-export interface InvitePreviewPin {
-  /** The author's name. */
-  readonly author: string;
-  readonly text: string;
-}
-
-export interface InvitePreview {
-  /** Empty if the group has none. */
-  readonly description: string;
-  /** The latest pin first. */
-  readonly pins: readonly InvitePreviewPin[];
-}
 
 export interface DatedInvitePreview {
   readonly preview: InvitePreview;

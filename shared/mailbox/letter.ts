@@ -41,11 +41,6 @@ import { SIGNATURE_BYTES } from '../record/record.ts';
 import { type BlobSection, readBlobSection, writeBlobSection } from './blob-section.ts';
 
 const GROUP_BYTES = 16;
-/**
- * A letter lists its recipients by a prefix of their keys. The list only serves bookkeeping, such as the indicator "left for"; the
- * envelope decides who can read the letter.
- */
-const RECIPIENT_BYTES = 4;
 const CHECKPOINTS_MAX = 16;
 /** An envelope holds one boxed key for each recipient, and counts them in one byte. */
 const RECIPIENTS_MAX = 255;
@@ -119,10 +114,6 @@ export interface Letter {
   readonly blobs?: BlobSection;
   /** The user's read marks for pending messages, which `receipt.readTo` can't express. Absent if the user's read marks are private. */
   readonly pendingReads?: PendingReads;
-}
-
-export function recipientOf(key: PeerKey): number {
-  return Number.parseInt(key.slice(0, 2 * RECIPIENT_BYTES), 16);
 }
 
 export function checkpointSignedBytes(groupId: Uint8Array, claim: CheckpointRecord): Uint8Array {

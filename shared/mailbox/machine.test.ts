@@ -1,11 +1,11 @@
 /** Rules of the state machine that the mail simulation does not reach: budgets, windows, pacing, and connected peers. */
-import { expect, test } from 'vitest';
-import { DAY_MS } from '../durations.ts';
 import { chain, epoch, idOf, messageOf } from '../protocol/testing/entries.ts';
-import { recipientOf } from './letter.ts';
+import { recipientOf } from '../recipient.ts';
+import { DAY_MS } from '../util/durations.ts';
 import { MailMachine } from './machine.ts';
 import { Needs } from './needs.ts';
 import { deviceProgressOf, freshState } from './state.ts';
+import { expect, test } from 'vitest';
 
 const START = 1_000 * DAY_MS;
 const RELAYS = ['a', 'b', 'c'];

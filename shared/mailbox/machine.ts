@@ -3,7 +3,6 @@
  * state to show the user. Its host reports the events that relays serve and the letters in them, and carries out the decisions. The
  * simulator is such a host too.
  */
-import { DAY_MS } from '../durations.ts';
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import {
   type PushSection,
@@ -11,11 +10,14 @@ import {
   subscriptionIdOf,
   subscriptionsWithin,
 } from '../push/section.ts';
+import { recipientOf } from '../recipient.ts';
+import type { MailDelivery } from '../status/mailbox.ts';
+import { DAY_MS, type Now } from '../util/durations.ts';
 import { Cursors, type StoredEvent, TICK_MS } from './cursors.ts';
 import { Deliveries } from './deliveries.ts';
 import { type LetterContents, Deposits } from './deposits.ts';
 import { DEVICES_MAX } from './directory.ts';
-import { type Letter, recipientOf, recordsIn } from './letter.ts';
+import { type Letter, recordsIn } from './letter.ts';
 import { lacksSubscription, Needs, REFILL_ENTRIES_MAX } from './needs.ts';
 import { relaysInUse } from './overlap.ts';
 import { Pacing } from './pacing.ts';
@@ -35,11 +37,9 @@ import {
   type MailGroup,
   progressOfPeer,
   type MailState,
-  type Now,
   RETENTION_MS,
   subscriptionsOf,
 } from './state.ts';
-import type { MailDelivery } from './status.ts';
 
 /** If a device's receipt is dated this long after a letter and does not acknowledge it, assume that the device never got the letter. */
 const MISSED_MS = 2 * DAY_MS;

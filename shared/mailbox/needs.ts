@@ -5,8 +5,8 @@
 import type { MessageId, PeerKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/section.ts';
+import { recipientOf } from '../recipient.ts';
 import { isOnRelay, LIFETIME_MS } from './deposits.ts';
-import { recipientOf } from './letter.ts';
 import { relayListsOf } from './overlap.ts';
 import {
   CLOCK_ERROR_MS,

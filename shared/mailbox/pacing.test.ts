@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { Pacing } from './pacing.ts';
+import { expect, test } from 'vitest';
 
 function pauseAfterReceipt(pacing) {
   pacing.posted('receipt', false, 0);

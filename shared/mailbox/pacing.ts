@@ -1,6 +1,6 @@
 /** Decides when a due post goes out: batching, pauses between letters, and backoff after a failure. All times are monotonic. */
-import { backoffMs } from '../backoff.ts';
-import { HOUR_MS } from '../durations.ts';
+import { backoffMs } from '../util/backoff.ts';
+import { HOUR_MS } from '../util/durations.ts';
 
 /** Records that are written within this time share a letter. */
 const BATCH_MS = 1_500;
@@ -8,7 +8,7 @@ const BATCH_MS = 1_500;
 const PAUSE_MS = 3_000;
 /** For this long after a message arrives by mail, its author probably awaits an answer: letters skip the pause and use a short batch. */
 const LOW_LATENCY_MS = 300_000;
-const LIVELY_BATCH_MS = 200;
+const LOW_LATENCY_BATCH_MS = 200;
 /** The least time between two letters with nothing but a receipt. */
 const RECEIPT_PAUSE_MS = 60_000;
 /** The first two delays between receipts after startup are shorter, because a phone may keep the app open for less than a minute. */
@@ -42,7 +42,7 @@ export class Pacing {
   /** When to plan, after a change at `now`. */
   planAt(now: number): number {
     if (this.isPageHidden) return now;
-    if (now < this.#lowLatencyUntil) return now + LIVELY_BATCH_MS;
+    if (now < this.#lowLatencyUntil) return now + LOW_LATENCY_BATCH_MS;
     return Math.max(now + BATCH_MS, this.#pausedUntil);
   }
 

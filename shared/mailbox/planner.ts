@@ -1,14 +1,14 @@
 /** Chooses the next thing to post, from the absent devices' needs: new records, welcomes, Web Push, repairs, second copies, a receipt. */
-import { must } from '../assert.ts';
-import { DAY_MS } from '../durations.ts';
 import type { MessageId, Seq } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
 import type { ClaimUrgency } from '../push/ringer.ts';
 import type { SignedSubscription } from '../push/section.ts';
+import { must } from '../util/assert.ts';
+import { DAY_MS, type Now } from '../util/durations.ts';
 import type { Need, Needs } from './needs.ts';
 import { type MailTask, IDLE_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
-import type { MailPeer, MailGroup, MailState, Now } from './state.ts';
+import type { MailPeer, MailGroup, MailState } from './state.ts';
 
 /** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
 const LEADER_MS = 100_000;

@@ -1,6 +1,6 @@
 /** Localised words for a relay's state, or for the result of probing it. */
 import { t } from '../i18n/texts.ts';
-import type { RelayProbe, RelayRefusal, RelayState } from './status.ts';
+import type { RelayProbe, RelayRefusal, RelayState } from '../status/mailbox.ts';
 
 /** A relay's display name, such as “relay.example”: its URL without `wss://`. */
 export function relayName(url: string): string {

@@ -1,9 +1,9 @@
 /** Selects the entries and pending records that fit into one letter, and finds what its receipt acknowledges of each author. */
-import { must } from '../assert.ts';
 import type { PeerKey } from '../model.ts';
 import type { Entry, Message } from '../protocol/types.ts';
 import { REDUCED_PICTURE } from '../record/record-types.ts';
 import { recordTypeOf } from '../record/record.ts';
+import { must } from '../util/assert.ts';
 import type { AckRange } from './letter.ts';
 
 /** The maximum encoding overhead of one record or entry in a letter, on top of its body. */

@@ -1,9 +1,9 @@
 /** The persistent state of the mailbox's state machine, and its view of the group. Neither holds the text of a message. */
-import * as v from 'valibot';
-import { DAY_MS } from '../durations.ts';
 import { MESSAGE_ID, PEER_KEY, type PeerKey, type Seq } from '../model.ts';
 import type { SignedSubscription } from '../push/section.ts';
+import { DAY_MS } from '../util/durations.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
+import * as v from 'valibot';
 
 /** Relays keep an event for this long after its time. */
 export const RETENTION_MS = 14 * DAY_MS;
@@ -11,12 +11,6 @@ export const RETENTION_MS = 14 * DAY_MS;
 export const COPIES = 2;
 /** A clock may be off by this much, in either direction. */
 export const CLOCK_ERROR_MS = 7 * DAY_MS;
-
-export interface Now {
-  /** Milliseconds since 1970, on a clock that may be wrong and may jump. */
-  readonly wall: number;
-  readonly monotonic: number;
-}
 
 export type MailPeer = Pick<
   MailDevice,
@@ -143,14 +137,8 @@ const OWN_RECORD = v.object({
   deliveredTo: counts,
 });
 
-/** What the `Ringer` remembers between runs. */
-export type RingState = v.InferOutput<typeof RING_STATE>;
-const RING_STATE = v.object({
-  /** The newest messages for which some peer has claimed the job of sending push notifications, by `shortIdOf`. */
-  claimed: counts,
-  /** When the `claimed` list was started, on this peer's clock. Older messages trigger no push notification. */
-  since: count,
-});
+/** A stored `RingState`. */
+const RING_STATE = v.object({ claimed: counts, since: count });
 
 /** A stored {@link SignedSubscription}. */
 const SUBSCRIPTION = v.object({

@@ -1,6 +1,6 @@
 /** Case and diacritic folding across scripts. */
-import { expect, test } from 'vitest';
 import { foldCaseAndDiacritics } from './fold-case.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['Turkish', 'İrem ISPARTA ışık', 'irem isparta isik'],

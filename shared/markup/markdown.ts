@@ -3,10 +3,10 @@
  * on hostile input. Most rules are disabled because they drop typed characters. Paragraphs keep their whitespace,
  * delimiters count only at word boundaries, and a link's label cannot pose as a URL.
  */
-import MarkdownIt from 'markdown-it';
-import type { StateBlock } from 'markdown-it';
 import { TEXT_BYTES_MAX } from '../model.ts';
 import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
+import MarkdownIt from 'markdown-it';
+import type { StateBlock } from 'markdown-it';
 
 /** Deepest nesting of quotes; what goes deeper is shown as typed. */
 const QUOTES_MAX = 6;

@@ -1,12 +1,12 @@
 /**
  * Light markdown: what is formatted, what stays as typed, and that hostile text neither executes nor hangs the parser.
  */
-import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
 import { isOpenable } from './markdown.ts';
 import { parseText } from './parse-text.ts';
 import { pathologicalTexts } from './testing/pathological-texts.ts';
 import type { TextNode } from './text-node.ts';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
 
 /** The tree as short text: tag(children). */
 function show(nodes: readonly TextNode[]): string {

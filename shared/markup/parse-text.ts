@@ -2,11 +2,11 @@
  * Parses a message's light markdown into a small syntax tree. Lines, spaces and numbers stay as typed; only delimiters
  * that become formatting are removed. Input may be hostile: nesting is limited and parsing takes linear time.
  */
-import type { Token } from 'markdown-it';
 import { hrefOf, isOpenable, markdown } from './markdown.ts';
 import { CONCEALED, hasSpoiler, splitAtSpoilers } from './spoilers.ts';
 import type { TextNode, TextTag } from './text-node.ts';
 import { SPACELESS_OR_HANGUL, CJK_PUNCTUATION } from './word-boundaries.ts';
+import type { Token } from 'markdown-it';
 
 /** Maximum nesting of inline formatting; deeper delimiters are shown as typed. */
 const MARKS_MAX = 6;

@@ -1,8 +1,8 @@
 /** Mentions and message references. */
-import { expect, test } from 'vitest';
 import { parseText } from './parse-text.ts';
 import { withReferences } from './references.ts';
 import type { TextNode } from './text-node.ts';
+import { expect, test } from 'vitest';
 
 const mentions = [
   { name: 'Ben', who: 'ben' },

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
 import { searchableTextOf } from '../view/search-text.ts';
 import { parseText } from './parse-text.ts';
 import { plainOwnText, plainText } from './plain-text.ts';
 import { asSpoiler, concealSpoilers, withoutSpoilerMarks } from './spoilers.ts';
 import { storedText } from './typed-text.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
 
 const p = (...children) => ({ tag: 'p', children });
 const spoiler = (...children) => ({ tag: 'spoiler', children });

@@ -1,7 +1,7 @@
 /** Truncation respects grapheme clusters in every script. */
-import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { truncateToBytes, truncateToLength } from './truncate.ts';
+import { expect, test } from 'vitest';
 
 const LETTERS = [
   ['Latin', 'a'],

@@ -1,6 +1,6 @@
 /** Truncates text at grapheme cluster boundaries, so that accents, flags and emoji sequences are never split. Pure. */
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { lazy } from '../lazy.ts';
+import { lazy } from '../util/lazy.ts';
 
 const segmenter = lazy(() => new Intl.Segmenter());
 

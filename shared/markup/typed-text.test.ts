@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { parseText } from './parse-text.ts';
 import { withDoubledMarks } from './typed-text.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['*bold*', '**bold**'],

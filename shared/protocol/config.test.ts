@@ -1,6 +1,6 @@
 /** Validation of the constraints between protocol parameters. */
-import { expect, test } from 'vitest';
 import { configFor, defaultConfig, validateConfig } from './config.ts';
+import { expect, test } from 'vitest';
 
 test('the default configuration is valid', () => {
   expect(validateConfig(defaultConfig)).toEqual({ ok: true, value: defaultConfig });

@@ -3,7 +3,7 @@
  * them at startup, so a bad combination fails with a named error instead of slowing the group down.
  */
 import { APP_FOUNDER_ID } from '../model.ts';
-import { err, ok, type Result } from '../result.ts';
+import { err, ok, type Result } from '../util/result.ts';
 import type { PeerId } from './types.ts';
 
 /** Timing and sizes of one replica. Peers of one group may differ in timing. */

@@ -1,9 +1,9 @@
 /** The formats that no protocol script covers. */
-import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
 import { describeEntries, describeMessage, describeWriteOp, shortId } from './describe.ts';
 import { arbitraryProtocolMessage } from './testing/arbitrary-messages.ts';
 import { chain, epoch, idOf, memberOf, messageOf } from './testing/entries.ts';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
 
 test('formats entries of several epochs, and abbreviates long ranges', () => {
   const first = chain(epoch(0, 1), [[1]]);

@@ -2,12 +2,12 @@
  * Formats frames, entries and states as stable one-line text for protocol scripts, logs and the simulator. The text
  * names peers, epochs and log positions but never message content or keys, so it is safe to log. Nothing parses it.
  */
-import { assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
-import { decodeVoters } from './wire/codec.ts';
+import { assertNever } from '../util/assert.ts';
 import type { VoterIds, LogSummary, ProtocolMessage, ProvisionalRun } from './messages.ts';
 import type { CoreEvent, Inspection, WriteOp } from './ready.ts';
 import { type Entry, type Epoch, type MessageId, type Position, compareEpochs } from './types.ts';
+import { decodeVoters } from './wire/codec.ts';
 
 /** Formats a message id; protocol scripts substitute their own message names. */
 export type NameOf = (id: MessageId) => string;

@@ -3,8 +3,8 @@
  * They go directly to connected peers and are outside the consensus protocol: the core never sees them, and they are
  * neither persisted nor forwarded.
  */
-import { assertNever } from '../assert.ts';
 import type { Seq } from '../model.ts';
+import { assertNever } from '../util/assert.ts';
 import { type PendingReads, readPendingReads, writePendingReads } from './pending-reads.ts';
 import { ByteReader } from './wire/byte-reader.ts';
 import { ByteWriter } from './wire/byte-writer.ts';

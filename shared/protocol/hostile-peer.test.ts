@@ -1,12 +1,12 @@
 /** Well-formed but malicious or nonsensical frames from a member must have no harmful effect. */
-import { expect, test } from 'vitest';
 import { VOTERS_MAX } from '../model.ts';
-import { decodeMessage, encodeMessage } from './wire/codec.ts';
-import { HEARTBEAT_MS_MIN, type ProtocolConfig } from './config.ts';
-import { memberOf, messageOf } from './testing/entries.ts';
-import type { Heartbeat, ProtocolMessage } from './messages.ts';
-import { EPOCH_ZERO, type Entry, type Position, POSITION_ZERO } from './types.ts';
 import { ScriptedCluster } from '../sim/scripted.ts';
+import { HEARTBEAT_MS_MIN, type ProtocolConfig } from './config.ts';
+import type { Heartbeat, ProtocolMessage } from './messages.ts';
+import { memberOf, messageOf } from './testing/entries.ts';
+import { EPOCH_ZERO, type Entry, type Position, POSITION_ZERO } from './types.ts';
+import { decodeMessage, encodeMessage } from './wire/codec.ts';
+import { expect, test } from 'vitest';
 
 /** A group of three that 3 leads. */
 function groupOfThree(config: Partial<ProtocolConfig> = {}): ScriptedCluster {

@@ -1,5 +1,4 @@
 /** Violates each invariant once, to show that its checker can fail. */
-import { describe, expect, test } from 'vitest';
 import { InvariantChecker, checkDelta, checkState, invariantSnapshotOf } from './invariants.ts';
 import type { Inspection } from './ready.ts';
 import {
@@ -12,6 +11,7 @@ import {
   readableHash,
 } from './testing/entries.ts';
 import { type Entry, type Message, EPOCH_ZERO } from './types.ts';
+import { describe, expect, test } from 'vitest';
 
 const first = chain(epoch(0, 1), [[1]]);
 const log = [

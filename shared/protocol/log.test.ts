@@ -1,5 +1,4 @@
 /** The in-memory log tail: positions, truncation, voter sets, each author's last message, and eviction. */
-import { describe, expect, test } from 'vitest';
 import { Log } from './log.ts';
 import {
   chain,
@@ -12,6 +11,7 @@ import {
   messageOf,
 } from './testing/entries.ts';
 import { POSITION_ZERO } from './types.ts';
+import { describe, expect, test } from 'vitest';
 
 const first = chain(epoch(0, 1), [[1]]);
 const second = chain(

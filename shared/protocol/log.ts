@@ -3,8 +3,7 @@
  * It reflects what has been *queued* for the disk, which follows in the same order. The host looks up older entries.
  * Callers decide what to append or truncate; this class only asserts that seqs and epochs stay in order.
  */
-import { assert, must } from '../assert.ts';
-import { decodeVoters } from './wire/codec.ts';
+import { assert, must } from '../util/assert.ts';
 import type { DurableState } from './ready.ts';
 import {
   type Entry,
@@ -17,6 +16,7 @@ import {
   type Seq,
   compareEpochs,
 } from './types.ts';
+import { decodeVoters } from './wire/codec.ts';
 
 /** Voter sets retained: the two that can be active, and one more in case the newest is truncated. */
 const VOTER_SETS_MAX = 3;

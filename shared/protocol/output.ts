@@ -5,11 +5,11 @@
  * This file also enforces persist-before-send: a frame that depends on a promise, on stored entries or on an own
  * message is held until that write is durable (I12).
  */
-import { framedBytes } from './wire/entry-codec.ts';
 import type { ProtocolMessage, ProvisionalRun, Submit, Tentative } from './messages.ts';
 import type { CoreEvent, Disconnect, Read, Write, WriteOp } from './ready.ts';
 import type { ReplicaState } from './state.ts';
 import type { Entry, Epoch, Message, PeerId, Seq } from './types.ts';
+import { framedBytes } from './wire/entry-codec.ts';
 
 /** Output accumulated since the host's last `takeReady`. */
 export interface OutputBuffer {

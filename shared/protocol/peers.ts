@@ -2,7 +2,7 @@
  * Volatile state for each current or previous connection: the peer's identity, failure detector and last heartbeat. It
  * derives whether a peer is connected; other files act on that.
  */
-import type { TokenBucket } from '../token-bucket.ts';
+import type { TokenBucket } from '../util/token-bucket.ts';
 import type { ProtocolConfig } from './config.ts';
 import { FailureDetector } from './election/failure-detector.ts';
 import type { Heartbeat, ProvisionalRun } from './messages.ts';
@@ -78,13 +78,13 @@ export class PeerState {
    * still counts until a redial is refused or the failure detector suspects the peer, because reconnecting takes
    * milliseconds.
    */
-  get isHealthy(): boolean {
+  get isConnected(): boolean {
     return !this.suspected && this.hearsUs && !this.diverged;
   }
 
-  /** Healthy, and a connection is open right now. */
-  get hasHealthyConnection(): boolean {
-    return this.hasConnection && this.isHealthy;
+  /** Connected, and a connection is open right now. The status calls this `connected`. */
+  get isConnectedNow(): boolean {
+    return this.hasConnection && this.isConnected;
   }
 
   /**

@@ -1,7 +1,7 @@
 /** Quorum arithmetic against a reference implementation, and the intersection property on which agreement rests. */
+import { isQuorum, quorumSeq } from './quorum.ts';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isQuorum, quorumSeq } from './quorum.ts';
 
 const voterSet = (ids: readonly number[]): { id: number }[] => ids.map((id) => ({ id }));
 

@@ -3,7 +3,7 @@
  * A quorum is a majority, with the tie-break of dynamic linear voting (Jajodia and Mutchler 1990): exactly half
  * suffices if it includes the highest id. Any two quorums of one voter set intersect.
  */
-import { assert } from '../assert.ts';
+import { assert } from '../util/assert.ts';
 import type { PeerId, Seq } from './types.ts';
 
 /** True if the members for which `has` holds are a quorum of `members` (not empty). */

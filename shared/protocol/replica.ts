@@ -3,19 +3,14 @@
  * input, and `takeReady` returns the output accumulated since the last call (ready.ts has the contract). This file only
  * dispatches; the handlers are in election/, replication/ and membership/. README.md is the specification.
  */
-import { assert, assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
-import { rollBackOwnEntries } from './replication/append.ts';
+import { assert, assertNever } from '../util/assert.ts';
 import {
-  checkCatchUp,
-  continueCatchUp,
-  onCatchUpEntries,
-  onEntriesRead,
-  onFetch,
-  serveFetches,
-} from './replication/catch-up.ts';
-import { isTrustedPeer, epochIn, isPlausibleEpoch, isAllowedUntrusted } from './trust.ts';
-import { onDiverged } from './replication/divergence.ts';
+  nextElectionTimer,
+  trackEpochRaise,
+  epochRaiseDelayMs,
+  waitForPropagation,
+} from './election/candidacy.ts';
 import {
   checkAttempt,
   maybeCampaign,
@@ -28,10 +23,11 @@ import {
   onSynchronisingEntries,
   prepare,
 } from './election/election.ts';
-import { flushAck, onAccept, onCoordinator } from './replication/follower.ts';
-import { onLearners } from './membership/learners.ts';
-import { maybeLeave, startLeaving } from './membership/graceful-leave.ts';
+import { hearsOfEstablished, yields } from './election/flap-damping.ts';
 import { onHeartbeat, sendHeartbeats } from './election/heartbeat.ts';
+import { isGroupActivity, isGroupIdle, trackGroupActivity } from './election/idle.ts';
+import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
+import { onUnreached } from './election/start-up.ts';
 import { addressesToDial, onAddresses } from './membership/addresses.ts';
 import {
   resetAfterPause,
@@ -41,6 +37,8 @@ import {
   onPeerConnected,
   refusalOf,
 } from './membership/connections.ts';
+import { maybeLeave, startLeaving } from './membership/graceful-leave.ts';
+import { onLearners } from './membership/learners.ts';
 import {
   canDecideWithout,
   isNewerThan,
@@ -67,26 +65,20 @@ import {
   takeOutput,
 } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { observeEpochNumber, trackPromiseStored } from './election/promise.ts';
-import { isGroupActivity, isGroupIdle, trackGroupActivity } from './election/idle.ts';
 import type { Disconnect, Input, Inspection, ConnectedPeer, Ready, ReplicaStart } from './ready.ts';
+import { rollBackOwnEntries } from './replication/append.ts';
+import {
+  checkCatchUp,
+  continueCatchUp,
+  onCatchUpEntries,
+  onEntriesRead,
+  onFetch,
+  serveFetches,
+} from './replication/catch-up.ts';
+import { onDiverged } from './replication/divergence.ts';
+import { flushAck, onAccept, onCoordinator } from './replication/follower.ts';
 import { flushAccepts, onAck, onBehind, onOwnStored } from './replication/leader.ts';
-import {
-  nextElectionTimer,
-  trackEpochRaise,
-  epochRaiseDelayMs,
-  waitForPropagation,
-} from './election/candidacy.ts';
 import { onCheckpointRead, onMail, trustsCheckpointBy } from './replication/mail.ts';
-import {
-  ReplicaState,
-  activeVoterIds,
-  hearsQuorum,
-  isConnected,
-  isQuorumOfEach,
-  needsAnotherVoter,
-} from './state.ts';
-import { statusOf } from './status.ts';
 import { onMessageRead, onOffer, onWant } from './replication/offers.ts';
 import {
   onIdsFound,
@@ -97,11 +89,21 @@ import {
   resubmit,
 } from './replication/submission.ts';
 import {
+  ReplicaState,
+  activeVoterIds,
+  hearsQuorum,
+  isConnected,
+  isQuorumOfEach,
+  needsAnotherVoter,
+} from './state.ts';
+import { statusOf } from './status.ts';
+import {
   becomeLeaderless,
   becomeLeadingProvisionally,
   giveUpEpoch,
   resumeLeading,
 } from './transitions.ts';
+import { isTrustedPeer, epochIn, isPlausibleEpoch, isAllowedUntrusted } from './trust.ts';
 import {
   EPOCH_ZERO,
   type Epoch,
@@ -111,8 +113,6 @@ import {
   type PeerKey,
   compareEpochs,
 } from './types.ts';
-import { hearsOfEstablished, yields } from './election/flap-damping.ts';
-import { onUnreached } from './election/start-up.ts';
 
 /** Mutable view of the state fields that this file owns. */
 interface Clock {
@@ -423,14 +423,14 @@ function reevaluateRole(s: ReplicaState): void {
   switch (role.kind) {
     case 'following': {
       const at = s.peers.get(role.via ?? role.leader);
-      if (at?.isHealthy === true) break;
+      if (at?.isConnected === true) break;
       becomeLeaderless(s);
       // Waits, because the others have not noticed the failure yet, and their heartbeats still name the dead leader.
       if (role.via === null && yields(s)) waitForPropagation(s);
       break;
     }
     case 'following-provisionally':
-      if (s.peers.get(role.leader)?.isHealthy !== true) becomeLeaderless(s);
+      if (s.peers.get(role.leader)?.isConnected !== true) becomeLeaderless(s);
       break;
     case 'leading':
       if (!hearsQuorum(s)) becomeLeadingProvisionally(s, role);

@@ -2,11 +2,11 @@
  * Golden-file tests: runs every protocol script under testdata/ and compares its re-rendered text with the file.
  * `vitest -u` rewrites the expectations; review the diff before committing it.
  */
+import { Interaction } from './testing/interaction.ts';
+import { rerender } from './testing/script.ts';
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { Interaction } from './testing/interaction.ts';
-import { rerender } from './testing/script.ts';
 
 const folder = fileURLToPath(new URL('testdata/', import.meta.url));
 const scripts = readdirSync(folder, { recursive: true, encoding: 'utf8' })

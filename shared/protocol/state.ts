@@ -4,22 +4,24 @@
  * Each part of the state is owned by one file, which alone changes it through named functions. All other files see it
  * as readonly.
  */
-import { assert } from '../assert.ts';
 import { TIME_MAX } from '../model.ts';
-import { Random } from '../random.ts';
-import type { CatchUp } from './replication/catch-up.ts';
+import { assert } from '../util/assert.ts';
+import { Random } from '../util/random.ts';
 import type { ProtocolConfig } from './config.ts';
+import type { Candidacy } from './election/candidacy.ts';
 import { Log } from './log.ts';
 import type { MembershipState } from './membership/membership.ts';
 import type { VoterIds, LogSummary } from './messages.ts';
-import { type Ordering, allowanceForStrangers } from './replication/ordering.ts';
 import { type OutputBuffer, type Writes, emptyOutput } from './output.ts';
 import type { PeerState } from './peers.ts';
-import { PendingQueue } from './replication/pending.ts';
 import { isQuorum } from './quorum.ts';
 import type { KnownPeer, Learner, ReplicaStart } from './ready.ts';
+import type { CatchUp } from './replication/catch-up.ts';
+import type { ReplicaMailState } from './replication/mail.ts';
+import { MissingMessages } from './replication/missing-messages.ts';
+import { type Ordering, allowanceForStrangers } from './replication/ordering.ts';
+import { PendingQueue } from './replication/pending.ts';
 import type { ElectionAttempt, RoleState } from './roles.ts';
-import type { Candidacy } from './election/candidacy.ts';
 import {
   type ChainHash,
   EPOCH_ZERO,
@@ -32,8 +34,6 @@ import {
   type Seq,
   compareEpochs,
 } from './types.ts';
-import type { ReplicaMailState } from './replication/mail.ts';
-import { MissingMessages } from './replication/missing-messages.ts';
 
 /** Timeouts grow at most 16-fold: by default 24 s for a batch of 192 KiB, enough for a poor mobile connection. */
 const DOUBLINGS_MAX = 4;
@@ -294,9 +294,9 @@ export function activeVoterIds(s: ReplicaState): readonly VoterIds[] {
   return activeVoterSets(s).map((voterSet) => voterSet.voters);
 }
 
-/** See `PeerState.isHealthy`; always true for this peer itself. */
+/** See `PeerState.isConnected`; always true for this peer itself. */
 export function isConnected(s: ReplicaState, id: PeerId): boolean {
-  return id === s.self.id || s.peers.get(id)?.isHealthy === true;
+  return id === s.self.id || s.peers.get(id)?.isConnected === true;
 }
 
 /** This peer and its connected peers are a quorum of each active voter set. */
@@ -328,7 +328,7 @@ export function isHandingOver(s: ReplicaState): boolean {
   if (set === null || set.seq > s.commitIndex || !isSelfVoter(s)) return false;
   return set.voters.some((voter) => {
     const peer = s.peers.get(voter.id);
-    return peer?.isHealthy === true && !peer.leaving && hasKeyOf(s, voter);
+    return peer?.isConnected === true && !peer.leaving && hasKeyOf(s, voter);
   });
 }
 
@@ -343,7 +343,7 @@ export function heardLeader(s: ReplicaState): PeerId | null {
   if (s.role.kind === 'leading') return isStandingDown(s) ? null : s.self.id;
   if (s.role.kind !== 'following' || s.role.via !== null) return null;
   const leader = s.peers.get(s.role.leader);
-  return leader !== undefined && leader.isHealthy && !leader.leaving ? leader.id : null;
+  return leader !== undefined && leader.isConnected && !leader.leaving ? leader.id : null;
 }
 
 /** The current wall-clock time, milliseconds since 1970. */

@@ -4,20 +4,7 @@
  * messages (their holders offer them again), resubmits pending messages to the new leader, and triggers immediate
  * heartbeats.
  */
-import { assert } from '../assert.ts';
-import { appendAsLeader } from './replication/append.ts';
-import {
-  resetRequestTimers,
-  resetEvictionTimers,
-  dropMembershipRequests,
-} from './membership/membership.ts';
-import { type ProvisionalRun, sameRun } from './messages.ts';
-import { clearProvisionalPositions } from './replication/ordering.ts';
-import { afterWrites, broadcast, markStatusDirty } from './output.ts';
-import { sendHeartbeatsSoon } from './peers.ts';
-import { raisePromise } from './election/promise.ts';
-import type { ElectionAttempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
-import { endStaleness } from './replication/stale.ts';
+import { assert } from '../util/assert.ts';
 import {
   resetElectionBackoff,
   forgetWinner,
@@ -26,9 +13,22 @@ import {
   waitForWinner,
   clearElectionDelay,
 } from './election/candidacy.ts';
-import { type ReplicaState, entryId, wallNow } from './state.ts';
+import { raisePromise } from './election/promise.ts';
+import {
+  resetRequestTimers,
+  resetEvictionTimers,
+  dropMembershipRequests,
+} from './membership/membership.ts';
+import { type ProvisionalRun, sameRun } from './messages.ts';
+import { afterWrites, broadcast, markStatusDirty } from './output.ts';
+import { sendHeartbeatsSoon } from './peers.ts';
+import { appendAsLeader } from './replication/append.ts';
 import { orderHeld } from './replication/order-messages.ts';
+import { clearProvisionalPositions } from './replication/ordering.ts';
+import { endStaleness } from './replication/stale.ts';
 import { forgetOrder, resubmit } from './replication/submission.ts';
+import type { ElectionAttempt, Leading, LeadingProvisionally, RoleState } from './roles.ts';
+import { type ReplicaState, entryId, wallNow } from './state.ts';
 import { type Epoch, type PeerId, compareEpochs } from './types.ts';
 
 /** Mutable view of the state fields that this file owns. */

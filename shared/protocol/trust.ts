@@ -3,7 +3,7 @@
  * histories and addresses are accepted only from current or former members of a known voter set (V8). The holder of an
  * old invite therefore cannot lead, stall or split the group. All functions are read-only.
  */
-import { assertNever } from '../assert.ts';
+import { assertNever } from '../util/assert.ts';
 import type { Heartbeat, ProtocolMessage } from './messages.ts';
 import type { PeerState } from './peers.ts';
 import {
@@ -40,7 +40,7 @@ export function isTrustedPeer(s: ReplicaState, peer: PeerState): boolean {
   if (s.membership.bound && s.learners.has(peer.key)) return false;
   if (s.now - peer.metAt < s.config.aloneMs) return false;
   if (isNeededForAll(s)) return false;
-  for (const other of s.peers.values()) if (other.isHealthy && wasVoter(s, other)) return false;
+  for (const other of s.peers.values()) if (other.isConnected && wasVoter(s, other)) return false;
   return true;
 }
 

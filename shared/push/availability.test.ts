@@ -1,6 +1,6 @@
 /** When a group can ring a closed page. */
-import { expect, test } from 'vitest';
 import { ringAvailabilityOf } from './availability.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['on', {}, 'always', 'while-computer-on'],

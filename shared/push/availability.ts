@@ -1,5 +1,6 @@
 /** Computes when a group's messages can trigger a push notification on a browser peer whose tab is closed. Pure. */
-import { isCurrentMember, type PeerStatus } from '../model.ts';
+import { isCurrentMember } from '../model.ts';
+import type { PeerStatus } from '../status/peer.ts';
 
 export type RingAvailability = 'always' | 'while-computer-on' | 'never';
 

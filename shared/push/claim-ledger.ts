@@ -2,10 +2,17 @@
  * Tracks which recent messages are *claimed*: some peer has announced that it will send their push notifications. A claim whose pushes have
  * all failed is released to the other peers.
  */
-import { DAY_MS } from '../durations.ts';
-import type { RingState } from '../mailbox/state.ts';
 import type { MessageId } from '../model.ts';
+import { DAY_MS } from '../util/durations.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
+
+/** What the `Ringer` remembers between runs. */
+export interface RingState {
+  /** The newest messages for which some peer has claimed the job of sending push notifications, by `shortIdOf`. */
+  claimed: readonly number[];
+  /** When the `claimed` list was started, on this peer's clock. Older messages trigger no push notification. */
+  since: number;
+}
 
 /** Older messages trigger no push notification, since their claims may have been forgotten. */
 const AGE_MS_MAX = 3 * DAY_MS;

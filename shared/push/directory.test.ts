@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
 import type { Message } from '../protocol/types.ts';
 import { encodeSealedSubscription } from '../record/push.ts';
 import { PUSH } from '../record/record-types.ts';
 import { SALT_BYTES, SIGNATURE_BYTES } from '../record/record.ts';
 import { PushDirectory } from './directory.ts';
+import { expect, test } from 'vitest';
 
 const [MIA, ADA] = ['11'.repeat(32), '22'.repeat(32)] as const;
 

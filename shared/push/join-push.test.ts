@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
-import { DAY_MS, HOUR_MS } from '../durations.ts';
+import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import { authorizeJoinPush, tokenExpiries } from './join-push.ts';
+import { expect, test } from 'vitest';
 
 const MADE_AT = 1_000 * DAY_MS + 1_234_567;
 

@@ -3,7 +3,7 @@
  * phone that a join request is waiting. It contains none of the subscription's keys, so its holder can neither change the text nor send
  * it after the tokens have expired.
  */
-import { DAY_MS, HOUR_MS } from '../durations.ts';
+import { DAY_MS, HOUR_MS } from '../util/durations.ts';
 import type { SealedPush } from './transport.ts';
 
 /** A push service accepts a VAPID token only in the 24 hours before its expiry. This step leaves three hours for a wrong clock. */

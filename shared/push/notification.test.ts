@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { declarativePush, directPush, PAYLOAD_BYTES_MAX, payloadOfRing } from './notification.ts';
 import { decodeSubscription, encodeSubscription, type Subscription } from './subscription.ts';
+import { expect, test } from 'vitest';
 
 const SUBSCRIPTION: Subscription = {
   target: {

@@ -1,12 +1,12 @@
 /** Builds push payloads in the Declarative Web Push format. Safari displays them natively; in other browsers the service worker does. */
+import { isVoice } from '../files/attachment.ts';
+import { messageSummaryOf } from '../i18n/row-text.ts';
 import { plainOwnText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { bidiIsolate, sanitizeLine } from '../sanitize-line.ts';
+import { bidiIsolate, sanitizeLine } from '../util/sanitize-line.ts';
 import type { DirectNews, Ring, TextAlert } from './ringer.ts';
 import type { Subscription } from './subscription.ts';
-import { isVoice } from '../record/attachment.ts';
-import { messageSummaryOf } from '../view/row-text.ts';
 
 /** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
 export const PAYLOAD_BYTES_MAX = 3_993;

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { Ringer } from './ringer.ts';
+import { expect, test } from 'vitest';
 
 const START = 1_800_000_000_000;
 const MIA = 'a'.repeat(64);

@@ -3,14 +3,14 @@
  * pushes for the messages that its letter is the first to claim,** once a relay has stored that letter. The letter that first posts a
  * message claims it. If its sender can't send pushes, the next peer that can claims the message in a letter of its own.
  */
-import { recipientOf } from '../mailbox/letter.ts';
-import type { Now, RingState } from '../mailbox/state.ts';
+import type { Attachment } from '../files/attachment.ts';
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
 import { isMutedForNow, notifies } from '../mute.ts';
-import { ClaimLedger, TEXTS_MAX } from './claim-ledger.ts';
+import { recipientOf } from '../recipient.ts';
+import type { Now } from '../util/durations.ts';
+import { ClaimLedger, type RingState, TEXTS_MAX } from './claim-ledger.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
 import type { Subscription } from './subscription.ts';
-import type { Attachment } from '../record/attachment.ts';
 
 /**
  * The throttle: for this long after a push notification, only mentions trigger another one on that device. Other messages wait for the next

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { classifyPushEndpoint } from './services.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['https://fcm.googleapis.com/fcm/send/a:APA91b-_', 'known'],

@@ -2,9 +2,9 @@
  * A browser's push subscription, which it sends sealed to the other members: the push endpoint and keys, and its user's notification
  * settings.
  */
-import * as v from 'valibot';
 import type { PeerKey } from '../model.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import * as v from 'valibot';
 
 /** The most muted topics in a subscription, so that it fits an envelope. */
 export const MUTED_MAX = 100;

@@ -1,7 +1,7 @@
 /** Admin rights, including in a group that has forked. */
-import { expect, test } from 'vitest';
 import { keyOf } from '../protocol/testing/entries.ts';
 import { Admins, ForkHistory } from './admins.ts';
+import { expect, test } from 'vitest';
 
 const [founder, ben, cleo, dan] = [1, 2, 3, 4].map(keyOf) as [string, string, string, string];
 

@@ -16,9 +16,17 @@
  * decoder is a few lines. CBOR has several encodings for most values; strict decoding would have to forbid all but one,
  * and would still need a schema.
  */
-import type { Features } from '../features.ts';
+import {
+  type Attachment,
+  isValidReducedPicture,
+  readAttachment,
+  type ReducedPicture,
+  writeAttachment,
+} from '../files/attachment.ts';
+import { graphemesOf } from '../markup/truncate.ts';
 import {
   type Edit,
+  type Features,
   type Hiding,
   type Mention,
   type MessageId,
@@ -30,16 +38,8 @@ import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../protocol/wire/key.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import {
-  type Attachment,
-  isValidReducedPicture,
-  readAttachment,
-  type ReducedPicture,
-  writeAttachment,
-} from './attachment.ts';
 import { type AddedLinkPreview, readLinkPreview, writeLinkPreview } from './link-preview.ts';
 import { type List, type NewList, readList, writeList } from './list.ts';
-import { graphemesOf } from '../markup/truncate.ts';
 
 /** A text with its reply target and mentions, and optionally a file or a list. */
 export interface Text {

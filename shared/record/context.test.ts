@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { compactionKeyOf } from './context.ts';
@@ -6,6 +5,7 @@ import { encodeMailKeys } from './mailbox.ts';
 import { encodeKey } from './membership.ts';
 import { DEPARTURE, MAILBOX_KEY, MEMBER_NAME, REMOVAL, REVOCATION, TEXT } from './record-types.ts';
 import { unsigned } from './testing/unsigned.ts';
+import { expect, test } from 'vitest';
 
 const author = 'ab'.repeat(32);
 

@@ -1,9 +1,9 @@
 /** Persons with several devices in the roster, for the cases that the simulation (shared/sim/persons) does not name. */
-import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import { bodyOf, type Intent, inviteBy, verify } from '../sim/persons/intents.ts';
 import { devicePathBetween, isPathTo } from './device-deletion.ts';
 import { Roster } from './roster.ts';
+import { expect, test } from 'vitest';
 
 const [ada, ben, phone, tablet, thief] = [1, 2, 3, 4, 5].map(keyOf);
 let last = 1;

@@ -8,9 +8,9 @@
  * signature and the hash chain stay valid. Another device of the author's person can delete it too (device-deletion.ts).
  */
 import type { PeerKey } from '../model.ts';
+import type { Message } from '../protocol/types.ts';
 import { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import type { Message } from '../protocol/types.ts';
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { UUID_BYTES } from '../protocol/wire/uuid.ts';
 import { deviceDeletionIn, isPathTo } from './device-deletion.ts';

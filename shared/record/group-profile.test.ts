@@ -1,5 +1,4 @@
 /** The group name, member names, departures and feature flags, as derived from control records. */
-import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -8,6 +7,7 @@ import { GroupProfile } from './group-profile.ts';
 import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record-types.ts';
 import { Roster } from './roster.ts';
 import { unsigned } from './testing/unsigned.ts';
+import { expect, test } from 'vitest';
 
 const [ada, ben] = [keyOf(1), keyOf(2)];
 const roster = new Roster(ada, { hasValidSignature: () => true, verify: () => true });

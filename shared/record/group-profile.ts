@@ -3,12 +3,11 @@
  * derives it from the control records (record.ts), so peers with the same final messages agree. Pending records apply
  * as well, so that a group without a quorum sees changes at once.
  */
-import type { Features } from '../features.ts';
-import type { MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { Features, MemberDevice, MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
+import { type SignatureCheck, payloadOf } from './payload.ts';
 import { DEPARTURE, FEATURES } from './record-types.ts';
 import { isControlRecord, recordTypeOf } from './record.ts';
-import { type SignatureCheck, payloadOf } from './payload.ts';
 import type { Roster } from './roster.ts';
 
 type Persons = Pick<

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { CLOCK_LEAD_MAX_MS, HybridClock } from './hybrid-clock.ts';
+import { expect, test } from 'vitest';
 
 const NOW = 1_800_000_000_000;
 

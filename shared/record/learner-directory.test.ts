@@ -1,10 +1,10 @@
 /** Who may say that a member is a learner, which learner keeps an id, and who may forbid learners. */
-import { expect, test } from 'vitest';
 import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
-import { decodeLearner, encodeBrowserPolicy, encodeLearner } from './learner.ts';
 import { LearnerDirectory } from './learner-directory.ts';
+import { decodeLearner, encodeBrowserPolicy, encodeLearner } from './learner.ts';
 import { BROWSER_POLICY, LEARNER } from './record-types.ts';
 import { encodeRecord } from './record.ts';
+import { expect, test } from 'vitest';
 
 const [ADMIN, ADMITTER, MIA, NOOR, OUTSIDER] = [1, 2, 3, 4, 5];
 const admission = messageOf(100, ADMITTER);

@@ -1,7 +1,7 @@
 /** Validation of link previews, and matching of their URLs in a text. */
-import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { hasAddress, isLinkPreview, linkPreviewLine } from './link-preview.ts';
+import { expect, test } from 'vitest';
 
 const preview = {
   address: 'https://a.example/b?c=d#e',

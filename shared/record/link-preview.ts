@@ -4,13 +4,13 @@
  *
  * `address 2+n · title 1+n · site 1+n · picture 2+n`
  */
+import { isValidThumbnail } from '../files/attachment.ts';
 import { CONTROL_OR_BIDI } from '../files/names.ts';
+import { truncateToBytes } from '../markup/truncate.ts';
 import type { MessageId } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { truncateToBytes } from '../markup/truncate.ts';
-import { isValidThumbnail } from './attachment.ts';
 
 export interface LinkPreview {
   /** The URL exactly as written in the text. */

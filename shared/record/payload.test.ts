@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import {
   encodeEdit,
   encodeFeatures,
@@ -7,6 +6,7 @@ import {
   encodeReaction,
   encodeText,
 } from './contents.ts';
+import { payloadOf } from './payload.ts';
 import {
   DELETION,
   EDIT,
@@ -20,7 +20,7 @@ import {
   TEXT,
 } from './record-types.ts';
 import { encodeDeletion, encodeRecord, ERASED } from './record.ts';
-import { payloadOf } from './payload.ts';
+import { expect, test } from 'vitest';
 
 const proof = { leafIndex: 0, path: new Uint8Array(0), signature: new Uint8Array(64) };
 const ID = '01941f29-7c00-7abc-8def-0123456789ab';

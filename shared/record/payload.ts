@@ -2,27 +2,20 @@
  * The decoded payload of a record. It has this shape from the log to the renderer; only the JSON interface maps it to other
  * fields (main/export/entry-fields.ts). Decoding is strict, so that all peers treat a malformed record alike.
  */
-import type { Features } from '../features.ts';
-import {
-  decodeInfoChange,
-  decodePicture,
-  type InfoChange,
-  type PictureFile,
-} from '../group-info/records.ts';
+import type { ReducedPicture } from '../files/attachment.ts';
 import type {
   Edit,
+  Features,
   Hiding,
   InviteKey,
   MessageId,
   PeerKey,
-  PendingMessage,
   PersonKey,
   Reaction,
   TopicId,
 } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
-import type { ReducedPicture } from './attachment.ts';
 import {
   decodeEdit,
   decodeFeatures,
@@ -43,6 +36,12 @@ import {
   decodeFileServerChoice,
   type FileServerChoice,
 } from './file-servers.ts';
+import {
+  decodeInfoChange,
+  decodePicture,
+  type InfoChange,
+  type PictureFile,
+} from './group-info.ts';
 import {
   type BrowserPolicy,
   decodeBrowserPolicy,
@@ -85,6 +84,31 @@ import {
   type Move,
   type TopicAction,
 } from './topic.ts';
+
+/** A message that this peer holds and that is not final yet. */
+export interface PendingMessage {
+  readonly id: MessageId;
+  readonly author: PersonKey;
+  /** The signing device, if it is not the person's first. */
+  readonly device?: PeerKey;
+  /** The record's timestamp, usually from the author's hybrid clock (record/hybrid-clock.ts); milliseconds since 1970. */
+  readonly sentAt: number;
+  /** The signed timestamp, if the app has corrected `sentAt` for clock skew. A backlog is sorted by this field. */
+  readonly signedAt?: number;
+  readonly payload: Payload;
+  /** Position assigned by a provisional leader, from 1; null while it has none. */
+  readonly provisionalSeq: number | null;
+  /** The author's previous record; null for the first one. */
+  readonly after?: MessageId | null;
+  /** Earlier records of its author are missing, so it is kept outside the log until they arrive. */
+  readonly isDetached?: true;
+  /** The message's topic; added by the app for the renderer. */
+  readonly topic?: TopicId;
+  /** When the message reached this computer, if long after it was written; also added by the app. */
+  readonly arrivedAt?: number;
+  /** The user read the message before this browser lost its log; added by the app. */
+  readonly isRead?: true;
+}
 
 export type Payload =
   | ({

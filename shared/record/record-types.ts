@@ -1,5 +1,5 @@
 /** Every record type, with who may write it and how peers treat it. A peer stores and forwards types that it does not know. */
-import { assert } from '../assert.ts';
+import { assert } from '../util/assert.ts';
 
 /** Whose records of a type have an effect. */
 type Permission =
@@ -142,7 +142,7 @@ export const DEVICE_DELETION = define(89, 'member');
 export const DIRECT = define(92, 'custom');
 /** In a direct chat, proves who one of its two persons is in another group. */
 export const ALIAS = define(93, 'custom');
-/** Pins a message, describes the group, or sets its picture (group-info/records.ts). */
+/** Pins a message, describes the group, or sets its picture (group-info.ts). */
 export const GROUP_INFO = define(94, 'member');
 /** Like {@link GROUP_INFO}, by an admin. It takes effect even if the group info is restricted to admins. */
 export const ADMIN_GROUP_INFO = define(95, 'admin');

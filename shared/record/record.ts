@@ -10,12 +10,12 @@
  * In an erased record (erasure.ts) the digest of salt and content replaces them, and the highest bit of the type is
  * set. The salt prevents guessing a short text from that digest.
  */
-import { assert } from '../assert.ts';
 import type { MessageId, PeerKey } from '../model.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import type { Sha256 } from '../protocol/wire/entry-codec.ts';
 import { writeKey } from '../protocol/wire/key.ts';
 import { readUuid, UUID_BYTES, writeUuid } from '../protocol/wire/uuid.ts';
+import { assert } from '../util/assert.ts';
 import {
   ADMISSION,
   APPOINTMENT,

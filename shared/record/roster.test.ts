@@ -1,5 +1,4 @@
 /** Group membership as derived from membership records. */
-import { expect, test } from 'vitest';
 import type { PeerKey } from '../model.ts';
 import { keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
@@ -13,6 +12,7 @@ import {
 import { ADMISSION, APPOINTMENT, INVITE, REMOVAL, REVOCATION } from './record-types.ts';
 import { Roster } from './roster.ts';
 import { unsigned } from './testing/unsigned.ts';
+import { expect, test } from 'vitest';
 
 const [ada, ben, cleo, dan, eve] = [1, 2, 3, 4, 5].map(keyOf) as [
   string,

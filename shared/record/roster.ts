@@ -9,15 +9,6 @@ import type { ForkPoint, InviteKey, PeerKey, PersonKey, Seq } from '../model.ts'
 import type { Message, MessageId } from '../protocol/types.ts';
 import { Admins, ForkHistory } from './admins.ts';
 import type { DirectTerms } from './direct.ts';
-import {
-  type AdmissionProblem,
-  type AdmittedDevice,
-  type AreSigned,
-  RosterState,
-  type InviteState,
-  PENDING_SEQ,
-} from './roster-state.ts';
-import type { Verdicts, DeviceSpan } from './verdicts.ts';
 import { type Admission, type Invite, type Verify, verifyAdmission } from './membership.ts';
 import { type SignatureCheck, payloadOf } from './payload.ts';
 import {
@@ -36,6 +27,15 @@ import {
   needsAdmin,
   recordTypeOf,
 } from './record.ts';
+import {
+  type AdmissionProblem,
+  type AdmittedDevice,
+  type AreSigned,
+  RosterState,
+  type InviteState,
+  PENDING_SEQ,
+} from './roster-state.ts';
+import type { Verdicts, DeviceSpan } from './verdicts.ts';
 
 export type { AdmissionProblem } from './roster-state.ts';
 export type { Verdicts } from './verdicts.ts';

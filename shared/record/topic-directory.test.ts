@@ -1,11 +1,11 @@
 /** Permissions on topics, and which message a topic assignment applies to. */
-import { expect, test } from 'vitest';
 import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Message } from '../protocol/types.ts';
 import { TOPIC } from './record-types.ts';
 import { unsigned } from './testing/unsigned.ts';
-import { encodeTopicAction, type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
 import { findTopicByName, TopicDirectory } from './topic-directory.ts';
+import { encodeTopicAction, type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
+import { expect, test } from 'vitest';
 
 const topic = 'c0ffee00c0ffee00';
 const [ADMIN, BEN, CLEO, STRANGER] = [1, 2, 3, 9];

@@ -9,12 +9,12 @@ import {
   type TopicId,
   type TopicView,
 } from '../model.ts';
-import { sanitizeLine } from '../sanitize-line.ts';
 import type { Message } from '../protocol/types.ts';
+import { sanitizeLine } from '../util/sanitize-line.ts';
+import { type SignatureCheck, verifiedPayloadOf } from './payload.ts';
 import { TOPIC } from './record-types.ts';
 import { recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
-import { type SignatureCheck, verifiedPayloadOf } from './payload.ts';
 import type { TopicAction } from './topic.ts';
 
 /** Topics per group, including closed ones. Every status report contains all of them. */

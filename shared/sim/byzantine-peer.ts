@@ -3,7 +3,6 @@
  * kind: mutated, replayed and fabricated. All of them pass the recipient's decoder. It receives no votes, so it never
  * wins an election.
  */
-import { decodeMessage, encodeMessage, encodeVoters } from '../protocol/wire/codec.ts';
 import { PEER_ID_MAX } from '../model.ts';
 import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../protocol/messages.ts';
 import type { Inspection } from '../protocol/ready.ts';
@@ -20,7 +19,8 @@ import {
   compareEpochs,
   messageOf,
 } from '../protocol/types.ts';
-import type { Random } from '../random.ts';
+import { decodeMessage, encodeMessage, encodeVoters } from '../protocol/wire/codec.ts';
+import type { Random } from '../util/random.ts';
 import { cheapChainHash } from './cheap-hash.ts';
 import type { RefusalReason } from './host.ts';
 

@@ -20,9 +20,9 @@ import {
   type VoterSet,
   compareEpochs,
 } from '../protocol/types.ts';
+import type { SimDepartures } from './departures.ts';
 import { type Disk, membersOf } from './disk.ts';
 import type { Host } from './host.ts';
-import type { SimDepartures } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** A message submitted by a simulated user. */

@@ -3,6 +3,7 @@
  * run mutants and show that its checkers catch them.
  */
 import type { ReplicaStatus } from '../model.ts';
+import type { ProtocolMessage } from '../protocol/messages.ts';
 import type {
   Disconnect,
   Input,
@@ -12,7 +13,6 @@ import type {
   Ready,
   ReplicaStart,
 } from '../protocol/ready.ts';
-import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { ChainHash, Entry, Member, MessageId, PeerId, PeerKey } from '../protocol/types.ts';
 
 /** One running replica. */

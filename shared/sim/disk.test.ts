@@ -1,9 +1,9 @@
 /** The simulated disk applies writes atomically and in order, and enforces the real store's rules. */
-import { describe, expect, test } from 'vitest';
 import type { Write, WriteOp } from '../protocol/ready.ts';
 import type { Entry } from '../protocol/types.ts';
 import { Disk, DiskQueue } from './disk.ts';
 import { Violation } from './violation.ts';
+import { describe, expect, test } from 'vitest';
 
 const EPOCH = { number: 1, leader: 1 };
 const HASH = new Uint8Array(8);

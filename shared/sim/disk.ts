@@ -3,9 +3,7 @@
  * order, after a delay; a crash keeps a prefix of the queue. It also enforces the real store's rules on the core: an
  * append-only log, no truncation of final entries, unique message ids, and no entry above the stored promise.
  */
-import { decodeVoters } from '../protocol/wire/codec.ts';
 import { knownPeersInFork } from '../protocol/membership/known-peers.ts';
-import { framedBytes } from '../protocol/wire/entry-codec.ts';
 import type { DurableState, Input, KnownPeer, Read, Write, WriteOp } from '../protocol/ready.ts';
 import {
   type ChainHash,
@@ -22,6 +20,8 @@ import {
   compareEpochs,
   messageOf,
 } from '../protocol/types.ts';
+import { decodeVoters } from '../protocol/wire/codec.ts';
+import { framedBytes } from '../protocol/wire/entry-codec.ts';
 import { violated } from './violation.ts';
 
 /** One peer's durable state. */

@@ -1,7 +1,7 @@
 /** The event queue against a reference model: a list that is sorted for every query. */
-import { describe, expect, test } from 'vitest';
-import { Random } from '../random.ts';
+import { Random } from '../util/random.ts';
 import { EventQueue, type Timed } from './event-queue.ts';
+import { describe, expect, test } from 'vitest';
 
 interface Item extends Timed {
   readonly name: number;

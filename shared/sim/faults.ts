@@ -3,15 +3,15 @@
  * a no-op, so that a shrunk list stays replayable. Faults that are indistinguishable from a correct peer, and that the
  * specification therefore excludes, are skipped too.
  */
-import { decodeMessage } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import { type PeerId, type PeerKey, compareEpochs } from '../protocol/types.ts';
+import { decodeMessage } from '../protocol/wire/codec.ts';
 import { isQuorum } from './checkers.ts';
+import { isRemoved } from './departures.ts';
 import { Disk } from './disk.ts';
 import type { Host, RefusalReason } from './host.ts';
-import type { SimAction, Operation } from './operations.ts';
 import { memberFor } from './machines.ts';
-import { isRemoved } from './departures.ts';
+import type { SimAction, Operation } from './operations.ts';
 import type { Simulation } from './simulation.ts';
 
 /** According to this disk, the host alone is a quorum. */

@@ -14,13 +14,13 @@ import {
   type Seq,
   type VoterSet,
 } from '../protocol/types.ts';
-import type { Random } from '../random.ts';
-import type { ReplicaUnderTest } from './core-under-test.ts';
+import type { Random } from '../util/random.ts';
 import type { ByzantinePeer } from './byzantine-peer.ts';
+import type { ReplicaUnderTest } from './core-under-test.ts';
+import type { SimDeparture } from './departures.ts';
 import type { Disk, DiskQueue } from './disk.ts';
 import type { Timed } from './event-queue.ts';
 import { ForkDetector } from './fork-detection.ts';
-import type { SimDeparture } from './departures.ts';
 
 /** An item in the event queue. */
 export interface Actor extends Timed {

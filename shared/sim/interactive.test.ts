@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
 import type { TraceEvent } from '../trace/events.ts';
 import { TraceTimeline, verdictAt, snapshotAt } from '../trace/timeline.ts';
 import { InteractiveRun } from './interactive.ts';
+import { expect, test } from 'vitest';
 
 const cast = { seed: 7, names: ['Ada', 'Ben', 'Cleo'] };
 

@@ -3,7 +3,6 @@
  * `Ready` in contract order (write, send, read, deliver). One subclass is randomised (simulation.ts), the other is
  * driven by a protocol script (scripted.ts). checkers.ts verifies both.
  */
-import { assert } from '../assert.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
 import { InvariantChecker } from '../protocol/invariants.ts';
 import { createForkEntry } from '../protocol/membership/membership.ts';
@@ -19,7 +18,6 @@ import type {
 } from '../protocol/ready.ts';
 import type { ChainHash, Member, Message, MessageId, PeerId } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
-import { Random } from '../random.ts';
 import type { CheckerVerdict, PeerTraceEvent, TraceListener } from '../trace/events.ts';
 import {
   traceStart,
@@ -29,14 +27,18 @@ import {
   HEALTH_SAMPLE_MS,
   traceHealth,
 } from '../trace/instrument.ts';
+import { assert } from '../util/assert.ts';
+import { Random } from '../util/random.ts';
 import { LearnerRecords } from './absence/learners.ts';
 import { cheapChainHash, cheapGroupHash } from './cheap-hash.ts';
 import { Checkers } from './checkers.ts';
 import type { CoreUnderTest } from './core-under-test.ts';
 import { Coverage } from './coverage.ts';
+import { formerMembersAt, isRemoved, type SimDeparture, SimDepartures } from './departures.ts';
 import { describeInput, describeReady } from './describe.ts';
 import { Disk, DiskQueue } from './disk.ts';
 import { EventQueue } from './event-queue.ts';
+import { ForkDetector } from './fork-detection.ts';
 import {
   type Actor,
   type NetworkDirection,
@@ -48,8 +50,6 @@ import {
 } from './host.ts';
 import { type FrameObserver, SimNetwork, type NetworkBehaviour } from './network.ts';
 import type { SimOptions } from './options.ts';
-import { ForkDetector } from './fork-detection.ts';
-import { formerMembersAt, isRemoved, type SimDeparture, SimDepartures } from './departures.ts';
 import { violated } from './violation.ts';
 
 /** Wall clock at the start of a run. */

@@ -1,12 +1,12 @@
 /** The simulated network keeps TCP's guarantees, however it is broken or blocked. */
-import { describe, expect, test } from 'vitest';
-import { Random } from '../random.ts';
+import { Random } from '../util/random.ts';
 import { Disk } from './disk.ts';
 import { EventQueue } from './event-queue.ts';
 import { type Actor, Host, type NetworkItem, type HostPair, actor } from './host.ts';
+import { memberFor } from './machines.ts';
 import { SimNetwork } from './network.ts';
 import { drawOptions } from './options.ts';
-import { memberFor } from './machines.ts';
+import { describe, expect, test } from 'vitest';
 
 const EPOCH = { number: 0, leader: 0 };
 

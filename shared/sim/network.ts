@@ -3,10 +3,10 @@
  * the connection breaks, and then only a suffix; connections have independent latencies. Broken connections are
  * redialled as in the real network layer. This file only schedules delivery and does not interpret frames.
  */
-import { decodeMessage, encodeMessage } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { ConnectedPeer } from '../protocol/ready.ts';
 import type { PeerId } from '../protocol/types.ts';
+import { decodeMessage, encodeMessage } from '../protocol/wire/codec.ts';
 import type { EventQueue } from './event-queue.ts';
 import {
   type Actor,

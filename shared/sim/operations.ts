@@ -3,9 +3,9 @@
  * a failure can be printed, stored, replayed and shrunk. An operation that no longer applies, such as starting a
  * running peer, is a no-op. Hosts are identified by index, because two hosts can share a peer id.
  */
-import { decodeMessage } from '../protocol/wire/codec.ts';
 import { describeMessage } from '../protocol/describe.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
+import { decodeMessage } from '../protocol/wire/codec.ts';
 import type { RefusalReason } from './host.ts';
 
 /** The fault that a trap injects when it triggers. */

@@ -3,10 +3,10 @@
  * sizes (swarm testing, Groce et al. 2012): runs that differ in kind find more bugs than runs that all have a little of
  * everything. The options are plain, printable data.
  */
-import { must } from '../assert.ts';
 import { type ProtocolConfig, defaultConfig } from '../protocol/config.ts';
 import type { PeerId } from '../protocol/types.ts';
-import { Random } from '../random.ts';
+import { must } from '../util/assert.ts';
+import { Random } from '../util/random.ts';
 
 /** Relative frequency of each kind of operation. */
 export interface FaultWeights {

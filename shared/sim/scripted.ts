@@ -3,7 +3,6 @@
  * can hold or drop frames, cut connections, and pause or crash peers. The usual checkers run after each step and throw
  * on a violation.
  */
-import { assert, must } from '../assert.ts';
 import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
 import { foundGroup } from '../protocol/membership/membership.ts';
@@ -12,14 +11,15 @@ import type { CoreEvent, Input, Inspection, Ready, ReplicaStart } from '../proto
 import { Replica } from '../protocol/replica.ts';
 import type { MessageId, PeerId } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { Random } from '../random.ts';
+import { assert, must } from '../util/assert.ts';
+import { Random } from '../util/random.ts';
 import { byAuthor } from './absence/envelope.ts';
 import type { CoreUnderTest, ReplicaUnderTest } from './core-under-test.ts';
+import { isRemoved } from './departures.ts';
 import { Disk, type DiskQueue } from './disk.ts';
 import type { NetworkDirection, Host, RefusalReason } from './host.ts';
 import { SimCluster, memberFor } from './machines.ts';
 import { type SimOptions, drawOptions } from './options.ts';
-import { isRemoved } from './departures.ts';
 import { type Frame, Transcript } from './transcript.ts';
 
 /** Selects the frames that a rule applies to; null matches anything. */

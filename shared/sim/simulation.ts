@@ -2,7 +2,6 @@
  * The randomised simulation, whose hosts act autonomously as the real app does: they admit or refuse peers, change
  * their id after a clash, and shut down after leaving the group. faults.ts injects the disturbances.
  */
-import { encodeVoters } from '../protocol/wire/codec.ts';
 import type { ProtocolConfig } from '../protocol/config.ts';
 import type { CoreEvent, Input, Ready, ReplicaStart } from '../protocol/ready.ts';
 import {
@@ -14,16 +13,17 @@ import {
   type PeerKey,
   compareEpochs,
 } from '../protocol/types.ts';
+import { encodeVoters } from '../protocol/wire/codec.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { SimBrowsers } from './absence/browsers.ts';
 import { byAuthor } from './absence/envelope.ts';
 import { SimMailbox } from './absence/mailbox.ts';
 import type { Known } from './core-under-test.ts';
+import { isRemoved, type SimDeparture } from './departures.ts';
 import type { Disk } from './disk.ts';
 import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
-import { LEAD_AT_ONCE_MS } from './options.ts';
 import { SimCluster } from './machines.ts';
-import { isRemoved, type SimDeparture } from './departures.ts';
+import { LEAD_AT_ONCE_MS } from './options.ts';
 import { violated } from './violation.ts';
 
 /** The legitimate refusal reasons for each kind of data folder. */

@@ -1,5 +1,4 @@
 /** The simulator is deterministic, detects a faulty core, and shrinks the failing run. */
-import { describe, expect, test } from 'vitest';
 import { foundGroup } from '../protocol/membership/membership.ts';
 import type { Ready, ReplicaStart } from '../protocol/ready.ts';
 import { Replica } from '../protocol/replica.ts';
@@ -8,6 +7,7 @@ import { minimize } from './minimize.ts';
 import { drawOptions, withByzantinePeer } from './options.ts';
 import { runSchedule } from './simulator.ts';
 import { recorded } from './workload.ts';
+import { describe, expect, test } from 'vitest';
 
 const core: CoreUnderTest = {
   create: (start) => new Replica(start),

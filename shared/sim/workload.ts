@@ -4,9 +4,9 @@
  * to the hosts.
  */
 import type { ProtocolMessage } from '../protocol/messages.ts';
-import { must } from '../assert.ts';
 import { type PeerId, type Seq, compareEpochs } from '../protocol/types.ts';
-import { Random } from '../random.ts';
+import { must } from '../util/assert.ts';
+import { Random } from '../util/random.ts';
 import type { Host } from './host.ts';
 import type { SimAction, Operation, TrapAction } from './operations.ts';
 import type { FaultWeights, ByzantineOptions, SimOptions } from './options.ts';

@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
 import { InteractiveRun } from '../sim/interactive.ts';
-import type { TracedMember, TraceEvent, ReportedTraceEvent } from './events.ts';
 import { TraceCollector } from './collector.ts';
+import type { TracedMember, TraceEvent, ReportedTraceEvent } from './events.ts';
 import { TraceTimeline } from './timeline.ts';
+import { expect, test } from 'vitest';
 
 const NAMES = ['Ada', 'Ben', 'Cleo'];
 

@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
 import { InteractiveRun } from '../sim/interactive.ts';
 import { electionsIn } from './elections.ts';
-import { TraceTimeline } from './timeline.ts';
 import type { NarrativeItem } from './narrative.ts';
+import { TraceTimeline } from './timeline.ts';
+import { expect, test } from 'vitest';
 
 test('an election lists its cause, its participants and the messages that it delayed', () => {
   const picture = new TraceTimeline();

@@ -3,8 +3,8 @@
  * stream alone. The simulator and real nodes emit the same events. They are plain data that survives JSON and
  * structured clone. The schemas in recording.ts define their fields.
  */
-import type { Inferred } from '../inferred.ts';
 import type { PeerId } from '../model.ts';
+import type { Inferred } from '../util/inferred.ts';
 import type { reportedEvent, traceEvent } from './recording.ts';
 
 /** An event with its time in milliseconds from an arbitrary origin. A trace is ordered by time. */

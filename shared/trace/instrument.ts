@@ -2,12 +2,12 @@
  * Translates the protocol core's inputs and outputs into trace events. A traced host calls these functions at each
  * step; they do not affect the protocol.
  */
-import { assertNever } from '../assert.ts';
 import type { ReplicaStatus } from '../model.ts';
-import { decodeVoters } from '../protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { DurableState, Input, Ready, WriteOp } from '../protocol/ready.ts';
 import type { Entry, Epoch, Member, Message } from '../protocol/types.ts';
+import { decodeVoters } from '../protocol/wire/codec.ts';
+import { assertNever } from '../util/assert.ts';
 import type {
   TracedEntry,
   TracedEntryContent,

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { InteractiveRun } from '../sim/interactive.ts';
 import { TraceTimeline } from './timeline.ts';
+import { expect, test } from 'vitest';
 
 test('a message whose first number is truncated becomes final only at its second', () => {
   const picture = new TraceTimeline();

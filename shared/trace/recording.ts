@@ -2,11 +2,11 @@
  * The recording format: a header line that names the format, then one trace event per line as JSON. Recordings are
  * untrusted input, so every event is validated before it is drawn. events.ts infers its types from these schemas.
  */
-import * as v from 'valibot';
 import { type PeerId, VOTERS_MAX } from '../model.ts';
-import { parseJson } from '../parse-json.ts';
+import { parseJson } from '../util/parse-json.ts';
 import type { TraceEvent, ReportedTraceEvent } from './events.ts';
 import { TraceTimeline } from './timeline.ts';
+import * as v from 'valibot';
 
 const FORMAT = 'lockstep-facts-1';
 

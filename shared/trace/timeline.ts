@@ -15,8 +15,8 @@ import type {
 } from './diagram.ts';
 import type { TracedEntry, TraceEvent, FrameContent, CheckerVerdict } from './events.ts';
 import { JourneyTracker } from './journeys.ts';
-import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
 import { type NarrativeItem, Narrator } from './narrative.ts';
+import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
 
 export type { TracedFrame, HealthSample, Lane } from './diagram.ts';
 

@@ -1,9 +1,8 @@
 /** How edits, reactions, link previews, hidings and deletions change a message. */
-import { expect, test } from 'vitest';
-import type { PendingMessage } from '../model.ts';
-import type { Payload } from '../record/payload.ts';
+import type { Payload, PendingMessage } from '../record/payload.ts';
 import { contentAfterChanges, foldPending, type MessageChange, rowAfter } from './changes.ts';
 import type { MessageRowContent, Row } from './row.ts';
+import { expect, test } from 'vitest';
 
 const about = { message: 'm' };
 const deletion = (author: string): MessageChange => ({ ...about, kind: 'deletion', author });

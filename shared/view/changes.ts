@@ -2,9 +2,9 @@
  * Applies edits, reactions, link previews, list steps, moves, hidings and deletions to messages. Pending and final
  * changes both go through here, so they look the same. Pure.
  */
-import type { MessageId, PendingMessage, PersonKey, TopicId } from '../model.ts';
+import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
-import type { Payload } from '../record/payload.ts';
+import type { Payload, PendingMessage } from '../record/payload.ts';
 import type { MessageRowContent, Row } from './row.ts';
 import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from './seats.ts';
 

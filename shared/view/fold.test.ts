@@ -1,6 +1,4 @@
 /** The fold from log entries to rows: examples, and independence from batching. */
-import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
 import { type Content, idOf, keyOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { Roster } from '../record/roster.ts';
@@ -22,6 +20,8 @@ import {
   says,
   story,
 } from './testing/log-builder.ts';
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
 
 const [ada, ben, clara] = [keyOf(1), keyOf(2), keyOf(3)] as const;
 

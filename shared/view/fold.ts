@@ -2,12 +2,10 @@
  * Folds final log entries into changes of the conversation's rows. Pure: the same entries give the same rows, however
  * they are batched.
  */
-import { assertNever } from '../assert.ts';
-import { isPermitted } from '../group-info/records.ts';
 import type { PeerKey, PersonKey, Seq } from '../model.ts';
 import type { Entry } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
-import { type Verdicts, isRetiredAt, personAt } from '../record/verdicts.ts';
+import { isPermitted } from '../record/group-info.ts';
 import {
   assignedTopicIn,
   type SignatureCheck,
@@ -16,6 +14,8 @@ import {
 } from '../record/payload.ts';
 import { needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
+import { type Verdicts, isRetiredAt, personAt } from '../record/verdicts.ts';
+import { assertNever } from '../util/assert.ts';
 import type { MessageChange } from './changes.ts';
 import type { RowIndex, ProtocolSummary, Row, RowContent } from './row.ts';
 

@@ -1,9 +1,11 @@
 /** The order in which the messages that are not final are shown. Pure. */
-import { orderDecodedBacklog } from '../mailbox/backlog-order.ts';
-import type { PeerStatus, PeerKey, PendingMessage } from '../model.ts';
+import type { PeerKey } from '../model.ts';
+import type { PendingMessage } from '../record/payload.ts';
+import type { PeerStatus } from '../status/peer.ts';
+import { orderDecodedBacklog } from './backlog-order.ts';
 
 /**
- * `position` sorts by provisional position. `backlog` is the order of shared/mailbox/backlog-order.ts, which needs
+ * `position` sorts by provisional position. `backlog` is the order of shared/view/backlog-order.ts, which needs
  * `self`: a message with a timestamp far in the future still sorts before the user's next own message.
  */
 export type PendingOrder =

@@ -1,7 +1,7 @@
 /** Parsing of search queries, and matching them in a text. */
-import { expect, test } from 'vitest';
 import { matchSearchTerms, nameMatches, parseSearch, normalizeForSearch } from './search-text.ts';
 import { FINDS, partsOf } from './testing/search-cases.ts';
+import { expect, test } from 'vitest';
 
 test('words, names and dates are parsed, and an incomplete filter is ignored', () => {
   expect(

@@ -4,13 +4,13 @@
  * folding (shared/markup/fold-case.ts). Pure.
  */
 
-import type { TopicId, TopicView } from '../model.ts';
-import type { Media } from '../record/attachment.ts';
-import type { Text } from '../record/contents.ts';
-import type { LinkPreview } from '../record/link-preview.ts';
+import type { Media } from '../files/attachment.ts';
 import { foldCaseAndDiacritics } from '../markup/fold-case.ts';
 import { concealSpoilers } from '../markup/spoilers.ts';
 import { SPACELESS_SCRIPTS } from '../markup/word-boundaries.ts';
+import type { TopicId, TopicView } from '../model.ts';
+import type { Text } from '../record/contents.ts';
+import type { LinkPreview } from '../record/link-preview.ts';
 
 /** The kind of a message's attachment. */
 export type AttachmentKind = Media | 'list';

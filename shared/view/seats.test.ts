@@ -1,6 +1,4 @@
 /** The rules of lists, case by case. */
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
 import type { List } from '../record/list.ts';
 import {
   waitingListOf,
@@ -10,6 +8,8 @@ import {
   type SeatEvent,
   listNotificationFor,
 } from './seats.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
 
 const message = 'the list';
 

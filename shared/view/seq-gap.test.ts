@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
 import { encodeReaction } from '../record/contents.ts';
 import { REACTION } from '../record/record-types.ts';
 import { unsigned } from '../record/testing/unsigned.ts';
 import { explainSeqGap } from './seq-gap.ts';
+import { expect, test } from 'vitest';
 
 const message = '01900000-0000-7000-8000-000000000009';
 const reaction = {

@@ -1,6 +1,6 @@
 /** Message times are corrected for the author's clock skew. */
-import { expect, test } from 'vitest';
 import { NO_CLOCKS, writtenAt } from './written-at.ts';
+import { expect, test } from 'vitest';
 
 const HOUR = 3_600_000;
 /** Ada's clock is three hours behind. */

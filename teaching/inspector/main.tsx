@@ -9,7 +9,7 @@ import '../playground/controls.css';
 import { createRoot } from 'react-dom/client';
 import { replay } from '../playground/run/replay.ts';
 import { setTeachingLanguage } from '../i18n/index.ts';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import type { InspectorBridge } from '../../shared/ipc/inspector.ts';
 import { InspectorApp } from './app.tsx';
 import { InspectorSession } from './live.ts';

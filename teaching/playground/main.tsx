@@ -4,7 +4,7 @@ import '../../renderer/styles/tokens.css';
 import '../../renderer/styles/base.css';
 import '../styles/colours.css';
 import { createRoot } from 'react-dom/client';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import { timelineFromRecording } from '../../shared/trace/recording.ts';
 import { PlaygroundApp } from './app.tsx';
 import { PlaygroundSession, lessonRun } from './run/session.ts';

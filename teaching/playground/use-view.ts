@@ -1,7 +1,7 @@
 /** React context for the playground session, and a selector hook for its state. */
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
-import { must } from '../../shared/assert.ts';
+import { must } from '../../shared/util/assert.ts';
 import type { PlaygroundSession, PlaygroundState } from './run/session.ts';
 
 export const SessionContext = createContext<PlaygroundSession | null>(null);

@@ -11,7 +11,7 @@ import {
   type PushStatus,
   type SealedPush,
 } from '../../shared/push/transport.ts';
-import { err, ok, type Result } from '../../shared/result.ts';
+import { err, ok, type Result } from '../../shared/util/result.ts';
 
 export interface ForwarderEnv {
   /** Origins that replace the known push services: see {@link classifyPushEndpoint}. */

@@ -24,7 +24,7 @@ interface Header {
   /** The build that wrote the file. Other builds ignore the file, so its format needs no compatibility. */
   readonly build: string;
   readonly app: LastApp;
-  /** The group of each following line. The first is shown at startup, unless a tapped notification names another. */
+  /** The groups whose cached screens follow, one per line. The first is shown at startup, unless a tapped notification names another. */
   readonly refs: readonly GroupRef[];
 }
 

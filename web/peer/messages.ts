@@ -23,7 +23,7 @@ export interface PageInfo {
   readonly tapped: string | null;
   readonly parcel: OfferedParcel | null;
   /**
-   * In a retired tab (worker/hand-over.ts): the user has confirmed that no Home Screen app has its groups, so the tab may run them
+   * In a retired tab (worker/legacy-parcel.ts): the user has confirmed that no Home Screen app has its groups, so the tab may run them
    * again.
    */
   readonly resumes: boolean;

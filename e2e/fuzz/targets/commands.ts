@@ -10,7 +10,7 @@ import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { joiningStatus } from '../../../main/peer/idle-status.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { chain, epoch, keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { assertInvariant, type FuzzInput, inputOf, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';

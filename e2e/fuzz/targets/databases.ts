@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
-import type { Random } from '../../../shared/random.ts';
+import type { Random } from '../../../shared/util/random.ts';
 import { CHECKED_AT_OPENING, checkInSteps } from '../../../main/peer/storage/integrity-check.ts';
 import { LogDatabase } from '../../../main/peer/storage/database.ts';
 import { storageError } from '../../../main/peer/storage/storage-errors.ts';

@@ -21,7 +21,7 @@ import {
 } from '../../../main/peer/network/connection/credentials.ts';
 import { RecordWriter } from '../../../main/peer/record/record-writer.ts';
 import { RecordVerifier } from '../../../main/peer/record/verification.ts';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { deviceDeletionIn, encodeDeviceDeletion } from '../../../shared/record/device-deletion.ts';
 import { deletionIn, erase } from '../../../shared/record/erasure.ts';

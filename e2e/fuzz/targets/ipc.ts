@@ -34,10 +34,10 @@ import {
 import { fieldsOf, validArgs } from '../../../shared/ipc/testing/valid-args.ts';
 import { INVITE_USES_MAX, PEER_ID_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { Random } from '../../../shared/random.ts';
-import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import type { Random } from '../../../shared/util/random.ts';
+import { PIXELS_MAX } from '../../../shared/files/attachment.ts';
 import { OPTIONS_MAX, SEATS_MAX } from '../../../shared/record/list.ts';
-import { err, ok } from '../../../shared/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { openedUrls, registeredHandlers } from '../electron.ts';

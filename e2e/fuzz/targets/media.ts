@@ -5,9 +5,9 @@ import { probe } from '../../../shared/files/probe.ts';
 import { sniffMedia } from '../../../shared/files/sniff.ts';
 import { stripMetadata } from '../../../shared/files/strip-metadata.ts';
 import { heif, LOCATED, png, sourceOf, u32 } from '../../../shared/files/testing/samples.ts';
-import { PICTURE_PIXELS_MAX } from '../../../shared/group-info/limits.ts';
+import { PICTURE_PIXELS_MAX } from '../../../shared/record/group-info-limits.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
-import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import { PIXELS_MAX } from '../../../shared/files/attachment.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { mutatedInputs } from '../mutate.ts';
 

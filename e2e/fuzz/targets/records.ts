@@ -4,7 +4,7 @@
  */
 import { sha256 } from '../../../main/peer/keys/identity.ts';
 import { RecordVerifier } from '../../../main/peer/record/verification.ts';
-import { encodeInfoChange, encodePicture } from '../../../shared/group-info/records.ts';
+import { encodeInfoChange, encodePicture } from '../../../shared/record/group-info.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import {

@@ -14,7 +14,7 @@ import type { Input as Happening } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Epoch, PeerId } from '../../../shared/protocol/types.ts';
-import type { Random } from '../../../shared/random.ts';
+import type { Random } from '../../../shared/util/random.ts';
 import type { Host } from '../../../shared/sim/host.ts';
 import { ScriptedCluster } from '../../../shared/sim/scripted.ts';
 import { type FuzzInput, type FuzzTarget, textOf } from '../fuzz-target.ts';

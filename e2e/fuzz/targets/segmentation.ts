@@ -3,7 +3,7 @@
  * The connection must emit the same events as for a single read.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { Random } from '../../../shared/random.ts';
+import type { Random } from '../../../shared/util/random.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { damagedFrames, playSession } from './sessions.ts';
 

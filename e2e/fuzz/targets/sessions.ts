@@ -31,7 +31,7 @@ import { FRAME_BYTES_MAX } from '../../../main/peer/network/limits.ts';
 import type { RelaySegment } from '../../../main/peer/network/relayed-stream.ts';
 import { relayFrame, CircuitRelay } from '../../../main/peer/network/circuit-relay.ts';
 import { encodeEphemeral } from '../../../shared/protocol/ephemeral.ts';
-import type { Random } from '../../../shared/random.ts';
+import type { Random } from '../../../shared/util/random.ts';
 import { assertInvariant, type FuzzInput, type FuzzTarget } from '../fuzz-target.ts';
 import { validFrames } from './messages.ts';
 import { mutatedInputs } from '../mutate.ts';

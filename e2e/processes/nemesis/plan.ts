@@ -2,7 +2,7 @@
  * Generates a fault schedule from a seed, without side effects or a clock: the same seed and length give the same
  * faults at the same times. A fault's victim is a number, resolved to a running peer at injection time.
  */
-import { Random } from '../../../shared/random.ts';
+import { Random } from '../../../shared/util/random.ts';
 
 /** Kinds of faults, and what they do. */
 export const faultKinds = {

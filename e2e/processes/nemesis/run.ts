@@ -6,7 +6,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { Random } from '../../../shared/random.ts';
+import { Random } from '../../../shared/util/random.ts';
 import { ProxyNetwork } from '../chaos-proxy.ts';
 import type { CheckerCounts } from '../../../main/lab/checker.ts';
 import { Nemesis, type InjectedFault } from './faults.ts';

@@ -6,7 +6,7 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { readOptions, wholeNumber } from '../../../scripts/lib/options.mjs';
-import { Random } from '../../../shared/random.ts';
+import { Random } from '../../../shared/util/random.ts';
 import type { PeerProcess } from '../peer-process.ts';
 import { openTrial, plainNetwork } from '../trial.ts';
 

@@ -7,7 +7,7 @@ import {
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { streamChunks } from '../../peer/files/complete-file.ts';
 import { isAnimated } from '../../peer/files/first-frame.ts';

@@ -6,7 +6,7 @@ import { portableFileName } from '../../../shared/files/names.ts';
 import type { ExportFormat } from '../../../shared/ipc/contract.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { ExportInterrupted } from '../../peer/view/export-source.ts';

@@ -8,7 +8,7 @@ import {
 } from 'node:http';
 import { request } from 'node:https';
 import { ElectronHttpExecutor } from 'electron-updater/out/electronHttpExecutor.js';
-import { REDIRECT_CODES } from '../../../shared/http-redirects.ts';
+import { REDIRECT_CODES } from '../../../shared/util/http-redirects.ts';
 
 type UpdaterRequestOptions = Omit<RequestOptions, 'headers'> & {
   readonly headers?: OutgoingHttpHeaders;

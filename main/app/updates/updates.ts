@@ -3,7 +3,7 @@
  * elsewhere a click opens the release page. The release URL is a build setting; without it no request is made.
  */
 import type { AppUpdater } from 'electron-updater';
-import { DAY_MS } from '../../../shared/durations.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import type { AvailableUpdate } from '../../../shared/ipc/contract.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { Logger } from '../../util/logger.ts';

@@ -1,5 +1,5 @@
 /** `lockstep check`: probes a peer's address, or relays and file servers, given by URL or taken from a running peer's group. */
-import type { RelayProbe } from '../../../shared/mailbox/status.ts';
+import type { RelayProbe } from '../../../shared/status/mailbox.ts';
 import { formatAddress, parseAddress } from '../../util/addresses.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { probePort } from '../../platform/network/port-probe.ts';

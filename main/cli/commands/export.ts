@@ -8,7 +8,7 @@ import { setAppLanguage } from '../../../shared/i18n/texts.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';

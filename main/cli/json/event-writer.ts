@@ -1,17 +1,11 @@
 /** Serialises the events of the JSON interface, one object per line. */
-import { assertNever } from '../../../shared/assert.ts';
-import type {
-  MessageId,
-  PeerError,
-  PeerStatus,
-  PendingMessage,
-  Seq,
-} from '../../../shared/model.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
+import type { MessageId, PeerError, Seq } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Verdicts, isRetiredAt, personAt } from '../../../shared/record/verdicts.ts';
 import type { TopicAssignments } from '../../../shared/record/topic.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -22,6 +16,8 @@ import { entryFields, payloadFields, topicField } from '../../export/entry-field
 import { safeJson } from '../../export/json-writer.ts';
 import { type CorrelationId, refField } from './correlation-id.ts';
 import { StatusThrottle } from './status-throttle.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 
 /** Entries per read for a `history` event: 16 MiB at most. */
 const HISTORY_CHUNK = 256;
@@ -178,7 +174,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
       return JSON.stringify({ event: 'mail-deliveries', deliveries: event.deliveries });
     case 'progress':
       return JSON.stringify({ event: 'progress', at: event.at, target: event.target });
-    case 'fork-offered':
+    case 'fork-announced':
       return JSON.stringify({ event: 'gone-on', by: event.by, isHere: event.followsAutomatically });
     case 'error':
       return errorLine(event.error);

@@ -19,7 +19,7 @@ import {
   says,
   story,
 } from '../../../shared/view/testing/log-builder.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { entryFields } from '../../export/entry-fields.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';

@@ -3,7 +3,7 @@
  * commands/index.ts; event-writer.ts serialises the events. Field names and error messages are a public contract
  * (../README.md): fields may be added, none may change.
  */
-import { parseJson } from '../../../shared/parse-json.ts';
+import { parseJson } from '../../../shared/util/parse-json.ts';
 import { SerialTaskQueue } from '../serial-queue.ts';
 import type { HeadlessInterface } from '../user-interface.ts';
 import type { CommandFields } from './commands/command.ts';

@@ -1,11 +1,11 @@
 /** Throttling of `status` events while a group gains many topics. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { joiningStatus } from '../../peer/idle-status.ts';
 import { JsonInterface } from './json-interface.ts';
 import type { BufferedStdout } from '../output.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** An interface whose peer has created `count` topics in one burst. */
 function afterTopics(count: number) {

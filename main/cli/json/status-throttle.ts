@@ -2,7 +2,7 @@
  * Throttles unsolicited `status` events in a group with many topics. Each event lists all topics, so one event per new
  * topic would make the output quadratic.
  */
-import type { PeerStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** No throttling up to this many topics. */
 const FEW_TOPICS = 50;

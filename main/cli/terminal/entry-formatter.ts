@@ -1,11 +1,12 @@
 /** Formats log entries and pending messages as terminal lines. Members' text is untrusted and passes through `printable`. */
-import { assertNever } from '../../../shared/assert.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import { english } from '../../../shared/i18n/en.ts';
-import type { MessageId, PendingMessage, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import {
   assignedTopicIn,
   type Payload,
+  type PendingMessage,
   verifiedPayloadOf,
 } from '../../../shared/record/payload.ts';
 import { needsAdmin } from '../../../shared/record/record.ts';

@@ -1,5 +1,5 @@
 /** The terminal's commands for pins, the description and pictures, and the lines that it prints for their records. */
-import type { InfoChange } from '../../../shared/group-info/records.ts';
+import type { InfoChange } from '../../../shared/record/group-info.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { displayNamesOf } from '../../../shared/names.ts';

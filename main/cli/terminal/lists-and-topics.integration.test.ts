@@ -1,6 +1,6 @@
 /** Lists and topics at the terminal of a real peer, which is alone in its group. */
 import { expect, test, vi } from 'vitest';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { openPeer, type Peer } from '../../peer/assembly/peer.ts';
 import { temporaryFolder } from '../../peer/testing/peers.ts';

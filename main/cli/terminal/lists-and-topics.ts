@@ -2,7 +2,7 @@
 import type { PersonKey, SendOutcome, TopicView } from '../../../shared/model.ts';
 import { type List, type ListStyle, type NewOption, PRESETS } from '../../../shared/record/list.ts';
 import { findTopicByName } from '../../../shared/record/topic-directory.ts';
-import { resultLines } from '../../../shared/view/row-text.ts';
+import { resultLines } from '../../../shared/i18n/row-text.ts';
 import { NO_LIST } from '../../peer/commands/list-commands.ts';
 import { badCommand } from '../../peer/command-errors.ts';
 import { NO_TOPIC, type TopicRef } from '../../peer/commands/topic-commands.ts';

@@ -1,8 +1,9 @@
 /** Formats the mailbox's status and the results of relay probes for the terminal. */
-import type { RelayProbe, RelayRefusal, RelayState } from '../../../shared/mailbox/status.ts';
-import type { PeerStatus, PeerKey } from '../../../shared/model.ts';
+import type { RelayProbe, RelayRefusal, RelayState } from '../../../shared/status/mailbox.ts';
+import type { PeerKey } from '../../../shared/model.ts';
 import { isFileServerUrl } from '../../../shared/record/file-servers.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 const STATES: Readonly<Record<RelayState | RelayProbe['result'], string>> = {
   connecting: 'connecting',

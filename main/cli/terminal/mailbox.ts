@@ -1,9 +1,10 @@
 /** The mailbox at the terminal: the `/mailbox` command, and a line for each change that the user should know of. */
-import type { MailDelivery } from '../../../shared/mailbox/status.ts';
-import type { MessageId, PeerStatus } from '../../../shared/model.ts';
+import type { MailDelivery } from '../../../shared/status/mailbox.ts';
+import type { MessageId } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { type Lines, report } from './command.ts';
 import { mailboxHeadline, mailboxLines, memberList } from './mailbox-lines.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export const MAILBOX_HELP = `  /mailbox [URL …]   how the mailbox stands; an admin names its relays, or switches it off with "off".
                      "out" keeps this peer out of it, "in" lets it in again

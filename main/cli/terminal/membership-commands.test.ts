@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { MemberDevice } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { MEMBERSHIP_COMMANDS } from './membership-commands.ts';
 

@@ -1,5 +1,5 @@
 /** The terminal's commands for invites and members. */
-import { HOUR_MS } from '../../../shared/durations.ts';
+import { HOUR_MS } from '../../../shared/util/durations.ts';
 import type { InviteView, MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, personsOf } from '../../../shared/persons.ts';
 import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';

@@ -1,6 +1,6 @@
 /** Runs the lines typed at the terminal: a slash command, or a message to send. */
 import { english } from '../../../shared/i18n/en.ts';
-import type { FileState, MessageId, SendOutcome } from '../../../shared/model.ts';
+import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -24,6 +24,7 @@ import { MAILBOX_HELP, runMailboxCommand } from './mailbox.ts';
 import { MEMBERSHIP_COMMANDS, MEMBERSHIP_HELP } from './membership-commands.ts';
 import { peerLines, printable, statusLines } from './status-lines.ts';
 import { HISTORY_SHOWN, type TerminalTranscript } from './transcript.ts';
+import type { FileState } from '../../../shared/status/peer.ts';
 
 /** Most entries that one `/history` prints. */
 const HISTORY_MAX = 10_000;

@@ -1,7 +1,8 @@
 /** Formats a peer's status for the terminal. Members' names are untrusted. */
-import type { MemberDevice, PeerStatus, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
+import type { MemberDevice, PeerId, PeerKey, Takeover } from '../../../shared/model.ts';
 import { defaultNameOf, displayNamesOf, plainName } from '../../../shared/names.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** The lines of `/status`: the leader, the quorum and the voters. */
 export function statusLines(status: PeerStatus): readonly string[] {

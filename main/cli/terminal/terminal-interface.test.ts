@@ -1,13 +1,6 @@
 /** The terminal interface: each message printed once, untrusted text sanitised, and slash commands. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type {
-  Hiding,
-  MemberDevice,
-  MessageId,
-  PeerStatus,
-  SendOutcome,
-  PendingMessage,
-} from '../../../shared/model.ts';
+import type { Hiding, MemberDevice, MessageId, SendOutcome } from '../../../shared/model.ts';
 import { chain, epoch, idOf, messageOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
@@ -25,11 +18,13 @@ import {
   story,
 } from '../../../shared/view/testing/log-builder.ts';
 import { unsigned, unsignedText } from '../../../shared/record/testing/unsigned.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
 import { statusLines } from './status-lines.ts';
 import { TerminalInterface } from './terminal-interface.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 
 const status: PeerStatus = {
   id: 1,

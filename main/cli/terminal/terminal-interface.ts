@@ -2,7 +2,7 @@
  * The terminal interface: typed lines go to slash-commands.ts, entries to transcript.ts, and this file prints the peer's
  * other events. Members' text is untrusted: control characters never reach the terminal.
  */
-import type { PeerError, PeerStatus } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { HeadlessInterface, HeadlessActions, ShownEvent } from '../user-interface.ts';
 import { errorLine } from './command.ts';
@@ -11,6 +11,7 @@ import { MailboxNotices } from './mailbox.ts';
 import { TerminalNames } from './member-names.ts';
 import { SlashCommands } from './slash-commands.ts';
 import { HISTORY_SHOWN, TerminalTranscript } from './transcript.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export class TerminalInterface implements HeadlessInterface {
   readonly #print: (line: string) => void;
@@ -55,7 +56,7 @@ export class TerminalInterface implements HeadlessInterface {
       case 'progress':
         this.#print(`-- catching up: ${event.at} of ${event.target}`);
         return;
-      case 'fork-offered': {
+      case 'fork-announced': {
         const by = this.#names.find(event.by);
         const news =
           by === undefined ? 'the group has gone on' : `${by} has gone on with the group`;

@@ -1,8 +1,8 @@
 /** What the joining screen shows for one attempt: the state of the join request in the mailbox, or why joining fails. */
 import { type JoiningPhase, leadsToWrongHost } from '../../../shared/ipc/contract.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
-import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerError } from '../../../shared/model.ts';
+import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { mostPromisingOf, warningText } from '../error-text.ts';

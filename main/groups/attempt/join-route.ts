@@ -1,7 +1,7 @@
 /** How a peer reaches its group: by seed addresses, an invite link or a device link. */
-import { hexOf } from '../../util/bytes.ts';
 import { parseDeviceLink, parseInvite, type ParsedInviteLink } from '../../peer/keys/invite.ts';
 import type { PeerOptions } from '../../peer/peer-options.ts';
+import { hexOf } from '../../util/bytes.ts';
 import type { StoredJoin } from '../settings/settings-schema.ts';
 
 export type JoinRoute = Pick<PeerOptions, 'code' | 'seeds'> & {

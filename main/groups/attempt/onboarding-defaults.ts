@@ -1,8 +1,8 @@
 /** Default values for the start screen: a name and a free port. The user can change each of them in the form. */
 import { network } from '#platform/network';
 import type { NewIdentity } from '../../../shared/ipc/contract.ts';
-import type { GroupSettings } from '../settings/settings-schema.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
 
 /** Form values that are known before the user types. */
 export interface Prefill extends Partial<NewIdentity> {

@@ -2,20 +2,20 @@
  * Builds the parameters for opening a group: to start one, join one or reopen a stored one. They give the peer's
  * profile, its listen address and how to reach the members. Pure except for random ids.
  */
+import { t } from '../../../shared/i18n/texts.ts';
+import { hasDeviceInvite } from '../../../shared/invites/link.ts';
 import type {
   PeerProfile,
   JoiningPhase,
   NewIdentity,
   StartForm,
 } from '../../../shared/ipc/contract.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import { hasDeviceInvite } from '../../../shared/invites/link.ts';
+import { FOUNDER_ID, randomJoinerId } from '../../peer/data-folder/ids.ts';
+import type { ForkRequest } from '../../peer/peer-options.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import type { GroupSettings, StoredJoin } from '../settings/settings-schema.ts';
-import { FOUNDER_ID, randomJoinerId } from '../../peer/data-folder/ids.ts';
 import { type JoinRoute, joinRouteOf } from './join-route.ts';
 import type { Prefill } from './onboarding-defaults.ts';
-import type { ForkRequest } from '../../peer/peer-options.ts';
 
 export interface OpenParams {
   /** Of kind `address` when founding or reopening. */

@@ -1,16 +1,16 @@
 /** How a conversation tracks pending messages. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { packEntries } from '../../peer/storage/write-codec.ts';
-import { Conversation } from './conversation.ts';
 import { localViews } from '../testing/local-views.ts';
+import { Conversation } from './conversation.ts';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...options } = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-conversation-'));

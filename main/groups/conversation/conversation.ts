@@ -3,32 +3,25 @@
  * Rows come from the projection. A message stays in the pending list until its row exists, even if it is
  * already final, so that it never disappears from the screen.
  */
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ConversationView, ListNotice, RowsChange } from '../../../shared/ipc/contract.ts';
-import type {
-  MessageId,
-  PeerKey,
-  PendingMessage,
-  PersonKey,
-  Seq,
-  TopicId,
-} from '../../../shared/model.ts';
+import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { type PendingMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../../peer/view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../../peer/view/views.ts';
-import { PendingList } from './pending-list.ts';
 import {
   IncomingMessages,
   type IncomingMessagesDeps,
   type MessageSummary,
 } from './incoming-messages.ts';
+import { PendingList } from './pending-list.ts';
 import { UnreadTracker, type UnreadTrackerDeps } from './unread-tracker.ts';
 
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */

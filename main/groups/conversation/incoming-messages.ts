@@ -1,13 +1,14 @@
 /** Selects the other members' records that the notifier needs: new messages, and corrections (edits, deletions and hidings). */
-import type { MessageId, PendingMessage, PersonKey, TopicId } from '../../../shared/model.ts';
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
+import type { MessageId, PersonKey, TopicId } from '../../../shared/model.ts';
 import { isMentioned } from '../../../shared/mute.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 import {
   type Correction,
   foldPending,
   isCorrection,
   type PendingMessageRow,
 } from '../../../shared/view/changes.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { UnreadTracker, UnreadTrackerDeps } from './unread-tracker.ts';
 

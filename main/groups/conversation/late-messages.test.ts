@@ -1,16 +1,16 @@
 /** Which messages are marked as having arrived late. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { pendingMessageOf } from '../../../shared/record/payload.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { BY_POSITION } from '../../../shared/view/pending-order.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { packEntries } from '../../peer/storage/write-codec.ts';
-import { Conversation } from './conversation.ts';
 import { localViews } from '../testing/local-views.ts';
+import { Conversation } from './conversation.ts';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const HOUR = 3_600_000;
 const WRITTEN = 1_800_000_000_000;

@@ -1,11 +1,12 @@
 /** Tracks which messages of one conversation are unread, final and pending ones, and counts them. `ReadState` persists the marks. */
 import type { Unread } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PendingMessage, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 import type { PendingMessageRow } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
-import { Alarm } from '../../util/clock.ts';
 import type { SentElsewhere } from '../../peer/view/view-messages.ts';
 import type { View } from '../../peer/view/views.ts';
+import { Alarm } from '../../util/clock.ts';
 import type { PendingList } from './pending-list.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */

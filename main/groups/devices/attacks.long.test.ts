@@ -1,6 +1,4 @@
 /** What a thief, a trickster or a member tries against a person's devices. Whole apps run in this process. */
-import { cpSync } from 'node:fs';
-import { expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import type { DirectNote } from '../direct/direct-note.ts';
@@ -8,6 +6,8 @@ import { proveInvitation } from '../direct/invitation-proof.ts';
 import { invitersAt, meet, peerIn, writeTo } from '../direct/testing/chats.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { linkedApp, TestApp } from './testing/apps.ts';
+import { cpSync } from 'node:fs';
+import { expect, test, vi } from 'vitest';
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
 

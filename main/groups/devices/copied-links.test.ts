@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
-import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
-import { ok } from '../../../shared/result.ts';
+import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { createInvite, formatInvite, ticketOf } from '../../peer/keys/invite.ts';
 import { founder, testGroup } from '../../peer/keys/testing/groups.ts';
 import { makeCopiedLink, offersIn } from './copied-links.ts';
+import { expect, test } from 'vitest';
 
 test('a copy revokes this device’s earlier ones while they still admit, also by mail', async () => {
   const link = { device: 'link', makerDevice: 'self', uses: 1, used: 0, isRevoked: false };

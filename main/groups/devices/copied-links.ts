@@ -4,10 +4,10 @@
  * no confirmation step.
  */
 import { hasDeviceInvite } from '../../../shared/invites/link.ts';
-import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
+import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
+import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
 import type { Membership } from './memberships.ts';
 

@@ -5,12 +5,12 @@
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { base64UrlOf, bytesOfBase64Url, bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import {
   createIdentity,
   identityFromPrivateKey,
   verifySignature,
 } from '../../peer/keys/identity.ts';
+import { base64UrlOf, bytesOfBase64Url, bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import type { DeviceClaim } from './device-note.ts';
 
 /** `secret` is the Ed25519 private key, hex. */

@@ -2,7 +2,7 @@
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import type { DeviceState } from './device-store.ts';
-import { isConnected, type Membership } from './memberships.ts';
+import { isDeviceLive, type Membership } from './memberships.ts';
 
 export interface DeviceListSource {
   readonly state: DeviceState;
@@ -31,7 +31,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
       name: profile?.name ?? '',
       kind: profile?.kind ?? null,
       isSelf: id === state.self.id,
-      isOnline: entries.some(({ member, status }) => isConnected(status, member.key)),
+      isOnline: entries.some(({ member, status }) => isDeviceLive(status, member.key)),
       linkedAt: profile?.linkedAt ?? null,
       groups: entries.map(({ session }) => ({ ref: session.ref, name: session.card().name })),
       awaited: awaited.filter((each) => each === id).length,

@@ -1,5 +1,4 @@
 /** The messages of multi-device sync: sealed notes in the channel `devices`. */
-import * as v from 'valibot';
 import { DEVICE_KINDS, type DeviceId } from '../../../shared/ipc/devices.ts';
 import { integer, key, line, link, message, topic } from '../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
@@ -7,6 +6,7 @@ import { NOTE_BYTES_MAX } from '../../peer/notes/notes.ts';
 import { groupSchema } from '../settings/settings-schema.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { syncedMutesSchema } from './synced-mutes.ts';
+import * as v from 'valibot';
 
 /** An Ed25519 public key: see device-key.ts. */
 export const deviceId = key;

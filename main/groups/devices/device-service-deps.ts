@@ -2,7 +2,7 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceKind } from '../../../shared/ipc/devices.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';

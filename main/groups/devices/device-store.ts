@@ -1,12 +1,9 @@
 /** `devices.json`: what this device knows of the user's other ones. An app that was never linked has no such file. */
-import * as v from 'valibot';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
-import { DEVICES_FILE } from './device-service-deps.ts';
 import {
   claimSchema,
   deviceId,
@@ -15,6 +12,9 @@ import {
   readMarksSchema,
   vouchedSchema,
 } from './device-note.ts';
+import { DEVICES_FILE } from './device-service-deps.ts';
+import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
+import * as v from 'valibot';
 
 const knownDeviceSchema = v.object({
   ...vouchedSchema.entries,

@@ -3,10 +3,10 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { Alarm } from '../../util/clock.ts';
 import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
-import { addOffers, advanceOffers } from './offered-groups.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
 import type { DeviceDeps, Membership } from './memberships.ts';
+import { addOffers, advanceOffers } from './offered-groups.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
 

@@ -8,11 +8,11 @@ import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/de
 import type { Answer, Handlers, Args, DEVICE_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
-import type { GroupSession } from '../session/group-session.ts';
 import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';

@@ -1,14 +1,14 @@
 /** Both sides of a link, over a pairing that the test scripts: the time limit, and what a second holder of the link can do. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { formatInvite } from '../../peer/keys/invite.ts';
 import { founder, ticketBy } from '../../peer/keys/testing/groups.ts';
 import type { DeviceNote } from './device-note.ts';
 import { PairingInitiator } from './pairing-initiator.ts';
 import { PairingResponder } from './pairing-responder.ts';
 import type { PairingOptions } from './pairing.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const link = {
   group: new Uint8Array(16),

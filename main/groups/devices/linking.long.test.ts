@@ -1,12 +1,12 @@
 /** Linking a device, between whole apps in this process. */
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { linkOf, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import { DEVICES_FILE, PAIRING_REF } from './device-service-deps.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
 
 describe('linking', () => {
   test('copied links bring all groups after one question, and a damaged one none', async () => {

@@ -1,14 +1,12 @@
 /** The device linking in progress, on either side, and its effects on this device's state. */
-import * as v from 'valibot';
 import { network } from '#platform/network';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/devices.ts';
 import { meansInvalidInvite, type PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../error-text.ts';
-import { addOffers } from './offered-groups.ts';
 import { isCopiedLink, makeCopiedLink } from './copied-links.ts';
 import { createDeviceKey } from './device-key.ts';
 import {
@@ -21,10 +19,12 @@ import { type DeviceServiceDeps, PAIRING_REF } from './device-service-deps.ts';
 import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import { makeOffers } from './group-offers.ts';
+import { type DeviceDeps, joinObstacleFor, type Membership } from './memberships.ts';
+import { addOffers } from './offered-groups.ts';
 import { PairingInitiator, type PairingInitiatorDeps } from './pairing-initiator.ts';
 import { PairingResponder, readLinksOfDevice } from './pairing-responder.ts';
-import { type DeviceDeps, joinObstacleFor, type Membership } from './memberships.ts';
 import type { Pairing } from './pairing.ts';
+import * as v from 'valibot';
 
 export interface LinkingDeps extends DeviceDeps {
   readonly sync: Pick<DeviceSync, 'scheduleReconcile' | 'run'>;

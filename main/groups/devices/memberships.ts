@@ -2,14 +2,9 @@
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, LeftOutGroup } from '../../../shared/ipc/devices.ts';
-import {
-  isFormerMember,
-  isLive,
-  type MemberDevice,
-  type PeerKey,
-  type PeerStatus,
-} from '../../../shared/model.ts';
+import { isFormerMember, isLive, type MemberDevice, type PeerKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { DeviceProfile } from './device-note.ts';
@@ -121,6 +116,6 @@ export function joinObstacleFor(
   return isOnSite === true && status.mailbox === undefined ? { name, why: 'no-mailbox' } : null;
 }
 
-export function isConnected({ peers }: PeerStatus, key: PeerKey): boolean {
+export function isDeviceLive({ peers }: PeerStatus, key: PeerKey): boolean {
   return peers.some((peer) => peer.key === key && isLive(peer));
 }

@@ -8,10 +8,10 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { pairingLinkOf } from '../../../shared/invites/pairing-link.ts';
 import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../shared/ipc/devices.ts';
 import type { PeerError, PeerKey } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { Alarm, wallNow } from '../../util/clock.ts';
 import { formatInvite, readInvite } from '../../peer/keys/invite.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import { rejectionText, notReady } from '../error-text.ts';
 import {
   type DeviceNote,

@@ -9,16 +9,16 @@ import {
 } from '../../../shared/invites/pairing-link.ts';
 import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
 import { meansInvalidInvite, type PeerError, type PeerKey } from '../../../shared/model.ts';
-import type { PeerEvent } from '../../peer/peer-event.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
-import { Alarm, wallNow } from '../../util/clock.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
   formatInvite,
   type ParsedInviteLink,
   parseDeviceLink,
   parseInvite,
 } from '../../peer/keys/invite.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
+import { Alarm, wallNow } from '../../util/clock.ts';
 import { rejectionText } from '../error-text.ts';
 import { linksIn, offersIn } from './copied-links.ts';
 import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './device-note.ts';

@@ -4,16 +4,16 @@
  * reveals nothing.
  */
 import type { PeerError, PeerKey } from '../../../shared/model.ts';
-import type { PeerEvent } from '../../peer/peer-event.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import type { InviteStore } from '../../peer/keys/invite-store.ts';
 import { FOUNDER_ID, randomJoinerId } from '../../peer/data-folder/ids.ts';
+import type { InviteStore } from '../../peer/keys/invite-store.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
 import { removeFolder } from '../group-folders.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
-import { deviceNote, type DeviceNote } from './device-note.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';
+import { deviceNote, type DeviceNote } from './device-note.ts';
 import { PAIRING_REF } from './device-service-deps.ts';
 import type { DeviceDeps } from './memberships.ts';
 

@@ -4,9 +4,9 @@
  */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { viewQuorum } from '../../../shared/quorum-view.ts';
+import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import { unreplicatedMessagesOf } from '../session/unreplicated.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';

@@ -1,15 +1,11 @@
 /** One person with several devices, in the situations in which that is hard. Whole apps run in this process. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { network } from '#platform/network';
-import { describe, expect, onTestFinished, test } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { err } from '../../../shared/result.ts';
-import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
+import { err } from '../../../shared/util/result.ts';
+import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
 import { createRelayPool } from '../../peer/mailbox/nostr/pool.ts';
 import type { Transport } from '../../peer/network/transport.ts';
-import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
 import {
   finalAt,
   joinPeer,
@@ -19,8 +15,12 @@ import {
   until,
   valueOf,
 } from '../../peer/testing/peers.ts';
+import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
 
 /** Above every id that an app picks. */
 const LEADING_ID = 2 ** 31 - 1;

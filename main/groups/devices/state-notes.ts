@@ -7,10 +7,10 @@ import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ReadMarks } from '../reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../user/note-bus.ts';
-import { type SyncedMutes, mergeMutes, storedMuteOf, withLocalMutes } from './synced-mutes.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
-import { type DeviceDeps, isConnected, type Membership } from './memberships.ts';
+import { type DeviceDeps, isDeviceLive, type Membership } from './memberships.ts';
+import { type SyncedMutes, mergeMutes, storedMuteOf, withLocalMutes } from './synced-mutes.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
@@ -46,7 +46,7 @@ export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): bo
   if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
   const { marks } = marksAndMutesIn(deps, membership);
   const areAllInSync =
-    status.pending === 0 && siblings.every(({ key }) => isConnected(status, key));
+    status.pending === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if (
     (areAllInSync || session.readTracker.sync.wasLastReadElsewhere) &&
     session.context.conversation?.unread.isAllRead === true

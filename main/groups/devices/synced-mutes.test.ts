@@ -1,7 +1,7 @@
 /** Which of two devices' choices holds. */
+import { type SyncedMutes, mergeMutes, NO_MUTES, withLocalMutes } from './synced-mutes.ts';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type SyncedMutes, mergeMutes, NO_MUTES, withLocalMutes } from './synced-mutes.ts';
 
 const TOPICS = ['a'.repeat(16), 'b'.repeat(16)];
 const record = fc.record({

@@ -1,10 +1,10 @@
 /** The per-group settings that are synced between the user's devices: the group's mute and its muted topics. Last writer wins. Pure. */
-import * as v from 'valibot';
 import { notificationLevel, integer, topic } from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
 import type { StoredMute } from '../../../shared/mute.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
+import * as v from 'valibot';
 
 const time = integer(0, TIME_MAX);
 

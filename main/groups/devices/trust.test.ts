@@ -1,7 +1,7 @@
 /** Whom a device believes after a retirement. */
-import { expect, test } from 'vitest';
 import { createDeviceKey, isValidClaim, signClaim } from './device-key.ts';
 import { trustOf } from './trust.ts';
+import { expect, test } from 'vitest';
 
 /** A name that begins with `-` is retired there. `a > b`: b has passed on the offer of a. */
 function group(offeredBy: string | undefined, ...names: string[]) {

@@ -7,8 +7,9 @@
  * another device passes the offer on.
  */
 import type { DeviceId } from '../../../shared/ipc/devices.ts';
-import { isFormerMember, type MemberDevice, type PeerStatus } from '../../../shared/model.ts';
+import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { DeviceState, SharedGroup } from './device-store.ts';
 
 export interface Trust {

@@ -2,18 +2,18 @@
 import { currentDevicesOf, partnerOf } from '../../../shared/direct.ts';
 import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
-import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
 import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
+import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
+import { joinRouteOf } from '../attempt/join-route.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { joinRouteOf } from '../attempt/join-route.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 import {
   allOpenSnapshots,
   rankedForDelivery,
   type OpenGroupSnapshot,
 } from '../user/open-group-snapshot.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */

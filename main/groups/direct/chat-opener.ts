@@ -1,20 +1,21 @@
 /** Founds or joins the group behind a direct chat. It inherits the connection settings of the group that both people share. */
-import { must } from '../../../shared/assert.ts';
 import { currentDevicesOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef, NewIdentity } from '../../../shared/ipc/contract.ts';
-import type { PeerError, PeerStatus, PersonKey } from '../../../shared/model.ts';
+import type { PeerError, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import { bytesOfHex } from '../../util/bytes.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
-import type { GroupManager } from '../group-manager.ts';
+import { bytesOfHex } from '../../util/bytes.ts';
 import { joinRouteOf, storedRouteOf } from '../attempt/join-route.ts';
 import { joinParams, startParams } from '../attempt/open-params.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
+import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { Contact, Received } from './chat-finder.ts';
 
 export interface ChatOpenerDeps {

@@ -1,12 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
 import { partnerOf } from '../../../shared/direct.ts';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
-import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
+import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { linkedApp, TestApp } from '../devices/testing/apps.ts';
 import { RelayProvider } from '../mailbox/relay-provider.ts';
 import { writeNote } from '../user/note-bus.ts';
@@ -19,6 +16,9 @@ import {
   untilChatting,
   writeTo,
 } from './testing/chats.ts';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 
 const FILE = {
   name: 'a.bin',

@@ -1,6 +1,6 @@
 /** The notes about direct chats. They travel sealed, in a group that both people are in. */
-import * as v from 'valibot';
 import { key } from '../../../shared/ipc/schemas.ts';
+import * as v from 'valibot';
 
 /** Maximum number of the sender's aliases, one per group, in an invitation. The chat's log has all of them. */
 export const INVITATION_ALIASES_MAX = 48;

@@ -1,13 +1,13 @@
-import { expect, onTestFinished, test } from 'vitest';
-import { must } from '../../../shared/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { subscriptionAt } from '../../peer/push/testing/phones.ts';
+import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
-import { SILENT, until, valueOf } from '../../peer/testing/peers.ts';
-import { subscriptionAt } from '../../peer/push/testing/phones.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { RelayProvider } from '../mailbox/relay-provider.ts';
 import { invitersAt, meet, peerIn, writeTo } from './testing/chats.ts';
+import { expect, onTestFinished, test } from 'vitest';
 
 test('closed pages hear of an invitation, an acceptance and a first answer, unless ignored or muted', async () => {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
@@ -64,7 +64,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   valueOf(await writeTo(ada, 'Choir', 'Invited'));
   await reply('Accepted', 'accept');
   const chat = await reply('Answered', 'accept');
-  ada.session.composer.queueEarlyMessage({
+  ada.session.drafts.queueEarlyMessage({
     group: ada.session.selected ?? '',
     text: 'Yes, on Friday',
   });

@@ -4,8 +4,8 @@
  */
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
 /** Minimum interval between two notifications about one person's invitations. */

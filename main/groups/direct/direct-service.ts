@@ -12,19 +12,19 @@ import type { Args } from '../../../shared/ipc/requests.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
-import type { GroupSession } from '../session/group-session.ts';
-import { writeNote } from '../user/note-bus.ts';
-import { Reconciler } from '../user/reconciler.ts';
+import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { Notifier } from '../notifier.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
-import { notReady } from '../error-text.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { writeNote } from '../user/note-bus.ts';
+import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import { Reconciler } from '../user/reconciler.ts';
 import {
   ChatFinder,
   type ChatFinderDeps,
@@ -55,7 +55,7 @@ export interface DirectServiceDeps {
   readonly settings: SettingsStore;
   readonly devices: ChatFinderDeps['devices'];
   readonly window: () => {
-    readonly composer: ChatComposer;
+    readonly drafts: ChatComposer;
     readonly select: (ref: GroupRef) => void;
     readonly selected: GroupRef | null;
   };
@@ -329,13 +329,13 @@ export class DirectService {
     if (to === null) return;
     const window = this.#deps.window();
     const { ref } = from.session;
-    const draft = (): string => window.composer.textOf(ref, undefined);
+    const draft = (): string => window.drafts.textOf(ref, undefined);
     this.#isMerging = true;
     if (window.selected === ref && draft() === '') window.select(to.session.ref);
     const isMoved = await moveMessages(from, to, this.#store);
     const now = openSnapshotOf(from.session);
     if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'offered') return;
-    if (draft() !== '') window.composer.returnToDraft({ group: to.session.ref, text: draft() });
+    if (draft() !== '') window.drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
   }
 
@@ -364,7 +364,7 @@ export class DirectService {
       const early = settings.early(chat);
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
-        window().composer.queueEarlyMessage({ group: other?.session.ref ?? '', text });
+        window().drafts.queueEarlyMessage({ group: other?.session.ref ?? '', text });
       settings.saveEarly(chat, []);
       await manager.removeAndStop(joining);
     }

@@ -1,10 +1,10 @@
 /** What this device remembers about direct chats outside their logs: `direct.json`, beside the groups' folders. */
-import * as v from 'valibot';
 import { key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { alias, block, chatId } from './direct-note.ts';
+import * as v from 'valibot';
 
 const invitation = v.object({
   chat: chatId,

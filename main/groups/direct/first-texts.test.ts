@@ -1,10 +1,10 @@
 /** Who can open the note with a chat's first texts. */
-import { expect, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { SentChatInvitation } from './direct-store.ts';
 import { sendFirstTexts } from './first-texts.ts';
+import { expect, test, vi } from 'vitest';
 
 test('first texts are not sealed for a device that was retired after its invitation', async () => {
   const [ada, ben, stolen] = [keyOf(1), keyOf(2), keyOf(3)];

@@ -6,8 +6,8 @@
 import { currentDevicesOf } from '../../../shared/direct.ts';
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
+import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { encodeNote } from '../user/note-format.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';

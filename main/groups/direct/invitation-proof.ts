@@ -4,10 +4,10 @@
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { provesAlias } from '../../peer/keys/alias.ts';
 import { groupOf, isChatRoots } from '../../peer/keys/group-id.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
+import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { DirectNote } from './direct-note.ts';
 

@@ -1,9 +1,9 @@
 /** When a direct chat is replaced before the other person has joined it, resends this device's messages in the new one. */
 import type { MessageId, PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { MessageRowContent } from '../../../shared/view/row.ts';
-import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
+import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import type { DirectStore } from './direct-store.ts';
 
 const PAGE_ROWS = 200;

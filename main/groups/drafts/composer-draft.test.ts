@@ -1,8 +1,8 @@
 /** Persistence of the composer's text while it is being sent. */
-import { beforeEach, expect, test } from 'vitest';
 import type { SendOutcome } from '../../../shared/model.ts';
-import { err, ok } from '../../../shared/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import { ComposerDraft } from './composer-draft.ts';
+import { beforeEach, expect, test } from 'vitest';
 
 const rejection = err({ code: 'NOT_READY', message: 'closing', fatal: false } as const);
 

@@ -1,10 +1,10 @@
 /** Storage of draft attachments. */
+import type { GroupSettings } from '../settings/settings-schema.ts';
+import { createDraftFiles } from './draft-files.ts';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createDraftFiles } from './draft-files.ts';
-import type { GroupSettings } from '../settings/settings-schema.ts';
 
 const group = 'club';
 const photo = { group, key: 10, name: 'a.jpg', type: '', size: 3, isUnchanged: false, wave: null };

@@ -3,7 +3,6 @@
  * They are removed when the file is sent or detached, and with the group's folder.
  */
 import { files } from '#platform/files';
-import * as v from 'valibot';
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import {
@@ -13,6 +12,7 @@ import {
 } from '../../../shared/ipc/draft-files.ts';
 import type { Handlers, SYSTEM_REQUESTS } from '../../../shared/ipc/requests.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import * as v from 'valibot';
 
 const schema = v.object(draftFile);
 

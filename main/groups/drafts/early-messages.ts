@@ -3,8 +3,8 @@
  * join request into greetings, and sends these itself.
  */
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
-import type { SessionContext } from '../session-context.ts';
 import type { EarlyMessageStore } from '../../peer/peer-options.ts';
+import type { SessionContext } from '../session-context.ts';
 
 export class EarlyMessages implements EarlyMessageStore {
   readonly #context: SessionContext;

@@ -1,17 +1,17 @@
 /** Per-topic drafts, from the renderer's requests to the settings file. */
+import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { err } from '../../../shared/util/result.ts';
+import { createLogger } from '../../platform/logger.ts';
+import type { GroupManager } from '../group-manager.ts';
+import { type SettingsStore, openSettingsStore } from '../settings/settings-store.ts';
+import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
+import { createGroupFixture } from '../testing/group-fixture.ts';
+import type { WindowController } from '../window/window-controller.ts';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
-import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { err } from '../../../shared/result.ts';
-import { createLogger } from '../../platform/logger.ts';
-import { type SettingsStore, openSettingsStore } from '../settings/settings-store.ts';
-import type { GroupManager } from '../group-manager.ts';
-import { createGroupFixture } from '../testing/group-fixture.ts';
-import { FakePeer, ready, statusAt } from '../testing/fake-peer.ts';
-import type { WindowController } from '../window/window-controller.ts';
 
 const logger = createLogger({ level: 'silent' });
 const group = 'club';
@@ -91,9 +91,9 @@ async function draftIn(topic: string | null) {
 test('each topic keeps its own text and target across a restart, until the group is left', async () => {
   writeReleased(undefined);
   await start();
-  controller.composer.saveDraft({ group, text: 'for everybody' });
-  controller.composer.saveDraft({ group, text: 'the tent', topic: TRIP });
-  controller.composer.saveDraftTarget({ group, draftTarget: reply, topic: TRIP });
+  controller.drafts.saveDraft({ group, text: 'for everybody' });
+  controller.drafts.saveDraft({ group, text: 'the tent', topic: TRIP });
+  controller.drafts.saveDraftTarget({ group, draftTarget: reply, topic: TRIP });
   await draftIn(FOOD);
   await quit();
   await start();
@@ -125,14 +125,14 @@ test('a rejected text returns to the draft in which it was typed', async () => {
   writeReleased(TRIP);
   await start();
   fakePeer.outcome = Promise.resolve(err({ code: 'NOT_READY', message: 'no', fatal: false }));
-  await controller.composer.sendText({
+  await controller.drafts.sendText({
     group,
     text: 'in the topic',
     replyTo: null,
     topic: TRIP,
   });
   await draftIn(null);
-  await controller.composer.sendText({
+  await controller.drafts.sendText({
     group,
     text: 'an answer',
     replyTo: reply.message,

@@ -1,8 +1,8 @@
 /** An invite admits by mail for three days after its end, so it must stay revocable for that long. */
-import { expect, test } from 'vitest';
-import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
+import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
 import { GroupInvites } from '../open-group/group-invites.ts';
+import { expect, test } from 'vitest';
 
 test('the app lists an invite during its grace, without a link to share', () => {
   const invites = [60_000, INVITE_GRACE_MS + 60_000].map((ago) => ({

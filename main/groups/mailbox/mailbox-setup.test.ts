@@ -1,11 +1,11 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { SILENT } from '../../peer/testing/peers.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { fakeSession } from '../testing/fake-session.ts';
 import { MailboxSetup } from './mailbox-setup.ts';
 import { RelayProvider } from './relay-provider.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const DAY_MS = 86_400_000;
 const url = (name: string): string => `wss://${name}.example`;

@@ -1,19 +1,20 @@
 /** One group's mailbox in the app: answers the user's requests about it, and replaces relays that have stopped working. */
-import { DAY_MS } from '../../../shared/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
-import type { RelayProbe, RelayStatus } from '../../../shared/mailbox/status.ts';
-import type { PeerError, PeerStatus } from '../../../shared/model.ts';
+import type { PeerError } from '../../../shared/model.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import type { RelayProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { localised, notReady } from '../error-text.ts';
+import type { SessionContext } from '../session-context.ts';
 import { probeOwnServers, FILE_SERVER_RULES, RELAY_RULES } from './own-servers.ts';
 import type { RelayProvider } from './relay-provider.ts';
-import type { SessionContext } from '../session-context.ts';
-import { ownMemberOf } from '../../../shared/persons.ts';
 
 type Context = Pick<SessionContext, 'onCardChanged' | 'peerHandle' | 'settings' | 'updateSettings'>;
 

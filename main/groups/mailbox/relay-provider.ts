@@ -1,10 +1,10 @@
 /** The process's one relay pool, created on first use, and the relays and file servers that an admin's app picks from. */
-import { lazy } from '../../../shared/lazy.ts';
-import type { RelayProbe } from '../../../shared/mailbox/status.ts';
-import type { Logger } from '../../util/logger.ts';
+import type { RelayProbe } from '../../../shared/status/mailbox.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
 import { chooseWorkingRelays } from '../../peer/mailbox/choose-relays.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
 import type { FileServerOptions, MailboxOptions } from '../../peer/peer-options.ts';
+import type { Logger } from '../../util/logger.ts';
 
 const FILE_SERVERS_KEPT = 3;
 

@@ -1,18 +1,18 @@
 /** Reads an open group's conversation: rows, details, search results, and the whole of it for an export. */
+import type { Attachment } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { displayNamesOf, windowNamesOf } from '../../../shared/names.ts';
-import type { Attachment } from '../../../shared/record/attachment.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { pendingHidingsOf } from '../../../shared/view/changes.ts';
 import { explainSeqGap, SEQ_GAP_READ_MAX } from '../../../shared/view/seq-gap.ts';
 import { pictureReadersOf } from '../../peer/group-info/picture-readers.ts';
 import { type ExportSource, withPending } from '../../peer/view/export-source.ts';
 import type { Conversation } from '../conversation/conversation.ts';
 import { notReady } from '../error-text.ts';
-import type { GroupFiles } from './group-files.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { GroupFiles } from './group-files.ts';
 
 export interface ConversationQueriesDeps {
   readonly peer: PeerHandle;

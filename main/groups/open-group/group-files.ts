@@ -2,15 +2,15 @@
  * Handles the renderer's file requests for one open group. The renderer streams outgoing files in parts, and reads the
  * bytes of complete files. It never supplies a path.
  */
+import type { Attachment } from '../../../shared/files/attachment.ts';
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PeerError } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import type { Attachment } from '../../../shared/record/attachment.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import type { FileImport } from '../../peer/files/import.ts';
 import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
+import type { FileImport } from '../../peer/files/import.ts';
 import { localised, notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 

@@ -1,11 +1,11 @@
+import { createLogger } from '../../platform/logger.ts';
+import { openSettingsStore } from '../settings/settings-store.ts';
+import { FakePeer, ready } from '../testing/fake-peer.ts';
+import { createGroupFixture } from '../testing/group-fixture.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createLogger } from '../../platform/logger.ts';
-import { openSettingsStore } from '../settings/settings-store.ts';
-import { createGroupFixture } from '../testing/group-fixture.ts';
-import { FakePeer, ready } from '../testing/fake-peer.ts';
 
 test('invites for the renderer point to the current site; those passed between apps are plain', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-participant-'));

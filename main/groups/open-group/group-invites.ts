@@ -1,10 +1,10 @@
 /** Makes and lists the invites of an open group, with their links as the user shares them. */
-import { DAY_MS } from '../../../shared/durations.ts';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
-import { ok } from '../../../shared/result.ts';
+import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';

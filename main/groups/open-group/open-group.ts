@@ -1,14 +1,14 @@
 /** The parts of a group that exist only while it is open: its conversation, and the handlers of the requests that need a peer. */
 import type { PeerError, TopicId } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Conversation } from '../conversation/conversation.ts';
-import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
 import { localised } from '../error-text.ts';
+import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import { ConversationQueries, type ConversationQueriesDeps } from './conversation-queries.ts';
 import { GroupFiles } from './group-files.ts';
 import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
 import { KeyVerification, type KeyVerificationDeps } from './key-verification.ts';
-import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
   Omit<GroupInvitesDeps, 'run'> &

@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   endsGroup,
@@ -10,6 +9,7 @@ import { parseInvite } from '../../peer/keys/invite.ts';
 import { nameError } from '../../peer/peer-options.ts';
 import { rejectionText } from '../error-text.ts';
 import { type FormContext, formErrorFor } from './form-errors.ts';
+import { expect, test } from 'vitest';
 
 const ada = { id: 5, name: 'Ada', host: '10.9.9.9', port: 6001 };
 const bySeed: FormContext = { byInvite: false, withCode: false, known: false };

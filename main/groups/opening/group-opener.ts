@@ -5,31 +5,32 @@
  */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, GroupPhase } from '../../../shared/ipc/contract.ts';
-import type { PeerError, PeerId, PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
-import type { PeerEvent } from '../../peer/peer-event.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
-import type { Logger } from '../../util/logger.ts';
-import { forkDecisionOf } from '../../peer/data-folder/fork.ts';
-import type { ForkRequest, SessionHooks } from '../../peer/peer-options.ts';
-import { randomJoinerId } from '../../peer/data-folder/ids.ts';
+import type { PeerError, PeerId, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode } from '../../peer/assembly/peer.ts';
-import type { EarlyMessages } from '../drafts/early-messages.ts';
-import { removeFolder } from '../group-folders.ts';
+import { forkDecisionOf } from '../../peer/data-folder/fork.ts';
+import { randomJoinerId } from '../../peer/data-folder/ids.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import type { ForkRequest, SessionHooks } from '../../peer/peer-options.ts';
+import type { Logger } from '../../util/logger.ts';
+import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
+import { joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
+import type { Prefill } from '../attempt/onboarding-defaults.ts';
 import {
   type OpenParams,
   prefillOf,
   type ReopenOverrides,
   reopenParams,
 } from '../attempt/open-params.ts';
-import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
-import type { OpenGroup } from '../open-group/open-group.ts';
+import type { EarlyMessages } from '../drafts/early-messages.ts';
 import { warningText } from '../error-text.ts';
-import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
+import { removeFolder } from '../group-folders.ts';
+import type { OpenGroup } from '../open-group/open-group.ts';
+import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
+import type { WritableContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGreetings, rememberGroup } from './remember-group.ts';
-import { joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
-import type { Prefill } from '../attempt/onboarding-defaults.ts';
-import type { WritableContext } from '../session-context.ts';
 
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
@@ -50,7 +51,7 @@ export interface GroupOpenerDeps {
 /** The peer events that do not affect the phase. */
 export type ContentEvent = Exclude<
   PeerEvent,
-  { kind: 'closed' | 'error' | 'fork-offered' | 'ready' }
+  { kind: 'closed' | 'error' | 'fork-announced' | 'ready' }
 >;
 
 export interface GroupOpenerListener {
@@ -209,7 +210,7 @@ export class GroupOpener {
           : this.#onWarning(attempt, event.error);
       case 'closed':
         return this.#onClosed(attempt);
-      case 'fork-offered':
+      case 'fork-announced':
         return this.#onForkAnnounced(event);
       default:
         if (event.kind === 'status') this.#showJoinProgress(attempt, event.status);
@@ -242,7 +243,7 @@ export class GroupOpener {
     by,
     followsAutomatically,
     roots,
-  }: Extract<PeerEvent, { kind: 'fork-offered' }>): void {
+  }: Extract<PeerEvent, { kind: 'fork-announced' }>): void {
     this.#announcedFork = roots;
     if (followsAutomatically) void this.fork('follow');
     else if (this.#context.phase.kind === 'open')

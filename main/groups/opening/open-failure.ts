@@ -2,9 +2,9 @@
 import { network } from '#platform/network';
 import type { FormError } from '../../../shared/ipc/contract.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { formErrorFor } from './form-errors.ts';
 import type { Prefill } from '../attempt/onboarding-defaults.ts';
 import { type OpenParams, prefillOf } from '../attempt/open-params.ts';
+import { formErrorFor } from './form-errors.ts';
 
 export interface OpenFailure {
   readonly error: FormError;

@@ -1,7 +1,7 @@
-import { expect, test } from 'vitest';
 import { linkOf, startPeer, valueOf } from '../../peer/testing/peers.ts';
 import { joinRouteOf } from '../attempt/join-route.ts';
 import { inviteSummary } from '../attempt/open-params.ts';
+import { expect, test } from 'vitest';
 
 test('an invite names its inviter, and a link for a device names none', async () => {
   const { peer } = await startPeer(1, { name: 'Ben' });

@@ -1,10 +1,10 @@
 /** Handles the requests that set from where a group's peer can be reached: the local network or the internet. */
 import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { isLoopbackHost } from '../../util/addresses.ts';
-import type { GroupOpener } from './group-opener.ts';
 import { ALL_INTERFACES } from '../attempt/onboarding-defaults.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { GroupOpener } from './group-opener.ts';
 
 export class ReachabilityRequests {
   readonly #context: SessionContext;

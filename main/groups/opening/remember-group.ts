@@ -1,11 +1,11 @@
 /** Stores a group in the settings once it has opened, and what the user has seen of it before. */
 import type { JoiningPhase, PeerProfile } from '../../../shared/ipc/contract.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { SessionContext } from '../session-context.ts';
 import type { PeerReadyEvent } from '../attempt/attempt.ts';
 import type { OpenParams } from '../attempt/open-params.ts';
-import { ownMemberOf } from '../../../shared/persons.ts';
+import type { SessionContext } from '../session-context.ts';
 
 /** Returns the profile with which the peer runs. */
 export function rememberGroup(

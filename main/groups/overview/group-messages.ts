@@ -2,6 +2,7 @@
  * Reads one open group's messages for a list across groups. Final rows come from the view database, and pending
  * records are applied on top, so an edit or a deletion counts without a quorum. Nothing is cached.
  */
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { ListedMessage } from '../../../shared/ipc/overview.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
@@ -13,7 +14,6 @@ import {
   type PendingMessageRow,
   rowAfter,
 } from '../../../shared/view/changes.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { type AnyTextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
 import {

@@ -1,11 +1,8 @@
 /** Marks in the group list, mutes, saved messages and the search in all groups, on real peers. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { must } from '../../../shared/assert.ts';
 import type { GroupCard, RendererEvent } from '../../../shared/ipc/contract.ts';
 import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import { MUTE_DURATIONS } from '../../../shared/mute.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { openPeer, type Peer } from '../../peer/assembly/peer.ts';
 import {
   finalAt,
@@ -17,9 +14,12 @@ import {
   valueOf,
 } from '../../peer/testing/peers.ts';
 import type { NotifiableMessage } from '../notifier.ts';
-import { openSettingsStore } from '../settings/settings-store.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
+import { openSettingsStore } from '../settings/settings-store.ts';
 import { createGroupFixture } from '../testing/group-fixture.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 
 afterEach(() => vi.useRealTimers());
 

@@ -1,6 +1,6 @@
 /** A peer as the group layer sees it. */
 import type { PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { openPeer, Peer } from '../../peer/assembly/peer.ts';
 
 /** A stable handle to a peer that is closed while the computer sleeps and reopened as a new instance. */

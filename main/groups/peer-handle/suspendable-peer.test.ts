@@ -1,14 +1,12 @@
 /** Suspending a peer for system sleep: which events reach its group, and which must not. */
-import { beforeEach, expect, test, vi } from 'vitest';
-import type { FatalCode, PeerError, PeerStatus, SendOutcome } from '../../../shared/model.ts';
-import type { PeerEvent } from '../../peer/peer-event.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import type { FatalCode, PeerError, SendOutcome } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
-import { createLogger } from '../../platform/logger.ts';
 import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
-import type { PeerHandle } from './peer-handle.ts';
-import { SuspendablePeers } from './suspendable-peer.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import { createLogger } from '../../platform/logger.ts';
 import {
   NO_DEVICES,
   NO_FILES,
@@ -17,6 +15,9 @@ import {
   fakeMembership,
   fakeListsAndTopics,
 } from '../testing/fake-peer.ts';
+import type { PeerHandle } from './peer-handle.ts';
+import { SuspendablePeers } from './suspendable-peer.ts';
+import { beforeEach, expect, test, vi } from 'vitest';
 
 const options: PeerOptions = {
   data: '/nowhere',

@@ -3,14 +3,15 @@
  * keeps one stable handle, so the window does not change, and calls wait for the resume. Invariants: every send gets an
  * answer, and a data folder is never opened while it is still in use.
  */
-import { endsGroup, type PeerError, type PeerId, type PeerStatus } from '../../../shared/model.ts';
-import type { PeerEvent } from '../../peer/peer-event.ts';
-import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import { ok, type Result } from '../../../shared/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { endsGroup, type PeerError, type PeerId } from '../../../shared/model.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import type { StopMode, Peer } from '../../peer/assembly/peer.ts';
-import type { PeerTraceListener } from '../../peer/runtime/tracer.ts';
 import { disconnectedStatus } from '../../peer/idle-status.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
+import type { PeerTraceListener } from '../../peer/runtime/tracer.ts';
 import { sleep } from '../../util/clock.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 

@@ -1,8 +1,8 @@
 /** Throttling and expiry of typing indicators and read receipts, and last-seen times. */
-import { beforeEach, expect, test, vi } from 'vitest';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
-import { PresenceTracker } from './presence.ts';
 import { fakeSession } from '../testing/fake-session.ts';
+import { PresenceTracker } from './presence.ts';
+import { beforeEach, expect, test, vi } from 'vitest';
 
 function trackerOf(session, onViewChanged = () => {}) {
   return new PresenceTracker(fakeSession(session), { clockOffsetOf: () => 0, onViewChanged });

@@ -9,24 +9,24 @@ import {
   type MessageId,
   type PeerKey,
   type PeerView,
-  type PendingMessage,
   type Seq,
 } from '../../../shared/model.ts';
 import { memberWithId, personKeyOf } from '../../../shared/persons.ts';
-import {
-  lastReadOf,
-  type PendingReads,
-  pendingReadsOf,
-} from '../../../shared/protocol/pending-reads.ts';
 import {
   readReceiptOf,
   type EphemeralFrame,
   type TraceFrame,
 } from '../../../shared/protocol/ephemeral.ts';
+import {
+  lastReadOf,
+  type PendingReads,
+  pendingReadsOf,
+} from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { LastKnownMember } from '../settings/settings-schema.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { LastKnownMember } from '../settings/settings-schema.ts';
 
 /** Interval at which the typing indicator is resent while the user types. */
 const TYPING_REFRESH_MS = 3_000;

@@ -1,11 +1,11 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
-import { monotonicNow } from '../../util/clock.ts';
 import type { PeerTraceListener } from '../../peer/runtime/tracer.ts';
+import { monotonicNow } from '../../util/clock.ts';
 import { statusAt } from '../testing/fake-peer.ts';
 import { TraceSharing } from './trace-sharing.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 beforeEach(() => {
   vi.useFakeTimers();

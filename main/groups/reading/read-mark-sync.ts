@@ -2,20 +2,14 @@
  * Syncs one group's read marks between the user's connected devices, even if read receipts are off. Offline devices get
  * them in notes (state-notes.ts).
  */
-import {
-  isFormerMember,
-  type PeerId,
-  type PeerKey,
-  type PeerStatus,
-  type PendingMessage,
-  type Seq,
-} from '../../../shared/model.ts';
+import { isFormerMember, type PeerId, type PeerKey, type Seq } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
-import type { ReadMarks } from './read-state.ts';
+import { payloadOf, type PendingMessage } from '../../../shared/record/payload.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { ReadMarks } from './read-state.ts';
 
 type Context = Pick<SessionContext, 'lastStatus' | 'peerHandle' | 'settings'>;
 

@@ -4,10 +4,10 @@
  */
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import type { GroupSettings } from '../settings/settings-schema.ts';
-import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SentElsewhere } from '../../peer/view/view-messages.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
 
 /** How far the user has read: in the group, in each topic, and in each author's pending messages. */
 export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };

@@ -1,11 +1,11 @@
 /** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
-import type { PendingMessage } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 import type { Notifier } from '../notifier.ts';
 import type { PresenceTracker } from '../presence/presence.ts';
+import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
 import { ReadState } from './read-state.ts';
-import type { SessionContext } from '../session-context.ts';
 
 export interface ReadTrackerDeps {
   readonly notifier: Pick<Notifier, 'onRead'>;

@@ -3,11 +3,11 @@ import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { rekeyFolder } from '../../peer/data-folder/rekey.ts';
+import { rejectionText, notReady } from '../error-text.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { rejectionText, notReady } from '../error-text.ts';
 
 export async function rekeyCopy(
   session: GroupSession,

@@ -2,21 +2,21 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { type NewRecoveryFile, RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import { hexOf } from '../../util/bytes.ts';
-import { wallNow } from '../../util/clock.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
+import { hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { notReady } from '../error-text.ts';
+import { groupTitleOf } from '../group-title.ts';
+import { rankedForDelivery, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
 import { holdsInvite, obstacleToRecovery, revokeRecoveryInvites } from './coverage.ts';
 import { createRecoveryWords, type RecoveryEntry, sealRecoveryFile } from './recovery-file.ts';
 import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
-import { ownMemberOf } from '../../../shared/persons.ts';
-import { groupTitleOf } from '../group-title.ts';
 
 /** How many other groups carry the note about a newer group. */
 const CARRIERS = 3;

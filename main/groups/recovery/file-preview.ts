@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import type { RecoveryPreview } from '../../../shared/ipc/recovery.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
 import { notReady } from '../error-text.ts';

@@ -1,4 +1,3 @@
-import { beforeAll, describe, expect, test } from 'vitest';
 import { RECOVERY_FILE_BYTES_MAX, RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
 import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
 import { x25519PublicKeyOf, NoteSealer } from '../../peer/notes/note-sealer.ts';
@@ -11,6 +10,7 @@ import {
   sealRecoveryFile,
 } from './recovery-file.ts';
 import { openRecoveryNote, sealRecoveryNote } from './recovery-note.ts';
+import { beforeAll, describe, expect, test } from 'vitest';
 
 const ENTRY = {
   group: 'a'.repeat(32),

@@ -8,20 +8,20 @@
  *     version 1 · salt 16 · nonce 24 · secretbox of JSON · first 4 bytes of the SHA-256 of all that
  */
 import { crypto } from '#platform/crypto';
-import { wordlist } from '@scure/bip39/wordlists/english.js';
-import * as v from 'valibot';
 import { RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
-import { concatBytes, hexOf } from '../../util/bytes.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { secureRandomBytes, sha256 } from '../../peer/keys/identity.ts';
 import { SCRYPT_EFFORT } from '../../peer/keys/join-code.ts';
 import { openWithKey, sealWithKey } from '../../peer/mailbox/envelope.ts';
+import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { decodeNote } from '../user/note-format.ts';
+import { wordlist } from '@scure/bip39/wordlists/english.js';
+import * as v from 'valibot';
 
 export const RECOVERY_WORDS = 6;
 const VERSION = 1;

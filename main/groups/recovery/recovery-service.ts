@@ -3,16 +3,16 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { RecoveryPreview, RecoveryView } from '../../../shared/ipc/recovery.ts';
 import type { Answer, Args } from '../../../shared/ipc/requests.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import { lazy } from '../../../shared/lazy.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
-import { Reconciler } from '../user/reconciler.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
-import type { GroupManager } from '../group-manager.ts';
-import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import { notReady } from '../error-text.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
+import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
   isRevokedIn,

@@ -1,8 +1,8 @@
 /** `recovery.json`: what this device knows of the user's recovery file. Except during a restore it holds no secret. */
-import * as v from 'valibot';
 import { JsonDocument } from '../../util/json-document.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import * as v from 'valibot';
 
 const covered = v.object({
   /** The keys of this group's recovery invites that the file contains, or that its key can decrypt from notes. */

@@ -1,11 +1,11 @@
-import { cpSync } from 'node:fs';
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { meet, peerIn } from '../direct/testing/chats.ts';
+import { cpSync } from 'node:fs';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
 

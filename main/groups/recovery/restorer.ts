@@ -2,14 +2,14 @@
  * Restores from a recovery file. This device joins each group as a new device with fresh keys, discovers groups that are newer than the
  * file from recovery notes, and retires the user's earlier devices, which thereby stop being voters.
  */
-import { DAY_MS } from '../../../shared/durations.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, ownMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
-import { bytesOfHex } from '../../util/bytes.ts';
-import { wallNow } from '../../util/clock.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
+import { bytesOfHex } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
 import { withProvenance } from '../devices/device-note.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';

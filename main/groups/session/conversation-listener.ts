@@ -3,12 +3,12 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { notificationLevelAt } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ConversationListener } from '../conversation/conversation.ts';
-import { newestMessageOf } from './group-card.ts';
 import type { NotifiableMessage, Notifier } from '../notifier.ts';
-import type { ListPreferences } from './list-preferences.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
-import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { SessionContext } from '../session-context.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
+import { newestMessageOf } from './group-card.ts';
+import type { ListPreferences } from './list-preferences.ts';
 
 export interface ConversationListenerDeps {
   readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;

@@ -11,14 +11,14 @@ import {
   needsInvitation,
   type NewestMessage,
 } from '../../../shared/ipc/contract.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { ownMemberOf, personKeyOf, personsOf } from '../../../shared/persons.ts';
-import type { MessageSummary } from '../conversation/incoming-messages.ts';
-import type { Conversation } from '../conversation/conversation.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinRoute } from '../attempt/join-route.ts';
-import type { GroupSettings } from '../settings/settings-schema.ts';
+import type { Conversation } from '../conversation/conversation.ts';
+import type { MessageSummary } from '../conversation/incoming-messages.ts';
 import { groupTitleOf } from '../group-title.ts';
+import type { GroupSettings } from '../settings/settings-schema.ts';
 
 export interface CardSource {
   readonly ref: GroupRef;

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { compareInList, listPositionOf } from './list-preferences.ts';
+import { expect, test } from 'vitest';
 
 test('a chat that is being joined is listed by the user’s greeting, and first without one', () => {
   const chats = {

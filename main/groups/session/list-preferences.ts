@@ -4,13 +4,13 @@
  */
 import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
+import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
+import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { GroupChange } from '../settings/settings-store.ts';
-import type { SessionContext } from '../session-context.ts';
-import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 
 export class ListPreferences {
   readonly #context: SessionContext;

@@ -1,12 +1,13 @@
 /** Opens a session's `Conversation` on its peer's log, with the read state from the group's settings. */
-import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
+import type { PersonKey } from '../../../shared/model.ts';
 import { ownMemberOf, personOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { ClockOffsets } from '../presence/clock-offsets.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { ClockOffsets } from '../presence/clock-offsets.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 

@@ -1,23 +1,24 @@
 /** Passes the events of one group's peer to the session's parts, and on to the windows. */
-import type { PeerKey, PeerStatus, Seq } from '../../../shared/model.ts';
+import type { PeerKey, Seq } from '../../../shared/model.ts';
+import { ownMemberOf } from '../../../shared/persons.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import type { SessionHooks } from '../../peer/peer-options.ts';
-import type { ClockOffsets } from '../presence/clock-offsets.ts';
-import type { DirectChatColours } from './direct-chat-colours.ts';
+import { groupTitleOf } from '../group-title.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opening/group-opener.ts';
-import type { ListPreferences } from './list-preferences.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { ClockOffsets } from '../presence/clock-offsets.ts';
 import type { PresenceTracker } from '../presence/presence.ts';
-import type { ReadTracker } from '../reading/read-tracker.ts';
-import { StatusPollThrottle } from './status-poll-throttle.ts';
 import type { TraceSharing } from '../presence/trace-sharing.ts';
-import type { TurnedAwayList } from './turned-away.ts';
+import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
-import { ownMemberOf } from '../../../shared/persons.ts';
-import { groupTitleOf } from '../group-title.ts';
+import type { DirectChatColours } from './direct-chat-colours.ts';
+import type { ListPreferences } from './list-preferences.ts';
+import { StatusPollThrottle } from './status-poll-throttle.ts';
+import type { TurnedAwayList } from './turned-away.ts';
 
 /** The session's parts that handle its peer's events. */
 export interface SessionParts {

@@ -1,9 +1,9 @@
 /** Which status changes are sent to the renderer. */
-import { expect, test } from 'vitest';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { StatusPollThrottle } from './status-poll-throttle.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { statusAt } from '../testing/fake-peer.ts';
+import { StatusPollThrottle } from './status-poll-throttle.ts';
+import { expect, test } from 'vitest';
 
 function statusWith(rttMs: number | null, commit = 1): PeerStatus {
   const peer = { id: 2, key: keyOf(2), connected: true, suspected: false, phi: rttMs ?? 0 };

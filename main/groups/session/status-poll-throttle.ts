@@ -1,5 +1,5 @@
 /** Decides whether a polled status is sent to the renderer, where each one causes a render. */
-import type { PeerStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** Latencies differ at every poll, even when idle. If nothing else changed, only every tenth status is sent. */
 const POLLS_PER_LATENCY_UPDATE = 10;

@@ -1,7 +1,7 @@
 /** Stores the joining peers that were refused for an expired or used-up invite, so that the group's card can list them. */
-import { type StoredTurnedAway, withTurnedAway } from '../../../shared/invites/turned-away.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { type StoredTurnedAway, withTurnedAway } from '../../../shared/status/turned-away.ts';
 import type { SessionContext } from '../session-context.ts';
 
 type Context = Pick<SessionContext, 'onCardChanged' | 'ref' | 'settings' | 'store'>;

@@ -1,10 +1,11 @@
 /** Exactly the messages that no other peer has are counted for the quit warning. */
-import { expect, test } from 'vitest';
-import type { PeerView, PendingMessage } from '../../../shared/model.ts';
+import type { PeerView } from '../../../shared/model.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { countUnreplicated, type ReplicationState } from './unreplicated.ts';
 import { statusAt } from '../testing/fake-peer.ts';
+import { countUnreplicated, type ReplicationState } from './unreplicated.ts';
+import { expect, test } from 'vitest';
 
 const self = keyOf(7);
 const ben = { id: 2, key: keyOf(2), name: 'Ben', address: '', voter: true };

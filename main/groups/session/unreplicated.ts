@@ -1,11 +1,13 @@
 /** Counts the user's messages that no other peer has yet, and that nobody can receive while the app is closed. */
 import { hasMailRecipients } from '../../../shared/mailbox/availability.ts';
-import { isCurrentMember, type PeerStatus, type PendingMessage } from '../../../shared/model.ts';
-import type { Row } from '../../../shared/view/row.ts';
+import { isCurrentMember } from '../../../shared/model.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
+import type { Row } from '../../../shared/view/row.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
 import type { GroupSettings, LastKnownMember } from '../settings/settings-schema.ts';
-import { personKeyOf } from '../../../shared/persons.ts';
 
 /** Counts of one group's unreplicated messages and files. */
 export interface UnreplicatedCounts {

@@ -1,11 +1,11 @@
 /** An app that starts with a damaged file of state grants nothing that the file had denied. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
 import { answer, invitersAt, meet, writeTo } from '../direct/testing/chats.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 
 /** Quits the app, cuts the file off, and starts the app again. Resolves with what is left of the file. */
 async function restartWithTruncated(app: TestApp, name: string): Promise<string> {

@@ -1,9 +1,9 @@
+import { createLogger } from '../../platform/logger.ts';
+import { openSettingsStore } from './settings-store.ts';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { createLogger } from '../../platform/logger.ts';
-import { openSettingsStore } from './settings-store.ts';
 
 const logger = createLogger({ level: 'silent' });
 const utf16 = (text) => Buffer.from(text, 'utf16le');

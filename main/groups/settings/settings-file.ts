@@ -3,7 +3,6 @@
  * renamed, and its valid parts are salvaged. A backup holds the list of groups, without which the user could not reopen them.
  * Only the main file holds unsent text, since that text may later be sent and deleted.
  */
-import * as v from 'valibot';
 import { files } from '#platform/files';
 import type { Settings } from '../../../shared/ipc/contract.ts';
 import { draftTarget } from '../../../shared/ipc/schemas.ts';
@@ -23,6 +22,7 @@ import {
   type SettingsJson,
   settingsToJson,
 } from './settings-schema.ts';
+import * as v from 'valibot';
 
 const fileName = 'lockstep.json';
 /** A backup, written whenever a group or a pending join is added, updated or removed. */

@@ -2,9 +2,6 @@
  * The schema of the settings file, `lockstep.json`. A new field must be optional, since older versions did not write it. The
  * schemas have the file's keys; the rest of the code knows some of them by the names in {@link NAMES_IN_CODE}.
  */
-import * as v from 'valibot';
-import type { Inferred } from '../../../shared/inferred.ts';
-import { TURNED_AWAY_STATES } from '../../../shared/invites/turned-away.ts';
 import { DEFAULT_SETTINGS } from '../../../shared/ipc/contract.ts';
 import {
   draftTarget,
@@ -15,6 +12,9 @@ import {
   settings,
   topic,
 } from '../../../shared/ipc/schemas.ts';
+import { TURNED_AWAY_STATES } from '../../../shared/status/turned-away.ts';
+import type { Inferred } from '../../../shared/util/inferred.ts';
+import * as v from 'valibot';
 
 /** The keys of the file and of its groups that have another name in the code. */
 const NAMES_IN_CODE = {

@@ -1,3 +1,9 @@
+import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts';
+import { settings as settingsSchema } from '../../../shared/ipc/schemas.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { NewerSettingsError } from './settings-file.ts';
+import type { GroupSettings } from './settings-schema.ts';
+import { openSettingsStore } from './settings-store.ts';
 import {
   copyFileSync,
   mkdtempSync,
@@ -12,12 +18,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { DEFAULT_SETTINGS, type Settings } from '../../../shared/ipc/contract.ts';
-import { settings as settingsSchema } from '../../../shared/ipc/schemas.ts';
-import { createLogger } from '../../platform/logger.ts';
-import { NewerSettingsError } from './settings-file.ts';
-import type { GroupSettings } from './settings-schema.ts';
-import { openSettingsStore } from './settings-store.ts';
 
 /** Simulates a nearly full disk, on which `writeSync` is short without throwing. */
 vi.mock(import('node:fs'), async (original) => {

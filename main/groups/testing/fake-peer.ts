@@ -1,17 +1,18 @@
 /** Fake peers for tests of the app. They open no socket and no file, and emit only what the test scripts. */
-import { mkdirSync } from 'node:fs';
-import { basename } from 'node:path';
-import type { FatalCode, PeerError, PeerStatus, SendOutcome } from '../../../shared/model.ts';
-import type { PeerEvent } from '../../peer/peer-event.ts';
+import type { FatalCode, PeerError, SendOutcome } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { unsignedText } from '../../../shared/record/testing/unsigned.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import type { Peer, PeerOptions } from '../../peer/assembly/peer.ts';
+import type { PeerEvent } from '../../peer/peer-event.ts';
 import { packEntries } from '../../peer/storage/write-codec.ts';
+import { mkdirSync } from 'node:fs';
+import { basename } from 'node:path';
 
 /** The event of a peer that knows its group. */
 export const ready = {

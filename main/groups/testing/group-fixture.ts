@@ -1,17 +1,17 @@
 /** A group manager with one window controller, without Electron. */
+import { DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import { NOBODY_NEARBY } from '../../../shared/ipc/contract.ts';
+import { err } from '../../../shared/util/result.ts';
+import type { Peer } from '../../peer/assembly/peer.ts';
 import { accountName } from '../../platform/account-name.ts';
 import { createLogger } from '../../platform/logger.ts';
-import type { Peer } from '../../peer/assembly/peer.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import { GroupManager, type GroupManagerDeps } from '../group-manager.ts';
 import type { PeerOpener } from '../peer-handle/peer-handle.ts';
 import { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
+import { UserServices } from '../user-services.ts';
 import { WindowController, type WindowControllerDeps } from '../window/window-controller.ts';
 import { localViews } from './local-views.ts';
-import { DESKTOP_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
-import { UserServices } from '../user-services.ts';
-import { err } from '../../../shared/result.ts';
 
 const nothing = (): void => undefined;
 const later = async (): Promise<void> => undefined;

@@ -1,8 +1,8 @@
-import * as v from 'valibot';
-import { expect, test } from 'vitest';
 import { SILENT } from '../../peer/testing/peers.ts';
 import { NoteBus } from './note-bus.ts';
 import { encodeNote } from './note-format.ts';
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
 
 /** A group whose entries 1 to 3 are notes that name their seq. */
 function groupWith(handle, cursor = { from: 1, fork: 'id' }) {

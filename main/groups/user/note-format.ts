@@ -1,6 +1,6 @@
 /** The content of a note is JSON. Unknown kinds and fields are ignored, so that later versions can add some. */
-import * as v from 'valibot';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import * as v from 'valibot';
 
 export function encodeNote(content: object): Uint8Array {
   return encodeUtf8(JSON.stringify(content));

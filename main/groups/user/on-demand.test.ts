@@ -1,5 +1,5 @@
-import { expect, test, vi } from 'vitest';
 import { OnDemand } from './on-demand.ts';
+import { expect, test, vi } from 'vitest';
 
 test('a failed load is no unhandled rejection, and is tried again', async () => {
   const make = vi.fn<() => Promise<string>>().mockResolvedValue('service');

@@ -1,6 +1,7 @@
 /** An open group as the code that works across groups sees it. */
-import { isFormerMember, type PeerStatus } from '../../../shared/model.ts';
+import { isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';

@@ -12,12 +12,12 @@ import {
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
-import { draftKey } from '../settings/draft-keys.ts';
 import { ComposerDraft } from '../drafts/composer-draft.ts';
-import { dropDeletedEdits } from './edit-drafts.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
+import { draftKey } from '../settings/draft-keys.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
+import { dropDeletedEdits } from './edit-drafts.ts';
 
 export interface DraftManagerDeps {
   readonly manager: Pick<GroupManager, 'get'>;

@@ -2,8 +2,8 @@
 import type { GroupEvent } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { foldPending } from '../../../shared/view/changes.ts';
-import type { SettingsStore } from '../settings/settings-store.ts';
 import type { GroupSession } from '../session/group-session.ts';
+import type { SettingsStore } from '../settings/settings-store.ts';
 
 /** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
 export function mayIncludeDeletion(event: GroupEvent): boolean {

@@ -1,8 +1,8 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
-import type { PendingMessage } from '../../../shared/model.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { EventBatcher, FRAME_MS } from './event-batcher.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 let sent: string[][];
 let batcher: EventBatcher;

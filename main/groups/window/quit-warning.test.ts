@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { quitWarning } from './quit-warning.ts';
+import { expect, test } from 'vitest';
 
 const lake = { name: 'Lake', messages: 0, files: 2 };
 const choir = { name: 'Choir', messages: 3, files: 0 };

@@ -1,6 +1,6 @@
 /** The confirmation shown on quit while the user has messages or files that no other peer has. Pure. */
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { UnreplicatedCounts } from '../session/unreplicated.ts';
 
 interface ClosingQuestion {

@@ -2,16 +2,16 @@
  * Validates the renderer's requests and routes each to its handler, whatever carries them: Electron's IPC, or messages to
  * a browser's worker. An exception never reaches the renderer as it is, since its message may contain file paths.
  */
-import { must } from '../../../shared/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import * as ipc from '../../../shared/ipc/requests.ts';
 import type { Handlers, HandlersInGroup, RequestName } from '../../../shared/ipc/requests.ts';
+import { must } from '../../../shared/util/assert.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../session/group-session.ts';
 import type { OpenGroup } from '../open-group/open-group.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import type { UserServices } from '../user-services.ts';
 import type { WindowController } from './window-controller.ts';
 
@@ -35,7 +35,7 @@ const ROUTES: readonly Route[] = [
   inApp(ipc.WINDOW_REQUESTS, (handlers) => handlers.controller),
   inApp(ipc.START_SCREEN_REQUESTS, (handlers) => handlers.controller.startScreen),
   inApp(ipc.NEARBY_REQUESTS, (handlers) => handlers.controller.nearby),
-  inApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.controller.composer),
+  inApp(ipc.COMPOSER_REQUESTS, (handlers) => handlers.controller.drafts),
   inApp(ipc.DEVICE_REQUESTS, (handlers) => handlers.user.devices),
   inApp(ipc.DIRECT_REQUESTS, (handlers) => handlers.user.direct),
   inApp(ipc.RECOVERY_REQUESTS, (handlers) => handlers.user.recovery),

@@ -11,15 +11,15 @@ import type {
   StartView,
 } from '../../../shared/ipc/contract.ts';
 import type { Args, Handlers, START_SCREEN_REQUESTS } from '../../../shared/ipc/requests.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { parseInvite } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { parseInvite } from '../../peer/keys/invite.ts';
-import type { GroupManager } from '../group-manager.ts';
-import type { GroupSession } from '../session/group-session.ts';
 import { type JoinRoute, joinRouteOf, storedRouteOf } from '../attempt/join-route.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../attempt/onboarding-defaults.ts';
 import { joinParams, type OpenParams, startParams } from '../attempt/open-params.ts';
+import type { GroupManager } from '../group-manager.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import type { StoredJoin } from '../settings/settings-schema.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import type { UserServices } from '../user-services.ts';
@@ -38,7 +38,7 @@ export interface StartScreenDeps {
 
 /** The part of `WindowController` that the start screen uses. */
 interface OwningWindow {
-  readonly composer: DraftManager;
+  readonly drafts: DraftManager;
   readonly selected: GroupRef | null;
   readonly select: (ref: GroupRef | null) => void;
   readonly onGroupsChanged: () => void;
@@ -245,7 +245,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const entered = await this.#deps.manager.addAndOpen(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
     // A group that answers at once opens before it is listed, so `WindowController.onGroupEvent` could not send its early messages.
-    this.#window.composer.sendEarlyMessages(ref);
+    this.#window.drafts.sendEarlyMessages(ref);
     this.#prefill = {};
     this.#view = { ...this.#view, invite: '', error: null };
     // If the user has selected another group meanwhile, it stays selected.

@@ -22,13 +22,13 @@ import type {
 import type { MessageId, PeerError } from '../../../shared/model.ts';
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
 import type { AppDiscovery } from '../discovery.ts';
-import { dropDeletedEdits, mayIncludeDeletion } from './edit-drafts.ts';
+import { warningText } from '../error-text.ts';
 import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
-import type { GroupSession } from '../session/group-session.ts';
 import { MessageListings } from '../overview/message-listings.ts';
+import type { GroupSession } from '../session/group-session.ts';
 import { DraftManager } from './draft-manager.ts';
-import { warningText } from '../error-text.ts';
+import { dropDeletedEdits, mayIncludeDeletion } from './edit-drafts.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 
@@ -68,7 +68,7 @@ const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
 ]);
 
 export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, GroupListener {
-  readonly composer: DraftManager;
+  readonly drafts: DraftManager;
   readonly listings: MessageListings;
   readonly nearby: Handlers<typeof NEARBY_REQUESTS>;
   readonly startScreen: StartScreen;
@@ -90,7 +90,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     const { store, manager, send } = deps;
     this.#deps = deps;
     this.#events = new EventBatcher(send);
-    this.composer = new DraftManager({
+    this.drafts = new DraftManager({
       manager,
       store,
       onDraftChanged: () => this.onGroupsChanged(),
@@ -129,7 +129,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     return {
       groups: manager
         .list()
-        .map((session) => ({ ...session.card(), ...this.composer.cardFieldsOf(session) })),
+        .map((session) => ({ ...session.card(), ...this.drafts.cardFieldsOf(session) })),
       selected: this.#selected,
       ...(this.#invitation !== null && { shownInvitation: this.#invitation.chat }),
       settings: store.settings(),
@@ -165,7 +165,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     this.#events.flush();
     const { conversation = null, status = null } = manager.get(ref)?.context ?? {};
     if (status !== null && conversation?.shown.topic === undefined)
-      this.composer.moveOrphanedDrafts(ref, status.topics);
+      this.drafts.moveOrphanedDrafts(ref, status.topics);
     const notice = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);
@@ -179,7 +179,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     if (view === undefined) return null;
     const isOpen = view.phase.kind === 'open';
     const { topic } = view.conversation;
-    const draft = isOpen || view.phase.kind === 'joining' ? this.composer.textOf(ref, topic) : '';
+    const draft = isOpen || view.phase.kind === 'joining' ? this.drafts.textOf(ref, topic) : '';
     const draftTarget = isOpen ? store.draftTarget(ref, topic) : null;
     return { ...view, draft, draftTarget, notice: null };
   }
@@ -263,7 +263,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     const { store, manager } = this.#deps;
     this.listings.onGroupEvent(event);
-    if (event.kind === 'phase-changed') this.composer.sendEarlyMessages(ref);
+    if (event.kind === 'phase-changed') this.drafts.sendEarlyMessages(ref);
     if (mayIncludeDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);

@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import { messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { EPOCH_ZERO, type Message } from '../../../shared/protocol/types.ts';
 import { type Admission, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
@@ -13,6 +12,7 @@ import { encodeCredentials } from '../network/connection/credentials.ts';
 import type { Refusal } from '../network/connections.ts';
 import { AdmissionControl } from './admission-control.ts';
 import { ForkEvidence } from './fork-evidence.ts';
+import { expect, test } from 'vitest';
 
 /** The owner's callbacks, which a test may override. */
 interface Situation {

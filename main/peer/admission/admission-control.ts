@@ -4,7 +4,6 @@
  * accepted provisionally, and the admission is validated again when it commits.
  */
 import { hasLearnerFlag } from '../../../shared/features.ts';
-import { INVITE_GRACE_MS } from '../../../shared/mailbox/status.ts';
 import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
@@ -18,14 +17,15 @@ import { payloadOf } from '../../../shared/record/payload.ts';
 import { LEARNER } from '../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../shared/record/record.ts';
 import type { AdmissionProblem, Roster } from '../../../shared/record/roster.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
+import { withTimeout } from '../../util/with-timeout.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
 import { encodeInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
 import { type Credentials, verifyInviteChain } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
 import { NOT_INVITED, REFUSALS, WAIT } from './admission-refusals.ts';
 import { JoinCodeIssuer } from './join-code-issuer.ts';
 import { encodeRemovalEvidence, VOUCHERS_MAX } from './removal-evidence.ts';

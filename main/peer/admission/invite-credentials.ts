@@ -2,19 +2,19 @@
  * The joining side of admission: the credentials of a peer that has no group yet. They come from an invite link, a join
  * code, or a local invite that another peer of the same user has stored on this machine.
  */
-import { must } from '../../../shared/assert.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import {
   admissionSignedBytes,
   type Invite,
   inviteSignedBytes,
 } from '../../../shared/record/membership.ts';
-import { type HeldInvite, verifyInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
-import { type JoinCodeKeys, deriveJoinCodeKeys } from '../keys/join-code.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { groupOf, type GroupRoots } from '../keys/group-id.ts';
 import { type Identity, identityFromPrivateKey, verifySignature } from '../keys/identity.ts';
-import { type ParsedInviteLink, admissionFor } from '../keys/invite.ts';
+import { type HeldInvite, verifyInvalidInviteProof } from '../keys/invalid-invite-proof.ts';
 import type { StoredInvite, InviteStore } from '../keys/invite-store.ts';
+import { type ParsedInviteLink, admissionFor } from '../keys/invite.ts';
+import { type JoinCodeKeys, deriveJoinCodeKeys } from '../keys/join-code.ts';
 import { type Credentials, verifyMemberCredentials } from '../network/connection/credentials.ts';
 import { KNOCK_KEYS_MAX } from '../network/connection/handshake.ts';
 import type { AuthenticatedPeer, ConnectionRefused, Refusal } from '../network/connections.ts';

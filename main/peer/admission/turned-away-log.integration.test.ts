@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import { createIdentity } from '../keys/identity.ts';
 import { formatInvite, parseInvite } from '../keys/invite.ts';
 import {
@@ -10,6 +9,7 @@ import {
   until,
   valueOf,
 } from '../testing/peers.ts';
+import { expect, test } from 'vitest';
 
 async function isRefused(name: string, invite: string): Promise<void> {
   const { events } = await openTestPeer(3, { invite, name });

@@ -2,13 +2,13 @@
  * Collects the joining peers that were refused because one of this user's invites was expired or used up. They are reported in
  * the status, and the app stores them.
  */
+import type { PeerKey } from '../../../shared/model.ts';
+import { type Admission, verifyAdmission } from '../../../shared/record/membership.ts';
 import {
   isWorthAdding,
   ofLatestInvites,
   type TurnedAway,
-} from '../../../shared/invites/turned-away.ts';
-import type { PeerKey } from '../../../shared/model.ts';
-import { type Admission, verifyAdmission } from '../../../shared/record/membership.ts';
+} from '../../../shared/status/turned-away.ts';
 import { wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { ReadonlyRoster } from './admission-control.ts';

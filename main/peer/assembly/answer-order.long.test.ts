@@ -1,9 +1,9 @@
 /** What a member has read is dated before what they then write, whatever their clock says. */
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { must } from '../../../shared/assert.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import type { Peer } from './peer.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
+import type { Peer } from './peer.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const HOUR = 3_600_000;
 

@@ -4,19 +4,8 @@
  */
 import { pushTransport } from '#platform/push';
 import { OWN_FEATURES } from '../../../shared/features.ts';
-import type { PeerEvent } from '../peer-event.ts';
-import { FileSharing } from '../files/file-sharing.ts';
-import { InfoCommands } from '../group-info/info-commands.ts';
-import { InfoIndex } from '../group-info/info-index.ts';
-import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
-import { openInviteStore } from '../keys/invite-store.ts';
-import { Mailbox } from '../mailbox/mailbox.ts';
-import { Notes } from '../notes/notes.ts';
-import { Push } from '../push/push.ts';
-import type { RuntimeParts } from '../runtime/parts.ts';
-import type { GroupParts } from '../group/parts.ts';
-import type { ServiceParts } from '../services/parts.ts';
-import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
+import { InviteCredentials } from '../admission/invite-credentials.ts';
+import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { DeviceCommands } from '../commands/device-commands.ts';
 import { DeviceDeletions } from '../commands/device-deletions.ts';
 import { DirectCommands } from '../commands/direct-commands.ts';
@@ -25,38 +14,50 @@ import { ListCommands } from '../commands/list-commands.ts';
 import { ListIndex } from '../commands/list-index.ts';
 import { MembershipCommands } from '../commands/membership-commands.ts';
 import { MessageCommands } from '../commands/message-commands.ts';
-import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
-import { Outbox } from '../runtime/outbox.ts';
 import { OwnAdditions } from '../commands/own-additions.ts';
 import { ReducedPictures } from '../commands/reduced-pictures.ts';
 import { TopicCommands } from '../commands/topic-commands.ts';
-import { Directories } from '../group/directories.ts';
 import { MetadataStore } from '../data-folder/folder-metadata.ts';
-import { History } from '../group/history.ts';
-import { AccessEnforcer } from '../services/access-enforcer.ts';
+import { FileSharing } from '../files/file-sharing.ts';
+import { InfoCommands } from '../group-info/info-commands.ts';
+import { InfoIndex } from '../group-info/info-index.ts';
 import { ConnectionAuthoriser } from '../group/connection-authoriser.ts';
-import { ForkAnnouncements } from '../services/fork-announcements.ts';
-import { GroupState } from '../group/group-state.ts';
-import { InviteCredentials } from '../admission/invite-credentials.ts';
-import { LearnerEnforcer } from '../services/learner-enforcer.ts';
-import { MemberDescriber } from '../group/member-describer.ts';
-import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
 import { DetachedMessages } from '../group/detached-messages.ts';
-import { RecentExchange } from '../services/recent-exchange.ts';
-import { RecentSource } from '../services/recent-source.ts';
-import { ClockMonitor } from '../services/clock-monitor.ts';
-import type { FeatureParts } from './parts.ts';
-import { ReadyDispatcher } from './ready-dispatcher.ts';
-import { CoreRunner } from '../runtime/core-runner.ts';
-import { Diagnostics } from '../services/diagnostics.ts';
-import { routeIncoming } from './incoming.ts';
-import { Lifecycle } from '../runtime/lifecycle.ts';
+import { Directories } from '../group/directories.ts';
+import { GroupState } from '../group/group-state.ts';
+import { History } from '../group/history.ts';
+import { MemberDescriber } from '../group/member-describer.ts';
 import { PeerNetwork } from '../group/network.ts';
 import { OnlinePeers } from '../group/online-peers.ts';
-import { ReadReceipts } from '../services/read-receipts.ts';
-import { RefusalHandler } from '../services/refusal-handler.ts';
-import { Shutdown } from './shutdown.ts';
+import type { GroupParts } from '../group/parts.ts';
 import { StatusReporter } from '../group/status-reporter.ts';
+import { createNonce, identityFromPrivateKey } from '../keys/identity.ts';
+import { openInviteStore } from '../keys/invite-store.ts';
+import { Mailbox } from '../mailbox/mailbox.ts';
+import { Notes } from '../notes/notes.ts';
+import type { PeerEvent } from '../peer-event.ts';
+import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
+import { Push } from '../push/push.ts';
+import { CoreRunner } from '../runtime/core-runner.ts';
+import { Lifecycle } from '../runtime/lifecycle.ts';
+import { Outbox } from '../runtime/outbox.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
+import { AccessEnforcer } from '../services/access-enforcer.ts';
+import { ClockMonitor } from '../services/clock-monitor.ts';
+import { Diagnostics } from '../services/diagnostics.ts';
+import { ForkAnnouncements } from '../services/fork-announcements.ts';
+import { LearnerEnforcer } from '../services/learner-enforcer.ts';
+import { OwnRemoval } from '../services/own-removal.ts';
+import type { ServiceParts } from '../services/parts.ts';
+import { ReadReceipts } from '../services/read-receipts.ts';
+import { RecentExchange } from '../services/recent-exchange.ts';
+import { RecentSource } from '../services/recent-source.ts';
+import { RefusalHandler } from '../services/refusal-handler.ts';
+import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
+import { routeIncoming } from './incoming.ts';
+import type { FeatureParts } from './parts.ts';
+import { ReadyDispatcher } from './ready-dispatcher.ts';
+import { Shutdown } from './shutdown.ts';
 import { Startup } from './startup.ts';
 
 export interface PeerInputs {
@@ -173,7 +174,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...groupParts,
     isLearner: options.learner === true,
   });
-  const access = new AccessEnforcer({ ...groupParts, learnerEnforcer });
+  const ownRemoval = new OwnRemoval(groupParts);
+  const access = new AccessEnforcer({ ...groupParts, learnerEnforcer, ownRemoval });
   const recentSource = new RecentSource(groupParts);
   const recent = new RecentExchange({ ...groupParts, source: recentSource });
   const files: FileSharing = new FileSharing({
@@ -192,6 +194,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...groupParts,
     access,
     files,
+    ownRemoval,
     recent,
     recentSource,
     clockMonitor: new ClockMonitor(groupParts),

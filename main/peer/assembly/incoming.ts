@@ -1,16 +1,16 @@
 /** Routes the events of a peer's connections to its components, and validates protocol messages before the replica sees them. */
 import { FEATURE } from '../../../shared/features.ts';
 import type { MessageId, PeerId, PeerKey } from '../../../shared/model.ts';
-import { messagesIn, type ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import { messagesIn, type ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
+import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
-import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
 import { decodeCompactEntries } from '../network/compact-entries.ts';
+import type { ConnectionRefused, FeatureFrameHandler } from '../network/connections.ts';
+import { isEmptyReceipt } from '../services/read-receipts.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Startup } from './startup.ts';
-import type { NetworkEvents, PeerNetwork } from '../group/network.ts';
-import { isEmptyReceipt } from '../services/read-receipts.ts';
 
 /** Backpressure: while more than this is queued for a peer, its FETCH and WANT requests are dropped. It retries them. */
 const QUEUED_REPLY_BYTES_MAX = 1024 * 1024;
@@ -54,7 +54,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     },
     unreached: (peer) => runner.queueAndSchedule({ kind: 'unreached', peer }),
     bytes: (from) => runner.queueAndSchedule({ kind: 'bytes', from }),
-    message: (from, message, key) => onMessage(deps, from, key, message),
+    message: (from, frame, key) => onProtocolMessage(deps, from, key, frame),
     ephemeral: (from, frame) => onEphemeral(deps, from, frame),
     refused: (refused) => onRefused(deps, refused),
     frames: new Map<number, FeatureFrameHandler>([
@@ -70,14 +70,19 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
  * Validates a protocol message and passes it to the core. A record whose id does not match its content could displace another
  * record, so it ends the connection.
  */
-function onMessage(deps: IncomingDeps, from: PeerId, key: PeerKey, message: ProtocolMessage): void {
+function onProtocolMessage(
+  deps: IncomingDeps,
+  from: PeerId,
+  key: PeerKey,
+  frame: ProtocolMessage,
+): void {
   const { access, group, network, online, runner } = deps;
-  if (exceedsReplyQueue(network, from, message)) return;
+  if (exceedsReplyQueue(network, from, frame)) return;
   // The core does not check admissions, so JOIN is dropped until the admission is committed. The sender retries.
-  if (message.kind === 'join' && !group.roster.isFinalMember(key)) return;
+  if (frame.kind === 'join' && !group.roster.isFinalMember(key)) return;
   const wasNeverVoter = group.wasNeverVoter(key);
-  if (wasNeverVoter && runner.replica?.acceptsFrom(from, message) === false) return;
-  const verified = wasNeverVoter ? group.known?.verifier.withoutForgeries(message, key) : message;
+  if (wasNeverVoter && runner.replica?.acceptsFrom(from, frame) === false) return;
+  const verified = wasNeverVoter ? group.known?.verifier.withoutForgeries(frame, key) : frame;
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => runner.pendingMessage(id);
   if (group.known?.verifier.areIntact(verified, pending) === false) {
@@ -110,9 +115,9 @@ function onCompactEntries(
   const origin = group.known?.origin;
   if (origin === undefined || runner.replica?.acceptsFrom(from, compact.head) === false)
     return true;
-  const message = compact.expand(origin);
-  if (message !== null) onMessage(deps, from, key, message);
-  return message !== null;
+  const frame = compact.expand(origin);
+  if (frame !== null) onProtocolMessage(deps, from, key, frame);
+  return frame !== null;
 }
 
 /**
@@ -132,12 +137,12 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
 }
 
 function onRefused(
-  { access, forkAnnouncements, refusalHandler }: IncomingDeps,
+  { forkAnnouncements, ownRemoval, refusalHandler }: IncomingDeps,
   refused: ConnectionRefused,
 ): void {
   const { code, evidence } = refused;
   if (evidence !== undefined && code === 'GONE_ON') forkAnnouncements.receive(evidence);
-  else if (evidence === undefined || code !== 'REMOVED' || !access.applyRemovalEvidence(evidence)) {
+  else if (evidence === undefined || code !== 'REMOVED' || !ownRemoval.applyEvidence(evidence)) {
     refusalHandler.handle(refused);
   }
 }

@@ -1,9 +1,4 @@
 /** The top layer of a peer, above services/. */
-import type { InfoCommands } from '../group-info/info-commands.ts';
-import type { InfoIndex } from '../group-info/info-index.ts';
-import type { Mailbox } from '../mailbox/mailbox.ts';
-import type { Notes } from '../notes/notes.ts';
-import type { Push } from '../push/push.ts';
 import type { DeviceCommands } from '../commands/device-commands.ts';
 import type { DeviceDeletions } from '../commands/device-deletions.ts';
 import type { DirectCommands } from '../commands/direct-commands.ts';
@@ -14,6 +9,11 @@ import type { MembershipCommands } from '../commands/membership-commands.ts';
 import type { MessageCommands } from '../commands/message-commands.ts';
 import type { OwnAdditions } from '../commands/own-additions.ts';
 import type { TopicCommands } from '../commands/topic-commands.ts';
+import type { InfoCommands } from '../group-info/info-commands.ts';
+import type { InfoIndex } from '../group-info/info-index.ts';
+import type { Mailbox } from '../mailbox/mailbox.ts';
+import type { Notes } from '../notes/notes.ts';
+import type { Push } from '../push/push.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 /** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */

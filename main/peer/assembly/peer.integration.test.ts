@@ -2,23 +2,24 @@
  * The peer around the replica: a founder's first writes, store failures at and after startup, and state after a
  * restart.
  */
+import type { PeerError } from '../../../shared/model.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { ok } from '../../../shared/util/result.ts';
+import { createLogger } from '../../platform/logger.ts';
+import type { InviteStore } from '../keys/invite-store.ts';
+import type { PeerEvent } from '../peer-event.ts';
+import type { PeerOptions } from '../peer-options.ts';
+import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
+import { openLocalStore } from '../storage/testing/local-store.ts';
+import { temporaryFolder, valueOf } from '../testing/peers.ts';
+import { openPeer, type Peer } from './peer.ts';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { must } from '../../../shared/assert.ts';
-import type { PeerError, PeerStatus } from '../../../shared/model.ts';
-import type { PeerEvent } from '../peer-event.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
-import { ok } from '../../../shared/result.ts';
-import { createLogger } from '../../platform/logger.ts';
-import type { LogStore, StoreHandlers } from '../storage/log-store.ts';
-import type { InviteStore } from '../keys/invite-store.ts';
-import type { PeerOptions } from '../peer-options.ts';
-import { temporaryFolder, valueOf } from '../testing/peers.ts';
-import { openLocalStore } from '../storage/testing/local-store.ts';
-import { openPeer, type Peer } from './peer.ts';
 
 const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
 

@@ -3,21 +3,22 @@
  * assemble.ts wires the components around the replica.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
-import type { PeerError, PeerStatus, PeerId, Seq } from '../../../shared/model.ts';
-import type { PeerEvent } from '../peer-event.ts';
+import type { PeerError, PeerId, Seq } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Verdicts } from '../../../shared/record/roster.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
+import { effectiveId, metadataFor } from '../data-folder/folder-metadata.ts';
+import { forkGroup } from '../data-folder/fork.ts';
+import { staleWarning } from '../data-folder/stale-folder.ts';
+import type { PeerEvent } from '../peer-event.ts';
+import { checkOptions, type PeerOptions } from '../peer-options.ts';
+import { type PeerTraceListener, Tracer } from '../runtime/tracer.ts';
 import type { StoreOpener } from '../storage/log-store.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
-import { effectiveId, metadataFor } from '../data-folder/folder-metadata.ts';
-import { forkGroup } from '../data-folder/fork.ts';
-import { checkOptions, type PeerOptions } from '../peer-options.ts';
 import type { StopMode } from './shutdown.ts';
-import { type PeerTraceListener, Tracer } from '../runtime/tracer.ts';
-import { staleWarning } from '../data-folder/stale-folder.ts';
 
 export type { StopMode } from './shutdown.ts';
 export type { PeerOptions } from '../peer-options.ts';

@@ -1,11 +1,11 @@
 /** Applies committed entries and pending messages to all state that is derived from the log, live and at startup. */
-import { assertNever } from '../../../shared/assert.ts';
 import type { CoreEvent, DurableState, Ready } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { TEXT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
-import type { SignedSubmission } from '../record/record-writer.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import { uncommittedOnDisk } from '../group/history.ts';
+import type { SignedSubmission } from '../record/record-writer.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import { fatalError } from '../services/refusal-handler.ts';
 import type { FeatureParts } from './parts.ts';
@@ -78,7 +78,10 @@ export class ReadyDispatcher {
   #applyFinal(entry: Entry, isReplay: boolean): void {
     const { access, directories, group } = this.#deps;
     group.trackFirstEntry(entry);
-    if (directories.applyFinal(entry)) access.onFinalChange(entry);
+    if (directories.applyFinal(entry)) {
+      if (entry.kind === 'message') group.admissionControl?.onFinal(entry);
+      access.onFinalChange(entry);
+    }
     if (entry.kind === 'message') this.#tellListeners(entry, { stage: 'final', entry, isReplay });
   }
 

@@ -2,10 +2,10 @@
 import type { PeerError } from '../../../shared/model.ts';
 import { DEPARTURE, RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
-import { err, type Result } from '../../../shared/result.ts';
+import { err, type Result } from '../../../shared/util/result.ts';
+import { withTimeout } from '../../util/with-timeout.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { rejoinWithNewId } from '../data-folder/rejoin.ts';
-import { withTimeout } from '../../util/with-timeout.ts';
 import type { FeatureParts } from './parts.ts';
 
 /** Timeout for a graceful leave. `Peer.stop` takes at most three seconds, and the rest of them is reserved for closing. */

@@ -1,8 +1,6 @@
 /** An invite from a computer with a slow clock: the inviter is warned, and the joining peer learns the cause. */
-import { expect, onTestFinished, test } from 'vitest';
 import type { PeerError } from '../../../shared/model.ts';
 import type { PeerEvent } from '../peer-event.ts';
-import { openPeer } from './peer.ts';
 import {
   joinPeer,
   NO_INVITES,
@@ -12,6 +10,8 @@ import {
   until,
   valueOf,
 } from '../testing/peers.ts';
+import { openPeer } from './peer.ts';
+import { expect, onTestFinished, test } from 'vitest';
 
 const DAY = 86_400_000;
 

@@ -1,7 +1,5 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
 import { network as platformNetwork } from '#platform/network';
-import { must } from '../../../shared/assert.ts';
-import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
 import type { MemberView, PeerError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
@@ -11,17 +9,19 @@ import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { MEMBER_NAME } from '../../../shared/record/record-types.ts';
 import { recordId } from '../../../shared/record/record.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { orderBacklog } from '../../../shared/view/backlog-order.ts';
+import { isLoopbackHost, isOwnAddress, parseAddress } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { GroupIdentity } from '../keys/group-id.ts';
-import { createNonce, secureRandomBytes, sha256 } from '../keys/identity.ts';
-import { isLoopbackHost, isOwnAddress, parseAddress } from '../../util/addresses.ts';
-import { RecordWriter } from '../record/record-writer.ts';
-import { chainHash } from '../record/verification.ts';
 import { NO_PORT } from '../data-folder/folder-metadata.ts';
 import { uncommittedOnDisk } from '../group/history.ts';
+import type { GroupIdentity } from '../keys/group-id.ts';
+import { createNonce, secureRandomBytes, sha256 } from '../keys/identity.ts';
 import { DEFAULT_HOST } from '../peer-options.ts';
+import { RecordWriter } from '../record/record-writer.ts';
+import { chainHash } from '../record/verification.ts';
 import type { FeatureParts } from './parts.ts';
 import type { ReadyDispatcher } from './ready-dispatcher.ts';
 

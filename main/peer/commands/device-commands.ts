@@ -12,15 +12,15 @@ import {
   type SendOutcome,
 } from '../../../shared/model.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
-import type { InviteState } from '../../../shared/record/roster-state.ts';
 import { encodeInvite, encodeKey } from '../../../shared/record/membership.ts';
 import { DEVICE_INVITE, RETIREMENT } from '../../../shared/record/record-types.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import type { InviteState } from '../../../shared/record/roster-state.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
+import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';
 import { createInvite, createRecoveryInvite, type InviteLimits, ticketOf } from '../keys/invite.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { type MembershipCommands, STILL_JOINING } from './membership-commands.ts';
-import { badCommand, CLOSED_BEFORE_STORED } from '../command-errors.ts';
 
 /** The default lifetime of a device link. */
 export const DEVICE_LINK_MS = 10 * 60_000;

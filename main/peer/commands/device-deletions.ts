@@ -6,8 +6,8 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
-import type { ServiceParts } from '../services/parts.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { ServiceParts } from '../services/parts.ts';
 
 /** Maximum number of targets whose deletions are retained: a target can arrive after its deletion, and a crash can lose an erasure. */
 const RETAINED_MAX = 256;

@@ -1,5 +1,4 @@
 /** One person on several devices, with real peers. */
-import { expect, test } from 'vitest';
 import { isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { Peer } from '../assembly/peer.ts';
@@ -13,6 +12,7 @@ import {
   until,
   valueOf,
 } from '../testing/peers.ts';
+import { expect, test } from 'vitest';
 
 function names(peer: Peer) {
   return personsOf(peer.status().members)

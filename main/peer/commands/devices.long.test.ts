@@ -1,13 +1,11 @@
 /** The traps of several devices in one group, with real peers. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { DEVICE_LINK_AS_INVITE } from '../../../shared/invites/link.ts';
 import { RETENTION_MS } from '../../../shared/mailbox/state.ts';
 import { encodeDeviceDeletion } from '../../../shared/record/device-deletion.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
 import { ADMISSION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
+import type { Peer } from '../assembly/peer.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import {
   admissionFor,
@@ -24,9 +22,8 @@ import {
   requestToJoin,
   World,
 } from '../mailbox/scenarios/testing/world.ts';
-import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { Outbox } from '../runtime/outbox.ts';
-import type { Peer } from '../assembly/peer.ts';
+import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import {
   finalAt,
   joinPeer,
@@ -39,6 +36,9 @@ import {
   until,
   valueOf,
 } from '../testing/peers.ts';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
 
 const keyOf = ({ peer }: TestPeer) => peer.status().key;
 

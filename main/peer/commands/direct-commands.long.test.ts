@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { provesAlias } from '../keys/alias.ts';
 import { finalAt, linkOf, openTestPeer, startPeer, until, valueOf } from '../testing/peers.ts';
+import { expect, test } from 'vitest';
 
 const BEN = { group: new Uint8Array(16), person: 'b'.repeat(64), name: 'Ben' };
 

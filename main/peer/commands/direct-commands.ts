@@ -2,17 +2,17 @@
  * The commands for direct chats. They turn this peer's group into a direct chat, and sign aliases: statements that this device belongs
  * to a given person in a direct chat, which is a separate group.
  */
-import { must } from '../../../shared/assert.ts';
 import type { PeerError, PersonKey } from '../../../shared/model.ts';
 import { type DirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
 import { ALIAS, DIRECT } from '../../../shared/record/record-types.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hexOf } from '../../util/bytes.ts';
+import { CLOSED_BEFORE_STORED, badCommand } from '../command-errors.ts';
 import { createAlias } from '../keys/alias.ts';
 import { formatInvite, readInvite } from '../keys/invite.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { MembershipCommands } from './membership-commands.ts';
-import { CLOSED_BEFORE_STORED, badCommand } from '../command-errors.ts';
 
 export interface DirectCommandsDeps extends Pick<
   ServiceParts,

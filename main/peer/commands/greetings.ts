@@ -12,9 +12,9 @@ import { RECORD_OVERHEAD_MAX, SALT_BYTES } from '../../../shared/record/record.t
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type Identity, secureRandomBytes } from '../keys/identity.ts';
+import type { EarlyMessageStore } from '../peer-options.ts';
 import { type RecordRequest, RecordWriter } from '../record/record-writer.ts';
 import type { Outbox } from '../runtime/outbox.ts';
-import type { EarlyMessageStore } from '../peer-options.ts';
 
 export interface GreetingsDeps {
   readonly early: EarlyMessageStore | undefined;

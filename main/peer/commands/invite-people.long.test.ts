@@ -1,7 +1,6 @@
 /** Whom the links of real peers name. */
-import { expect, test } from 'vitest';
-import { must } from '../../../shared/assert.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { parseInvite } from '../keys/invite.ts';
 import {
   finalAt,
@@ -13,6 +12,7 @@ import {
   until,
   valueOf,
 } from '../testing/peers.ts';
+import { expect, test } from 'vitest';
 
 test('a link counts current persons and names its maker first; a device link names nobody', async () => {
   const { peer: ada } = await startPeer(1, { name: 'Ada' });

@@ -1,9 +1,9 @@
 /** The validation of a pick on a headless peer, and its cost. */
-import { expect, test, vi } from 'vitest';
 import type { MessageId, SendOutcome } from '../../../shared/model.ts';
-import { RecordVerifier } from '../record/verification.ts';
 import type { Peer } from '../assembly/peer.ts';
+import { RecordVerifier } from '../record/verification.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
+import { expect, test, vi } from 'vitest';
 
 const options = ['Tent', 'Stove'].map((label) => ({ label, seats: 0 }));
 

@@ -12,8 +12,8 @@ import {
 } from '../../../shared/record/list.ts';
 import { ADMIN_CLOSING, CLOSING, LIST, OPTION, PICK } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
-import type { ServiceParts } from '../services/parts.ts';
 import { badCommand } from '../command-errors.ts';
+import type { ServiceParts } from '../services/parts.ts';
 import type { ListIndex, ListResult } from './list-index.ts';
 import type { OwnAdditions } from './own-additions.ts';
 

@@ -23,8 +23,8 @@ import {
 import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../shared/view/seats.ts';
-import type { ServiceParts } from '../services/parts.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { ServiceParts } from '../services/parts.ts';
 
 export type ListIndexDeps = Pick<ServiceParts, 'group' | 'history' | 'status'>;
 

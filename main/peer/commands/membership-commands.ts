@@ -1,6 +1,5 @@
 /** The user's membership commands: invites, join codes, removals, admin appointments, and the group's safety number. */
 import { invitePeople, type InvitePeople } from '../../../shared/invites/people.ts';
-import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import {
   isFormerMember,
   type SafetyNumber,
@@ -17,7 +16,6 @@ import {
 } from '../../../shared/model.ts';
 import { defaultNameOf } from '../../../shared/names.ts';
 import { personsOf } from '../../../shared/persons.ts';
-import type { InviteState } from '../../../shared/record/roster-state.ts';
 import { type BrowserPolicy, encodeBrowserPolicy } from '../../../shared/record/learner.ts';
 import {
   type Appointment,
@@ -32,12 +30,14 @@ import {
   REMOVAL,
   REVOCATION,
 } from '../../../shared/record/record-types.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import type { InviteState } from '../../../shared/record/roster-state.ts';
+import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
+import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 import { createInvite, formatInvite, seedsFor, type Ticket, ticketOf } from '../keys/invite.ts';
 import { safetyNumberOf } from '../keys/safety-number.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 
 export const STILL_JOINING: PeerError = {
   code: 'NOT_READY',

@@ -5,6 +5,11 @@
  */
 import { runtime } from '#platform/runtime';
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
+import {
+  type Attachment,
+  isValidReducedPicture,
+  isValidThumbnail,
+} from '../../../shared/files/attachment.ts';
 import { isFileName } from '../../../shared/files/names.ts';
 import {
   BODY_BYTES_MAX,
@@ -18,11 +23,6 @@ import {
 } from '../../../shared/model.ts';
 import { mentionsIn } from '../../../shared/names.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import {
-  type Attachment,
-  isValidReducedPicture,
-  isValidThumbnail,
-} from '../../../shared/record/attachment.ts';
 import {
   encodeEdit,
   encodeFile,
@@ -48,12 +48,12 @@ import {
   TEXT,
 } from '../../../shared/record/record-types.ts';
 import { RECORD_OVERHEAD_MAX } from '../../../shared/record/record.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { IS_CLOSED } from './list-commands.ts';
 import type { ListIndex } from './list-index.ts';
-import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { OwnAdditions } from './own-additions.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';

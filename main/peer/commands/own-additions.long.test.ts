@@ -1,9 +1,9 @@
 /** A deletion takes every edit of its message, also those that the deleting data folder has not written. */
+import type { MessageId } from '../../../shared/model.ts';
+import { finalAt, joinPeer, startPeer, temporaryFolder, until, valueOf } from '../testing/peers.ts';
+import { OwnAdditions } from './own-additions.ts';
 import { cpSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import type { MessageId } from '../../../shared/model.ts';
-import { OwnAdditions } from './own-additions.ts';
-import { finalAt, joinPeer, startPeer, temporaryFolder, until, valueOf } from '../testing/peers.ts';
 
 /** A member has edited three messages after a backup of its folder, and is gone. */
 async function editedAfterBackup() {

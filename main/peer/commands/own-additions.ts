@@ -15,12 +15,12 @@ import type { Admission } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
 import { encodeDeletion, isAddition } from '../../../shared/record/record.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { badCommand } from '../command-errors.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { errorForOlderApps } from './device-commands.ts';
-import { badCommand } from '../command-errors.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 
 export type OwnAdditionsDeps = Pick<ServiceParts, 'group' | 'history' | 'outbox' | 'status'>;
 

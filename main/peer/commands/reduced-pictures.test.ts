@@ -1,14 +1,14 @@
 /** When a reduced picture is written, and which bytes count as one. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
+import { REDUCED_BYTES_MAX } from '../../../shared/files/attachment.ts';
 import { webpOfSize } from '../../../shared/files/testing/samples.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
-import { REDUCED_BYTES_MAX } from '../../../shared/record/attachment.ts';
 import { decodeReducedPicture, encodeReducedPicture } from '../../../shared/record/contents.ts';
-import { ok } from '../../../shared/result.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { Timeouts } from '../../util/clock.ts';
 import { ReducedPictures } from './reduced-pictures.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -5,11 +5,12 @@
  * are dropped when the peer closes.
  */
 import { FEATURE, membersWithout } from '../../../shared/features.ts';
-import { isFormerMember, type MessageId, type PeerStatus } from '../../../shared/model.ts';
-import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../shared/record/attachment.ts';
+import { REDUCED_BYTES_MAX, type ReducedPicture } from '../../../shared/files/attachment.ts';
+import { isFormerMember, type MessageId } from '../../../shared/model.ts';
 import { encodeReducedPicture } from '../../../shared/record/contents.ts';
 import { REDUCED_PICTURE } from '../../../shared/record/record-types.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { OwnAdditions } from './own-additions.ts';

@@ -10,22 +10,22 @@ import type {
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { ADMIN_MOVE, TOPIC_ASSIGNMENT, MOVE, TOPIC } from '../../../shared/record/record-types.ts';
 import {
+  findTopicByName,
+  normalizeTopicName,
+  TOPICS_MAX,
+} from '../../../shared/record/topic-directory.ts';
+import {
   encodeTopicAssignment,
   encodeMove,
   encodeTopicAction,
   type TopicAction,
   topicIdIn,
 } from '../../../shared/record/topic.ts';
-import {
-  findTopicByName,
-  normalizeTopicName,
-  TOPICS_MAX,
-} from '../../../shared/record/topic-directory.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import { sha256 } from '../keys/identity.ts';
-import type { ServiceParts } from '../services/parts.ts';
-import { EMPTY_NAME, nameError } from '../peer-options.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { badCommand } from '../command-errors.ts';
+import { sha256 } from '../keys/identity.ts';
+import { EMPTY_NAME, nameError } from '../peer-options.ts';
+import type { ServiceParts } from '../services/parts.ts';
 
 export type TopicCommandsDeps = Pick<ServiceParts, 'directories' | 'group' | 'history' | 'outbox'>;
 

@@ -6,17 +6,17 @@
 import type { PeerError, PeerId } from '../../../shared/model.ts';
 import { defaultNameOf } from '../../../shared/names.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hasDhtAddress } from '../../util/addresses.ts';
+import { wallNow } from '../../util/clock.ts';
 import { createIdentity, identityFromPrivateKey } from '../keys/identity.ts';
+import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from '../peer-options.ts';
 import {
   type FolderMetadata,
   type LogStore,
   type StoredState,
   readAllEntries,
 } from '../storage/log-store.ts';
-import { wallNow } from '../../util/clock.ts';
-import { badOption, DEFAULT_HOST, DEFAULT_PORT, type PeerOptions } from '../peer-options.ts';
 
 /** The stored port of a peer that has never listened. */
 export const NO_PORT = 0;

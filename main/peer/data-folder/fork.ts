@@ -6,13 +6,14 @@
  * The data are changed while the peer is closed.
  */
 import type { Seq } from '../../../shared/model.ts';
-import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { keyBoundTo, knownPeersInFork } from '../../../shared/protocol/membership/known-peers.ts';
 import { createForkEntry } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState, WriteOp } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, messageOf } from '../../../shared/protocol/types.ts';
+import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { recordId } from '../../../shared/record/record.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { wallNow } from '../../util/clock.ts';
 import {
   forkSignedBytes,
   decodeRoots,
@@ -23,10 +24,9 @@ import {
   readRoots,
 } from '../keys/group-id.ts';
 import { identityFromPrivateKey, secureRandomBytes, verifySignature } from '../keys/identity.ts';
+import type { ForkRequest } from '../peer-options.ts';
 import { chainHash } from '../record/verification.ts';
 import { type LogStore, readAllEntries } from '../storage/log-store.ts';
-import { wallNow } from '../../util/clock.ts';
-import type { ForkRequest } from '../peer-options.ts';
 
 /** Null if the user wants to follow a fork, and no member has offered one. */
 export function forkDecisionOf(

@@ -3,12 +3,12 @@
  * and a fresh key replaces it. The original keeps the old key and its vote; the copy keeps the log and joins like any device.
  */
 import type { PeerError, PeerId, PersonKey } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
+import { badCommand } from '../command-errors.ts';
 import { createIdentity, identityFromPrivateKey } from '../keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../keys/invite.ts';
 import { encodeCredentials } from '../network/connection/credentials.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
-import { badCommand } from '../command-errors.ts';
 import { randomJoinerId } from './ids.ts';
 
 /** The folder's peer must be closed. Resolves with its new id. */

@@ -1,21 +1,21 @@
 /** File sharing between several peers, connected in memory. */
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
+import { decodeFileFrame, type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { epoch, keyOf, memberOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { encodeFile } from '../../../shared/record/contents.ts';
+import { FILE } from '../../../shared/record/record-types.ts';
+import { encodeRecord } from '../../../shared/record/record.ts';
+import { streamChunks } from './complete-file.ts';
+import { DiskQuota } from './disk-quota.ts';
+import { FileSharing } from './file-sharing.ts';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { appendFileSync, truncateSync, writeFileSync } from 'node:fs';
 import * as disk from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { decodeFileFrame, type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
-import { epoch, keyOf, memberOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
-import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeFile } from '../../../shared/record/contents.ts';
-import { FILE } from '../../../shared/record/record-types.ts';
-import { encodeRecord } from '../../../shared/record/record.ts';
-import { t } from '../../../shared/i18n/texts.ts';
-import { DiskQuota } from './disk-quota.ts';
-import { streamChunks } from './complete-file.ts';
-import { FileSharing } from './file-sharing.ts';
 
 vi.mock('node:fs/promises', { spy: true });
 

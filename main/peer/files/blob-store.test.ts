@@ -1,10 +1,10 @@
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
+import { BlobStore } from './blob-store.ts';
 import { mkdirSync, mkdtempSync, readdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
-import { BlobStore } from './blob-store.ts';
 
 const bytes = Buffer.alloc(FILE_CHUNK_BYTES + 5, 'photo');
 let folder = '';

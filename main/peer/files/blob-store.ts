@@ -10,8 +10,8 @@ import { files, type TemporaryCopies } from '#platform/files';
 import { runtime, type Timer } from '#platform/runtime';
 import { fileDigest, FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
-import { sha256 } from '../keys/identity.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
+import { sha256 } from '../keys/identity.ts';
 import { FileImport } from './import.ts';
 import {
   allChunks,

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { DiskQuota, type QuotaTenant } from './disk-quota.ts';
+import { expect, test } from 'vitest';
 
 /** A group with one 10-byte file per letter, least recently used first. Other peers keep the upper-case ones. */
 function group(digests: string): QuotaTenant & { digests: string } {

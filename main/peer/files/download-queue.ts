@@ -4,13 +4,13 @@
  */
 import type { Timer } from '#platform/runtime';
 import { wallNow } from '../../util/clock.ts';
+import type { BlobStore, BlobWriteResult } from './blob-store.ts';
+import type { DiskQuota } from './disk-quota.ts';
+import type { DownloadPreferences } from './download-preferences.ts';
 import type { FileExchange } from './exchange.ts';
 import { isManifestOf } from './integrity.ts';
 import { type KnownFile, largest } from './known-file.ts';
-import type { DiskQuota } from './disk-quota.ts';
-import type { BlobStore, BlobWriteResult } from './blob-store.ts';
 import { diskUsageOf, NO_SHARE, QuotaUsage } from './usage.ts';
-import type { DownloadPreferences } from './download-preferences.ts';
 
 /** Interval between FIND broadcasts for missing files. */
 const FIND_MS = 5_000;

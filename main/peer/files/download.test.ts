@@ -1,11 +1,11 @@
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
+import { type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
+import { BlobStore } from './blob-store.ts';
+import { Download } from './download.ts';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type FileFrame, MANIFEST_INDEX } from '../../../shared/files/frames.ts';
-import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
-import { Download } from './download.ts';
-import { BlobStore } from './blob-store.ts';
 
 type Want = Extract<FileFrame, { readonly kind: 'want' }>;
 

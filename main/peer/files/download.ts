@@ -5,22 +5,22 @@
  */
 import { runtime } from '#platform/runtime';
 import {
+  DIGEST_BYTES,
+  FILE_CHUNK_BYTES,
+  fileChunkLength,
+  fileChunkCount,
+} from '../../../shared/files/chunks.ts';
+import {
   bitmapHasAny,
   bitmapHas,
   MANIFEST_INDEX,
   PART_BYTES_MAX,
   type FileFrame,
 } from '../../../shared/files/frames.ts';
-import {
-  DIGEST_BYTES,
-  FILE_CHUNK_BYTES,
-  fileChunkLength,
-  fileChunkCount,
-} from '../../../shared/files/chunks.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
-import { type KnownFile, largest } from './known-file.ts';
 import type { BlobPresence, BlobStore, BlobWriteResult } from './blob-store.ts';
+import { type KnownFile, largest } from './known-file.ts';
 
 /** A source that sends nothing for this long is dropped. */
 const SILENCE_MS = 5_000;

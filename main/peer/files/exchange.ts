@@ -3,24 +3,24 @@
  * replica checks.
  */
 import { FEATURE } from '../../../shared/features.ts';
+import { fileChunkCount } from '../../../shared/files/chunks.ts';
 import {
   bitmapCount,
   decodeFileFrame,
   encodeFileFrame,
   type FileFrame,
 } from '../../../shared/files/frames.ts';
-import { fileChunkCount } from '../../../shared/files/chunks.ts';
 import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { ConnectionManager } from '../network/connection-manager.ts';
-import { ReplicaCheck } from './replica-check.ts';
-import { Download } from './download.ts';
-import { DownloadFlowControl } from './flow-control.ts';
-import { Uploader } from './upload.ts';
-import type { KnownFile } from './known-file.ts';
-import { FindResponder } from './find-responder.ts';
 import type { BlobStore } from './blob-store.ts';
+import { Download } from './download.ts';
+import { FindResponder } from './find-responder.ts';
+import { DownloadFlowControl } from './flow-control.ts';
+import type { KnownFile } from './known-file.ts';
+import { ReplicaCheck } from './replica-check.ts';
+import { Uploader } from './upload.ts';
 
 /** Limit on FINDs per round, since the files of a whole history may be missing. */
 const FINDS_AT_ONCE = 500;

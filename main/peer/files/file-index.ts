@@ -2,14 +2,14 @@
  * The files that a group's undeleted records reference, by message id and by digest, and which of them download automatically:
  * recent ones of up to 100 MB, or all of them on a peer that archives the group's files.
  */
-import { must } from '../../../shared/assert.ts';
-import { DAY_MS } from '../../../shared/durations.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { type SignatureCheck, payloadOf } from '../../../shared/record/payload.ts';
 import { FILE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
 import { KnownFile } from './known-file.ts';
 

@@ -1,11 +1,6 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Attachment } from '../../../shared/files/attachment.ts';
 import { decodeFileFrame, encodeFileFrame } from '../../../shared/files/frames.ts';
-import type { PeerEvent } from '../peer-event.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import type { Message } from '../../../shared/protocol/types.ts';
 import {
   epoch,
   idOf,
@@ -13,13 +8,18 @@ import {
   memberOf,
   messageOf,
 } from '../../../shared/protocol/testing/entries.ts';
-import type { Attachment } from '../../../shared/record/attachment.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeFile } from '../../../shared/record/contents.ts';
 import { DELETION, FILE } from '../../../shared/record/record-types.ts';
 import { encodeDeletion, encodeRecord } from '../../../shared/record/record.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import { DiskQuota } from './disk-quota.ts';
-import { diskUsageOf } from './usage.ts';
 import { FileSharing } from './file-sharing.ts';
+import { diskUsageOf } from './usage.ts';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const film: Attachment = {
   digest: 'cd'.repeat(32),

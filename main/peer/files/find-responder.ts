@@ -3,8 +3,8 @@
  * is verified first. During a long verification, interim HAVEs list the chunks verified so far, so that a download can
  * start.
  */
-import { chunkBitmapOf, type FileFrame } from '../../../shared/files/frames.ts';
 import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
+import { chunkBitmapOf, type FileFrame } from '../../../shared/files/frames.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { BlobStore } from './blob-store.ts';

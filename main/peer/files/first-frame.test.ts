@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import {
   gif,
   heif,
@@ -9,6 +8,7 @@ import {
   webp,
 } from '../../../shared/files/testing/samples.ts';
 import { isAnimated } from './first-frame.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['a GIF of two frames', gif(2), true],

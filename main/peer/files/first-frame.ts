@@ -1,7 +1,7 @@
 /** Serves the renderer only the first frame of an animated picture. */
 import { assemble } from '../../../shared/files/bytes.ts';
-import { HEAD_BYTES, sniffMedia } from '../../../shared/files/sniff.ts';
 import { firstFrameOf } from '../../../shared/files/first-frame.ts';
+import { HEAD_BYTES, sniffMedia } from '../../../shared/files/sniff.ts';
 import type { CompleteFile } from './complete-file.ts';
 
 /** The initial and the largest prefix that is searched for the end of the first frame. */

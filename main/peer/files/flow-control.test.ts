@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { PART_BYTES_MAX } from '../../../shared/files/frames.ts';
 import { DownloadFlowControl } from './flow-control.ts';
+import { expect, test } from 'vitest';
 
 test('on a fast connection, requests are sent in batches rather than one per PART', async () => {
   // Seven quick PING replies grow the window to its maximum. The eighth never arrives.

@@ -10,8 +10,8 @@ import {
 } from '../../../shared/files/chunks.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { sha256 } from '../keys/identity.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
+import { sha256 } from '../keys/identity.ts';
 
 /** A file's size and its concatenated chunk digests. */
 export interface Manifest {

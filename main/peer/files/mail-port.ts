@@ -1,6 +1,6 @@
 /** The interfaces between a group's file sharing and the mailbox, which transfers files through file servers. */
-import type { FileMail } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
+import type { FileMail } from '../../../shared/status/mailbox.ts';
 import type { BlobStore } from './blob-store.ts';
 import type { DownloadQueue } from './download-queue.ts';
 import type { FileExchange } from './exchange.ts';

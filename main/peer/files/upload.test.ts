@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
-import { Uploader } from './upload.ts';
 import type { BlobStore } from './blob-store.ts';
+import { Uploader } from './upload.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['many bytes', 64 * 1024],

@@ -3,8 +3,8 @@
  * overtake queued file data.
  */
 import { runtime, type Timer } from '#platform/runtime';
-import { MANIFEST_INDEX, type FileFrame } from '../../../shared/files/frames.ts';
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
+import { MANIFEST_INDEX, type FileFrame } from '../../../shared/files/frames.ts';
 import type { PeerId } from '../../../shared/model.ts';
 import type { BlobStore } from './blob-store.ts';
 

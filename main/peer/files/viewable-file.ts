@@ -1,7 +1,7 @@
 /** Decides whether the renderer may load an attachment, and as what. The type is sniffed, never taken from the name. */
 import { DRAWN_PIXELS_MAX, readSniffHead, sniffMedia } from '../../../shared/files/sniff.ts';
-import { PICTURE_BYTES_MAX } from '../../../shared/group-info/limits.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
+import { PICTURE_BYTES_MAX } from '../../../shared/record/group-info-limits.ts';
 import type { CompleteFile } from './complete-file.ts';
 import { firstFrameFile } from './first-frame.ts';
 

@@ -1,15 +1,15 @@
 /** Pins and pictures between real peers. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
 import { PLACE, photoOf } from '../../../shared/files/testing/photo.ts';
 import {
   DESCRIPTION_LENGTH_MAX,
   PICTURE_BYTES_MAX,
   PINS_MAX,
-} from '../../../shared/group-info/limits.ts';
+} from '../../../shared/record/group-info-limits.ts';
 import { viewableFile } from '../files/viewable-file.ts';
 import { type TestPeer, finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 
 const blobsOf = ({ data }: TestPeer): string[] => {
   const folder = join(data, 'files.noindex');

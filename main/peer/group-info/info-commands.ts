@@ -1,20 +1,7 @@
 /** The user's commands for the group info and their own name and picture. Each resolves once its record is durable, or with an error. */
 import { stripPicture } from '../../../shared/files/strip-metadata.ts';
 import type { GroupInfo } from '../../../shared/group-info/group-info.ts';
-import {
-  DESCRIPTION_LENGTH_MAX,
-  PICTURE_BYTES_MAX,
-  PICTURE_PIXELS_MAX,
-  PINS_MAX,
-} from '../../../shared/group-info/limits.ts';
 import { pictureTypeOf } from '../../../shared/group-info/picture-format.ts';
-import {
-  type InfoChange,
-  type PictureFile,
-  descriptionProblem,
-  encodeInfoChange,
-  encodePicture,
-} from '../../../shared/group-info/records.ts';
 import {
   type MessageId,
   type PeerError,
@@ -23,6 +10,19 @@ import {
   isCurrentMember,
 } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import {
+  DESCRIPTION_LENGTH_MAX,
+  PICTURE_BYTES_MAX,
+  PICTURE_PIXELS_MAX,
+  PINS_MAX,
+} from '../../../shared/record/group-info-limits.ts';
+import {
+  type InfoChange,
+  type PictureFile,
+  descriptionProblem,
+  encodeInfoChange,
+  encodePicture,
+} from '../../../shared/record/group-info.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMIN_GROUP_INFO,
@@ -31,10 +31,10 @@ import {
   MEMBER_NAME,
   MEMBER_PICTURE,
 } from '../../../shared/record/record-types.ts';
-import { type Result, err, ok } from '../../../shared/result.ts';
+import { type Result, err, ok } from '../../../shared/util/result.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
-import type { ServiceParts } from '../services/parts.ts';
 import { nameError } from '../peer-options.ts';
+import type { ServiceParts } from '../services/parts.ts';
 
 export interface InfoCommandsDeps extends Pick<
   ServiceParts,

@@ -1,12 +1,12 @@
 /** Keeps the group info and the members' pictures up to date, adds them to the status, and tells file sharing which pictures to keep. */
 import { GroupInfo, type PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { memberColoursOf } from '../../../shared/group-info/member-colours.ts';
-import type { PictureView } from '../../../shared/group-info/views.ts';
-import { type MemberDevice, type PeerStatus, type PersonKey } from '../../../shared/model.ts';
+import type { MemberDevice, PersonKey, PictureView } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import type { ServiceParts } from '../services/parts.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { ServiceParts } from '../services/parts.ts';
 
 export type InfoIndexDeps = Pick<ServiceParts, 'directories' | 'files' | 'group' | 'status'>;
 

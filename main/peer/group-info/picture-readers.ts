@@ -1,9 +1,10 @@
 /** Lets an export read the current pictures of a group and its members. */
 import { files } from '#platform/files';
 import { fileDigest } from '../../../shared/files/chunks.ts';
-import { PICTURE_BYTES_MAX } from '../../../shared/group-info/limits.ts';
-import type { PictureFile } from '../../../shared/group-info/records.ts';
-import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
+import type { PersonKey } from '../../../shared/model.ts';
+import { PICTURE_BYTES_MAX } from '../../../shared/record/group-info-limits.ts';
+import type { PictureFile } from '../../../shared/record/group-info.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { hexOf } from '../../util/bytes.ts';
 import type { CompleteFile } from '../files/complete-file.ts';
 import { BLOB_FOLDER } from '../files/file-sharing.ts';

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { LAG_THRESHOLD } from '../services/recent-exchange.ts';
 import { finalAt, linkOf, startPeer, until } from '../testing/peers.ts';
+import { expect, test } from 'vitest';
 
 test('a peer whose catch-up is held has the newest messages and can write, and loads the rest once allowed', async () => {
   const { peer: ada } = await startPeer(2, { name: 'Ada' });

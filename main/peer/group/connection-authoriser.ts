@@ -1,12 +1,12 @@
 /** The policy of the handshake: which peers may connect, why the others are refused, and which credentials this peer presents. */
-import { must } from '../../../shared/assert.ts';
 import { FEATURE, hasFeature, hasLearnerFlag } from '../../../shared/features.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { refusalByKnownPeers } from '../../../shared/protocol/membership/connections.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { NO_BROWSERS } from '../admission/admission-refusals.ts';
 import type { Credentials } from '../network/connection/credentials.ts';
 import type { AuthenticatedPeer, Refusal } from '../network/connections.ts';
-import { NO_BROWSERS } from '../admission/admission-refusals.ts';
 import type { GroupState, GroupStateDeps } from './group-state.ts';
 
 export interface ConnectionAuthoriserDeps extends Pick<GroupStateDeps, 'invite' | 'runner'> {

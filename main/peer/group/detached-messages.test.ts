@@ -1,14 +1,14 @@
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import { DELETION, MEMBER_NAME, TEXT } from '../../../shared/record/record-types.ts';
 import { encodeDeletion, isErased } from '../../../shared/record/record.ts';
-import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import { DETACHED_FILE } from './detached-file.ts';
 import { DETACHED_MAX, DetachedMessages } from './detached-messages.ts';
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 
 const GROUP = new Uint8Array(16);
 const GAP = idOf(1);

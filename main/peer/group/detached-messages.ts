@@ -2,17 +2,17 @@
  * Signed messages whose predecessors are missing, because of a gap in the mail or a history that is still loading. The replica
  * can't hold them (V1), so they are kept outside the log until they are pending or final.
  */
-import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { type Message, messageOf } from '../../../shared/protocol/types.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { deletedIdIn, isControlRecord } from '../../../shared/record/record.ts';
+import { orderBacklog } from '../../../shared/view/backlog-order.ts';
 import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
-import type { GroupState } from './group-state.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { DetachedFile } from './detached-file.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
+import type { GroupState } from './group-state.ts';
 
 /** Maximum count and size of the detached messages, excluding control records. The oldest are evicted when either is exceeded. */
 export const DETACHED_MAX = 10_000;

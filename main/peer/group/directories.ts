@@ -3,6 +3,7 @@ import { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import { MailDirectory } from '../../../shared/mailbox/directory.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { PushDirectory } from '../../../shared/push/directory.ts';
 import { AliasDirectory } from '../../../shared/record/direct.ts';
 import { GroupProfile } from '../../../shared/record/group-profile.ts';
@@ -11,7 +12,6 @@ import type { Roster } from '../../../shared/record/roster.ts';
 import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { GroupState } from './group-state.ts';
-import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 
 /** A directory ignores the record types of the others. Each method returns whether the directory may have changed. */
 interface Directory {

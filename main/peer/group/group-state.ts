@@ -1,5 +1,4 @@
 /** The group that this peer belongs to: its identity and roster, and this peer's credentials and rights in it. */
-import { must } from '../../../shared/assert.ts';
 import type { ForkPoint, PeerKey, PersonKey } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
@@ -7,6 +6,11 @@ import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { LearnerDirectory } from '../../../shared/record/learner-directory.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { Roster } from '../../../shared/record/roster.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { AdmissionControl, type ReadonlyRoster } from '../admission/admission-control.ts';
+import { ForkEvidence } from '../admission/fork-evidence.ts';
+import type { InviteCredentials } from '../admission/invite-credentials.ts';
+import { TurnedAwayLog } from '../admission/turned-away-log.ts';
 import {
   forkPointsOf,
   createGroup,
@@ -26,10 +30,6 @@ import {
 } from '../network/connection/credentials.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
-import { AdmissionControl, type ReadonlyRoster } from '../admission/admission-control.ts';
-import { ForkEvidence } from '../admission/fork-evidence.ts';
-import type { InviteCredentials } from '../admission/invite-credentials.ts';
-import { TurnedAwayLog } from '../admission/turned-away-log.ts';
 
 export interface GroupStateDeps extends Pick<
   RuntimeParts,

@@ -1,13 +1,8 @@
 /** Read access to a group's messages: committed entries from the store, and pending messages from the replica. */
-import {
-  type MessageId,
-  type PendingMessage,
-  type PersonKey,
-  type Seq,
-} from '../../../shared/model.ts';
+import { type MessageId, type PersonKey, type Seq } from '../../../shared/model.ts';
 import type { DurableState, Inspection } from '../../../shared/protocol/ready.ts';
 import { type Entry, type Message, messageOf } from '../../../shared/protocol/types.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
+import { type PendingMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
 import { PICK } from '../../../shared/record/record-types.ts';
 import {
   isErased,
@@ -16,15 +11,15 @@ import {
   recordTypeOf,
 } from '../../../shared/record/record.ts';
 import { encodeRoots } from '../keys/group-id.ts';
+import type { RuntimeParts } from '../runtime/parts.ts';
 import {
   type EntryRange,
   readAllEntries,
   readBatches,
   type WholeRange,
 } from '../storage/log-store.ts';
-import type { RuntimeParts } from '../runtime/parts.ts';
-import type { GroupState } from './group-state.ts';
 import type { DetachedMessages } from './detached-messages.ts';
+import type { GroupState } from './group-state.ts';
 
 /** The batch size for the view worker: small, so that it can answer queries between two batches. */
 const PACKED_READ_BYTES = 256 * 1024;

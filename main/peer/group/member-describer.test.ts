@@ -1,11 +1,11 @@
 /** What is known of a member that has announced nothing. */
-import { expect, test, vi } from 'vitest';
 import { FEATURE, OWN_FEATURES, recordFeaturesIn } from '../../../shared/features.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { Directories } from './directories.ts';
-import { OnlinePeers } from './online-peers.ts';
 import { MemberDescriber } from './member-describer.ts';
+import { OnlinePeers } from './online-peers.ts';
+import { expect, test, vi } from 'vitest';
 
 /** Describes the members 2, 3 and so on, all called Olga. Each is admitted at a seq, or pending since a time. */
 function olgas(

@@ -1,10 +1,7 @@
 /** Describes each member for the status, from the roster, the directories and the connections. */
+import { FEATURES_OF_MAIL_APPS, recordFeaturesIn } from '../../../shared/features.ts';
 import {
   type Features,
-  FEATURES_OF_MAIL_APPS,
-  recordFeaturesIn,
-} from '../../../shared/features.ts';
-import {
   isLive,
   type MemberDevice,
   type PeerKey,
@@ -16,8 +13,8 @@ import { FEATURES, RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
 import type { Outbox } from '../runtime/outbox.ts';
 import type { Directories } from './directories.ts';
-import type { OnlinePeers } from './online-peers.ts';
 import type { GroupState } from './group-state.ts';
+import type { OnlinePeers } from './online-peers.ts';
 
 export interface MemberDescriberDeps {
   readonly directories: Pick<Directories, 'mail' | 'profile'>;

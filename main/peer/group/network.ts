@@ -1,12 +1,13 @@
 /** The network side of one peer: its listening address, its transport, and the connections to the other members. */
 import { network } from '#platform/network';
-import { must } from '../../../shared/assert.ts';
 import { asLearner, OWN_FEATURES } from '../../../shared/features.ts';
-import type { PeerError, PeerId, Reachability } from '../../../shared/model.ts';
+import type { PeerError, PeerId } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Member } from '../../../shared/protocol/types.ts';
-import { ok, type Result } from '../../../shared/result.ts';
+import type { Reachability } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
 import { missingAddonError } from '../../util/missing-addon.ts';
 import { ConnectionManager } from '../network/connection-manager.ts';
 import type { ConnectionHandlers, ConnectionManagerDeps } from '../network/connections.ts';
@@ -14,11 +15,11 @@ import type { Listening, Transport } from '../network/transport.ts';
 import type { WebRtcOptions } from '../network/webrtc/peer-connections.ts';
 import { SignallingSlot } from '../network/webrtc/signalling.ts';
 import { withWebRtc } from '../network/webrtc/webrtc-transport.ts';
-import type { ConnectionAuthoriser } from './connection-authoriser.ts';
-import type { GroupState } from './group-state.ts';
 import { DEFAULT_HOST, type PeerOptions } from '../peer-options.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import { CatchUpGate } from './catch-up-gate.ts';
+import type { ConnectionAuthoriser } from './connection-authoriser.ts';
+import type { GroupState } from './group-state.ts';
 import { unreachableError } from './unreachable.ts';
 
 /** The connection events that `PeerNetwork` passes on to other components. It handles the omitted ones itself. */

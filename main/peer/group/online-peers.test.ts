@@ -1,6 +1,6 @@
 /** The peers that are dialled without backoff. */
-import { expect, test, vi } from 'vitest';
 import { OnlinePeers } from './online-peers.ts';
+import { expect, test, vi } from 'vitest';
 
 test('a peer expects the peers that a connected member reports as reachable', () => {
   const resetBackoff = vi.fn();

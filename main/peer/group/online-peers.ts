@@ -1,6 +1,6 @@
 /** Tracks the connected peers, the peers that their heartbeats report as reachable, and the features in their HELLOs. */
-import { type Features, hasLearnerFlag } from '../../../shared/features.ts';
-import type { PeerId, PeerKey } from '../../../shared/model.ts';
+import { hasLearnerFlag } from '../../../shared/features.ts';
+import type { Features, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { ConnectedPeer, Ready } from '../../../shared/protocol/ready.ts';
 import type { PeerNetwork } from './network.ts';
 
@@ -21,7 +21,7 @@ export class OnlinePeers {
     return this.#connected;
   }
 
-  isConnected(key: PeerKey): boolean {
+  hasConnectionTo(key: PeerKey): boolean {
     return [...this.#connected.values()].includes(key);
   }
 

@@ -1,11 +1,11 @@
 /** The second of a peer's layers, above runtime/. */
 import type { RuntimeParts } from '../runtime/parts.ts';
-import type { Directories } from './directories.ts';
-import type { History } from './history.ts';
 import type { ConnectionAuthoriser } from './connection-authoriser.ts';
-import type { GroupState } from './group-state.ts';
-import type { MemberDescriber } from './member-describer.ts';
 import type { DetachedMessages } from './detached-messages.ts';
+import type { Directories } from './directories.ts';
+import type { GroupState } from './group-state.ts';
+import type { History } from './history.ts';
+import type { MemberDescriber } from './member-describer.ts';
 import type { PeerNetwork } from './network.ts';
 import type { OnlinePeers } from './online-peers.ts';
 import type { StatusReporter } from './status-reporter.ts';

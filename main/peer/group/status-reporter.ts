@@ -1,12 +1,13 @@
 /** Builds the peer's status from the replica's, and emits it at most once per turn. */
-import type { PeerStatus, ReplicaStatus } from '../../../shared/model.ts';
+import type { ReplicaStatus } from '../../../shared/model.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { hexOf } from '../../util/bytes.ts';
-import type { GroupState } from './group-state.ts';
-import type { MemberDescriber } from './member-describer.ts';
+import { disconnectedStatus, joiningStatus } from '../idle-status.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import type { Directories } from './directories.ts';
+import type { GroupState } from './group-state.ts';
+import type { MemberDescriber } from './member-describer.ts';
 import type { PeerNetwork } from './network.ts';
-import { disconnectedStatus, joiningStatus } from '../idle-status.ts';
 
 export interface StatusReporterDeps extends Pick<RuntimeParts, 'lifecycle' | 'runner'> {
   readonly directories: Pick<Directories, 'profile' | 'topics'>;

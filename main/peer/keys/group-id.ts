@@ -6,12 +6,12 @@
  * A fork, made to continue without some members, is a new group with the same history: it has a new id, and only voter
  * sets from the fork's entry on apply.
  */
-import { assert } from '../../../shared/assert.ts';
 import type { ForkPoint, PeerKey } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
+import { assert } from '../../../shared/util/assert.ts';
 import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { DIGEST_BYTES, GROUP_ID_BYTES, secureRandomBytes, sha256 } from './identity.ts';
 

@@ -1,20 +1,20 @@
 /** The evidence that a joining peer accepts as proof that its invite is no longer valid. */
-import { expect, test } from 'vitest';
 import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { encodeAppointment, encodeKey } from '../../../shared/record/membership.ts';
 import { APPOINTMENT, REMOVAL, REVOCATION } from '../../../shared/record/record-types.ts';
 import { unsigned } from '../../../shared/record/testing/unsigned.ts';
+import { createGroup } from './group-id.ts';
+import { createIdentity } from './identity.ts';
 import {
   type InvalidInviteProof,
   encodeInvalidInviteProof,
   type HeldInvite,
   verifyInvalidInviteProof,
 } from './invalid-invite-proof.ts';
-import { createGroup } from './group-id.ts';
-import { createIdentity } from './identity.ts';
 import { createInvite, ticketOf, admissionFromTicket } from './invite.ts';
 import { founder, testGroup } from './testing/groups.ts';
+import { expect, test } from 'vitest';
 
 const maker = createIdentity();
 const admin = createIdentity().publicKey;

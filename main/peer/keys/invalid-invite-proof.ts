@@ -4,11 +4,11 @@
  * admins, by the invite's creator, or by the peers that have used the invite.
  */
 import type { PeerKey, PersonKey } from '../../../shared/model.ts';
+import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
-import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
 import {
   type Admission,
   admissionSignedBytes,

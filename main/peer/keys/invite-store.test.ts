@@ -1,12 +1,12 @@
 /** The invite store: persistent, private and atomic. */
-import { mkdtemp, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises';
-import { homedir, tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { userFolder } from '../../platform/fs/user-folder.ts';
 import { secureRandomBytes } from './identity.ts';
 import { forgetInvite, type StoredInvite, openInviteStore } from './invite-store.ts';
 import { founder, ticketBy } from './testing/groups.ts';
+import { mkdtemp, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { homedir, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 
 let folder = '';
 

@@ -3,7 +3,7 @@
  * user can join by a seed address alone. It stores only invites; an identity never leaves its peer's database.
  */
 import { files } from '#platform/files';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
 import { formatInvite, type ParsedInviteLink, readInvite } from './invite.ts';

@@ -1,7 +1,4 @@
 /** Formatting of invite links, and parsing them after mail and chat programs have mangled them. */
-import * as fc from 'fast-check';
-import encodeQR from 'qr';
-import { expect, test } from 'vitest';
 import { invitationPageUrl } from '../../../shared/invites/link.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { createIdentity } from './identity.ts';
@@ -13,6 +10,9 @@ import {
   seedsFor,
 } from './invite.ts';
 import { founder, ticketBy } from './testing/groups.ts';
+import * as fc from 'fast-check';
+import encodeQR from 'qr';
+import { expect, test } from 'vitest';
 
 const ticket = ticketBy(founder);
 const seeds = ['1:wifi.local:6001', '[::1]:6002'];

@@ -23,9 +23,8 @@ import {
   readInviteLimits,
   writeInviteLimits,
 } from '../../../shared/record/membership.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
-import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../../util/bytes.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
   formatAddress,
   hasDhtAddress,
@@ -34,6 +33,7 @@ import {
   parseAddressList,
   type SeedAddress,
 } from '../../util/addresses.ts';
+import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../../util/bytes.ts';
 import {
   createIdentity,
   hmac,

@@ -2,11 +2,11 @@
  * The group's safety number, which people compare by phone or side by side. It is a hash of all members' names and
  * public keys, so if two screens show the same one, no man in the middle has substituted a key.
  */
-import { wordlist } from '@scure/bip39/wordlists/english.js';
 import type { SafetyNumber, MemberView } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from './identity.ts';
+import { wordlist } from '@scure/bip39/wordlists/english.js';
 
 /** 99 bits in either form: finding another group with the same number is infeasible. */
 const DIGITS = 30;

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { BanNotices } from './ban-notice.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   [-60_000, 1],

@@ -7,16 +7,16 @@ import { TICK_MS } from '../../../shared/mailbox/cursors.ts';
 import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { BROWSERS_FORBIDDEN } from '../services/refusal-handler.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
-import { secureRandomBytes } from '../keys/identity.ts';
 import type { GroupState } from '../group/group-state.ts';
-import type { Lifecycle } from '../runtime/lifecycle.ts';
-import { banTagOf } from './joining/join-request.ts';
-import type { MailTopology } from './mail-topology.ts';
-import type { MailStore } from './mail-store.ts';
-import type { NoticePoster } from './notice-poster.ts';
+import { secureRandomBytes } from '../keys/identity.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
+import type { Lifecycle } from '../runtime/lifecycle.ts';
+import { BROWSERS_FORBIDDEN } from '../services/refusal-handler.ts';
+import { banTagOf } from './joining/join-request.ts';
+import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
+import type { NoticePoster } from './notice-poster.ts';
 
 /** The least time between two notices of one peer. A joining browser accepts a notice from up to this long before its request. */
 const NOTICE_INTERVAL_MS = 60_000;

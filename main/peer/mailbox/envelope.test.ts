@@ -1,14 +1,14 @@
-import { createRequire } from 'node:module';
-import { describe, expect, test } from 'vitest';
 import { DEVICES_MAX } from '../../../shared/mailbox/directory.ts';
 import { memberOf } from '../../../shared/protocol/testing/entries.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { err, ok } from '../../../shared/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
+import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { type MailIdentity, mailIdentityOf } from './mail-identity.ts';
-import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
+import { createRequire } from 'node:module';
+import { describe, expect, test } from 'vitest';
 
 const sodium = createRequire(import.meta.url)('sodium-native');
 const [ada, ben, eve] = [1, 2, 3].map((n) =>

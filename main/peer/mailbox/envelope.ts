@@ -7,18 +7,18 @@
  * CC recipients get an envelope only to learn what another device was sent. Their boxes use the nonce with its last bit flipped, so that
  * older apps can't open them: those apps treat every welcome that they can open as addressed to themselves.
  */
-import { hsalsa, secretbox } from '@noble/ciphers/salsa.js';
-import { x25519 } from '@noble/curves/ed25519.js';
-import { assert } from '../../../shared/assert.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { assert } from '../../../shared/util/assert.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex, concatBytes } from '../../util/bytes.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
-import type { MailIdentity } from './mail-identity.ts';
 import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
+import type { MailIdentity } from './mail-identity.ts';
+import { hsalsa, secretbox } from '@noble/ciphers/salsa.js';
+import { x25519 } from '@noble/curves/ed25519.js';
 
 const VERSION = 1;
 const NONCE_BYTES = 24;

@@ -4,14 +4,14 @@
  *     fragment         letter id 8 · index 1 · count 1 · bytes
  *     signed letter    signature 64 · letter
  */
-import { assert } from '../../../shared/assert.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { SIGNATURE_BYTES } from '../../../shared/record/record.ts';
+import { assert } from '../../../shared/util/assert.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { type Identity, secureRandomBytes, verifySignature } from '../keys/identity.ts';
-import type { OpenedEnvelope } from './envelope.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
+import type { OpenedEnvelope } from './envelope.ts';
 
 const ID_BYTES = 8;
 const HEADER_BYTES = ID_BYTES + 2;

@@ -1,25 +1,25 @@
 /** A real peer, and a member without a vote whose well-signed letters the test writes. The relays are in memory. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { randomUUID } from 'node:crypto';
-import { expect, test } from 'vitest';
-import { must } from '../../../shared/assert.ts';
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeAdmission } from '../../../shared/record/membership.ts';
 import { ADMISSION, DELETION, GROUP_NAME, TEXT } from '../../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../../shared/record/record.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { admissionFromTicket, readInvite } from '../keys/invite.ts';
-import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
+import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
+import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { rendezvousOf, sealJoinRequest } from './joining/join-request.ts';
 import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
-import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
 import { finalTexts } from './scenarios/testing/world.ts';
+import { randomUUID } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 
 const RELAYS = ['wss://a.invalid', 'wss://b.invalid'];
 

@@ -1,4 +1,3 @@
-import { expect, test } from 'vitest';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
 import { encodeDeletion, isErased } from '../../../shared/record/record.ts';
@@ -6,6 +5,7 @@ import { createIdentity } from '../keys/identity.ts';
 import { RecordVerifier } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { LetterComposer } from './letter-composer.ts';
+import { expect, test } from 'vitest';
 
 const GROUP = new Uint8Array(16);
 const verifier = new RecordVerifier(GROUP);

@@ -7,30 +7,30 @@ import {
   encodeLetter,
   type LogSegment,
   type Letter,
-  recipientOf,
 } from '../../../shared/mailbox/letter.ts';
-import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
 import type { Decision, Situation } from '../../../shared/mailbox/planner.ts';
+import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
 import { type Entry, type Message, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
+import { recipientOf } from '../../../shared/recipient.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import type { CheckpointRecord } from '../../../shared/record/mailbox.ts';
 import { deletedIdIn } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { sha256 } from '../keys/identity.ts';
-import { uncommittedInReplica } from '../group/history.ts';
 import type { GroupState } from '../group/group-state.ts';
+import { uncommittedInReplica } from '../group/history.ts';
+import { sha256 } from '../keys/identity.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import type { ReadReceipts } from '../services/read-receipts.ts';
 import { envelopeCapacity } from './envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
-import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
-import type { ReadReceipts } from '../services/read-receipts.ts';
 
 /** Repeats of unacknowledged records fill an envelope up to this size. */
 const FILLED_ENVELOPE_BYTES = 8 * 1024;

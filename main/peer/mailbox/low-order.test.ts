@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
 import { isLowOrderKey, LOW_ORDER_KEYS } from '../../../shared/mailbox/low-order.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import { Sealer } from './envelope.ts';
 import { mailIdentityOf } from './mail-identity.ts';
+import { expect, test } from 'vitest';
 
 test('the listed keys of low order are refused by the library too, also with the highest bit set', () => {
   const own = mailIdentityOf(identityFromPrivateKey(new Uint8Array(32).fill(1)));

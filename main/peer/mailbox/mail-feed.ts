@@ -2,10 +2,10 @@
 import type { WatchedKeys } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
 import type { RelayView } from '../../../shared/mailbox/planner.ts';
-import { isRelayUnavailable } from '../../../shared/mailbox/status.ts';
+import { isRelayUnavailable } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
-import { now } from './now.ts';
 import type { RelayEvent, Relays, RelaySubscription } from '../network/nostr-relays.ts';
+import { now } from './now.ts';
 
 export interface MailFeedDeps {
   readonly machine: MailMachine;

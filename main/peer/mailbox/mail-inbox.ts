@@ -1,5 +1,5 @@
 /** Opens the envelopes that the relays serve, and collects their letters until they are applied as one batch. */
-import { recipientOf } from '../../../shared/mailbox/letter.ts';
+import { recipientOf } from '../../../shared/recipient.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -7,11 +7,11 @@ import type { Sealer } from './envelope.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import { groupOfWelcome } from './joining/mail-joiner.ts';
+import { WelcomeSightings } from './joining/welcome-sightings.ts';
 import type { MailIdentity } from './mail-identity.ts';
 import type { MailReader } from './mail-reader.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
-import { WelcomeSightings } from './joining/welcome-sightings.ts';
 
 /** With this many letters the batch is applied at once, which bounds its memory. */
 const BATCH_LETTERS_MAX = 1_000;

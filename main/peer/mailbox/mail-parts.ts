@@ -1,9 +1,9 @@
 /** Builds the parts of a running mailbox, and connects them. `MailService` decides when each of them acts. */
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import type { Greetings } from '../commands/greetings.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { Relays } from '../network/nostr-relays.ts';
-import type { Greetings } from '../commands/greetings.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { BanNotices } from './ban-notice.ts';
 import { Sealer } from './envelope.ts';
@@ -12,23 +12,45 @@ import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
 import { MailAdmitter } from './joining/mail-admitter.ts';
 import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
 import { RefusalNotices } from './joining/refusal-notice.ts';
+import { composeWelcome } from './joining/welcome.ts';
 import { LetterComposer } from './letter-composer.ts';
+import { MailFeed } from './mail-feed.ts';
 import { type MailIdentity, mailIdentityOf } from './mail-identity.ts';
 import { MailInbox } from './mail-inbox.ts';
 import { MailPoster } from './mail-poster.ts';
 import { MailReader } from './mail-reader.ts';
 import type { MailStore } from './mail-store.ts';
-import { MailFeed } from './mail-feed.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { NoticePoster } from './notice-poster.ts';
 import type { Ringing } from './ringing.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import { PushSubscriptionStore } from './subscription-store.ts';
-import { composeWelcome } from './joining/welcome.ts';
 
 export interface MailServiceDeps
-  extends Omit<ServiceParts, 'options'>, Pick<BlobServiceDeps, 'folder' | 'options'> {
+  extends
+    Pick<
+      ServiceParts,
+      | 'access'
+      | 'detached'
+      | 'directories'
+      | 'files'
+      | 'forkAnnouncements'
+      | 'group'
+      | 'history'
+      | 'identity'
+      | 'lifecycle'
+      | 'logger'
+      | 'memberDescriber'
+      | 'network'
+      | 'online'
+      | 'outbox'
+      | 'readReceipts'
+      | 'runner'
+      | 'status'
+      | 'store'
+    >,
+    Pick<BlobServiceDeps, 'folder' | 'options'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
@@ -74,7 +96,7 @@ interface AdmissionParts {
 
 export interface MailParts extends AdmissionParts {
   readonly keys: MailIdentity;
-  readonly relaySubscription: MailFeed;
+  readonly feed: MailFeed;
   readonly inbox: MailInbox;
   readonly reader: MailReader;
   readonly poster: MailPoster;
@@ -97,7 +119,7 @@ export function assembleMail(
 
   const pushSubscriptions = new PushSubscriptionStore(common);
   const composer = new LetterComposer(common);
-  const relaySubscription = new MailFeed({
+  const feed = new MailFeed({
     machine: mailStore.machine,
     relays,
     onEvent: (event) => {
@@ -125,7 +147,7 @@ export function assembleMail(
     composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
     // Report a relay as `unread` until its mail is applied, because that mail may make a planned post unnecessary.
     viewOf: (relay) => {
-      const view = relaySubscription.viewOf(relay);
+      const view = feed.viewOf(relay);
       return view.state === 'read' && inbox.hasUnapplied ? { ...view, state: 'unread' } : view;
     },
     onStored: () => signalling?.trackActivity(),
@@ -155,7 +177,7 @@ export function assembleMail(
   return {
     ...admission,
     keys,
-    relaySubscription,
+    feed,
     inbox,
     reader,
     poster,

@@ -1,5 +1,5 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { MailPoster } from './mail-poster.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 test('a post is not cancelled for want of the token that it has taken itself', async () => {
   let tokens = 3;

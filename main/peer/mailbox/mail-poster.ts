@@ -2,23 +2,24 @@
  * Carries out the state machine's decisions, one letter at a time. A letter is composed and sealed only when the relays' rate
  * limit lets it go, so it is never sealed for a member whose removal is known by then.
  */
-import { must } from '../../../shared/assert.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
-import { type Letter, recipientOf } from '../../../shared/mailbox/letter.ts';
+import { type Letter } from '../../../shared/mailbox/letter.ts';
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import type { Job, RelayView } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
+import { recipientOf } from '../../../shared/recipient.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
+import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
 import { envelopeCapacity, type Sealer } from './envelope.ts';
 import type { BlobService } from './file-servers/blob-service.ts';
 import { fragmentsOf } from './fragments.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
 import type { MailIdentity } from './mail-identity.ts';
-import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
-import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
 import type { Ringing } from './ringing.ts';
 import { postStamped } from './stamped-post.ts';
 

@@ -1,5 +1,4 @@
 /** Whose checkpoints may give a peer with an empty log its history. The replica, which trusts any signer then, is a fake. */
-import { expect, test } from 'vitest';
 import { checkpointSignedBytes, type Letter } from '../../../shared/mailbox/letter.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { Input } from '../../../shared/protocol/ready.ts';
@@ -8,11 +7,12 @@ import { groupHash } from '../../../shared/protocol/wire/entry-codec.ts';
 import { recordId } from '../../../shared/record/record.ts';
 import { createGroup } from '../keys/group-id.ts';
 import { createIdentity, type Identity, sha256 } from '../keys/identity.ts';
-import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import { chainHash } from '../record/verification.ts';
+import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import type { ReceivedLetter } from './fragments.ts';
 import { MailReader, type MailReaderDeps } from './mail-reader.ts';
 import { MailStore } from './mail-store.ts';
+import { expect, test } from 'vitest';
 
 const [founder, eve] = [createIdentity(), createIdentity()];
 const current = createGroup(founder.publicKey);

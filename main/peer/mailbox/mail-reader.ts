@@ -2,7 +2,6 @@
  * Applies letters: receipts go into the mailbox's state, and records and checkpoints into the replica, after the same checks as
  * over a connection. A backlog is applied as one batch, so that removals come first and the rest in one agreed order.
  */
-import { orderBacklog } from '../../../shared/mailbox/backlog-order.ts';
 import { EntryBuffer, type VerifiedCheckpoint } from '../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
@@ -18,7 +17,8 @@ import { bytesEqual, type Entry, type Message, messageOf } from '../../../shared
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { CHECKPOINT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
+import { orderBacklog } from '../../../shared/view/backlog-order.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { verifySignature } from '../keys/identity.ts';

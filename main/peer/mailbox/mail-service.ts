@@ -2,10 +2,10 @@
  * The running mailbox of one group. It decides when the parts (mail-parts.ts) act: every change leads to one refresh, which applies the
  * mail that has arrived before anything is posted. It is loaded, with its cryptography, only once a group uses the mailbox.
  */
-import { BACKLOG_MS, type RelayStatus } from '../../../shared/mailbox/status.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import { BACKLOG_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { BlobService } from './file-servers/blob-service.ts';
@@ -64,7 +64,7 @@ export class MailService {
   }
 
   get relays(): readonly RelayStatus[] {
-    return this.#parts.relaySubscription.relays.map((relay) => this.#owner.relays.statusOf(relay));
+    return this.#parts.feed.relays.map((relay) => this.#owner.relays.statusOf(relay));
   }
 
   /** Null unless this peer is joining. */
@@ -136,18 +136,18 @@ export class MailService {
     this.#parts.previewPoster.close();
     this.#parts.signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
-    this.#parts.relaySubscription.close();
+    this.#parts.feed.close();
     await this.#owner.mailStore.save();
   }
 
   #subscribe(): void {
     const { topology, mailStore } = this.#owner;
-    const { admitter, bans, inbox, relaySubscription, signalling } = this.#parts;
+    const { admitter, bans, inbox, feed, signalling } = this.#parts;
     const { welcomeTag } = inbox;
-    const wasSynced = relaySubscription.isSynced;
+    const wasSynced = feed.isSynced;
     const { data, machine } = mailStore;
     machine.onGroup(topology.view);
-    relaySubscription.update({
+    feed.update({
       relays: [...new Set([...machine.relays, ...(data.joining?.relays ?? [])])],
       authors: [...new Set(topology.devices.map(({ nostr }) => nostr))],
       tags: [
@@ -159,8 +159,7 @@ export class MailService {
       welcome: welcomeTag,
     });
     signalling?.refresh();
-    if (wasSynced && !relaySubscription.isSynced)
-      this.#collectUntil ??= monotonicNow() + BACKLOG_MS;
+    if (wasSynced && !feed.isSynced) this.#collectUntil ??= monotonicNow() + BACKLOG_MS;
   }
 
   #refresh(isForced = false): Promise<void> {
@@ -175,8 +174,7 @@ export class MailService {
     this.#subscribe();
     this.#owner.onChange();
     const until = this.#collectUntil;
-    const isCollecting =
-      until !== null && !this.#parts.relaySubscription.isSynced && monotonicNow() < until;
+    const isCollecting = until !== null && !this.#parts.feed.isSynced && monotonicNow() < until;
     if (isCollecting && !isForced) {
       this.#alarm.set(until);
       return;
@@ -194,15 +192,15 @@ export class MailService {
   }
 
   #afterBatch(): void {
-    const { bans, inbox, relaySubscription } = this.#parts;
+    const { bans, inbox, feed } = this.#parts;
     this.#subscribe();
-    inbox.endBatch(relaySubscription.isSynced);
+    inbox.endBatch(feed.isSynced);
     if (!inbox.hasUnapplied) bans.report();
     if (this.#owner.topology.relays.length > 0) {
       this.#joiner?.close();
       this.#joiner = null;
     }
-    this.#joiner?.trackUnanswered(relaySubscription.isSynced);
+    this.#joiner?.trackUnanswered(feed.isSynced);
   }
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {

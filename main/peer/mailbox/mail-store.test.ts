@@ -1,10 +1,10 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { files } from '#platform/files';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import { MailStore } from './mail-store.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const GROUP = new Uint8Array(16);
 

@@ -2,10 +2,8 @@
  * Persists one group's mailbox state in `mailbox.json`. The file holds ids, times and push subscriptions, but no message content. Losing it
  * causes reposts and a longer first fetch, but loses no message.
  */
-import * as v from 'valibot';
 import { files } from '#platform/files';
 import { runtime, type Timer } from '#platform/runtime';
-import { recipientOf } from '../../../shared/mailbox/letter.ts';
 import { MailMachine } from '../../../shared/mailbox/machine.ts';
 import {
   DEVICE_PROGRESS,
@@ -20,11 +18,13 @@ import {
   type MailState,
 } from '../../../shared/mailbox/state.ts';
 import { type InviteKey, type PeerError, type PeerKey, type Seq } from '../../../shared/model.ts';
+import { recipientOf } from '../../../shared/recipient.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { readLargeStateFile, type StateFile } from '../../util/state-file.ts';
 import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
+import * as v from 'valibot';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */

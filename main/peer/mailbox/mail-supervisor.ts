@@ -1,8 +1,8 @@
 /** Loads and runs mail-service.ts while the group has relays and this peer takes part. Otherwise the mailbox costs nothing. */
-import { must } from '../../../shared/assert.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { MailServiceDeps, MailServiceOwner } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';

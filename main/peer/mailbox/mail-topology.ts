@@ -3,11 +3,11 @@ import type { BlobDirectory } from '../../../shared/mailbox/blob-directory.ts';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isLowOrderKey } from '../../../shared/mailbox/low-order.ts';
 import type { MailGroup } from '../../../shared/mailbox/state.ts';
-import { isUsableWithinGrace } from '../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../shared/model.ts';
+import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { GroupParts } from '../group/parts.ts';
 import { uncommittedInReplica } from '../group/history.ts';
+import type { GroupParts } from '../group/parts.ts';
 import { addressOf } from './nostr/address.ts';
 
 export type MailTopologyDeps = Pick<

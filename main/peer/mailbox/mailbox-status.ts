@@ -1,7 +1,7 @@
 /** Builds the mailbox's part of a peer's status. */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import type { MailboxStatus, RelayStatus } from '../../../shared/mailbox/status.ts';
 import { isFormerMember } from '../../../shared/model.ts';
+import type { MailboxStatus, RelayStatus } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { MailService } from './mail-service.ts';

@@ -1,7 +1,7 @@
 /** The mailbox between real peers in this process that are never online together, over two test relays. */
-import { expect, test } from 'vitest';
 import { until, valueOf } from '../testing/peers.ts';
 import { numberedTexts, pendingTexts, quit, World } from './scenarios/testing/world.ts';
+import { expect, test } from 'vitest';
 
 test('a pair that never meets joins, talks, and sees the same final numbers', async () => {
   const world = await World.create();

@@ -3,27 +3,28 @@
  * status; `MailSupervisor` turns it on and off.
  */
 import type { Timer } from '#platform/runtime';
-import { must } from '../../../shared/assert.ts';
 import type { DeliveryReport } from '../../../shared/mailbox/machine.ts';
+import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import type { Subscription } from '../../../shared/push/subscription.ts';
 import {
   BACKLOG_MS,
   type MailboxStatus,
   type MailDelivery,
   type RelayProbe,
-} from '../../../shared/mailbox/status.ts';
-import type { MessageId, PeerKey, PeerStatus } from '../../../shared/model.ts';
-import type { Ready } from '../../../shared/protocol/ready.ts';
-import type { Message } from '../../../shared/protocol/types.ts';
-import type { Subscription } from '../../../shared/push/subscription.ts';
+} from '../../../shared/status/mailbox.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { uncommittedInReplica } from '../group/history.ts';
-import { MailTopology } from './mail-topology.ts';
+import type { StatusExtension } from '../group/status-reporter.ts';
 import { type MailboxDeps, MailSupervisor } from './mail-supervisor.ts';
+import { MailTopology } from './mail-topology.ts';
 import { mailboxStatusOf } from './mailbox-status.ts';
 import { ServerCommands } from './server-commands.ts';
 import { VoterCheckpoints } from './voter-checkpoints.ts';
-import type { StatusExtension } from '../group/status-reporter.ts';
 
 export class Mailbox implements StatusExtension {
   readonly servers: ServerCommands;

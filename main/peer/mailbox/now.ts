@@ -1,5 +1,5 @@
 /** Both clocks, for the mailbox's state machine. */
-import type { Now } from '../../../shared/mailbox/state.ts';
+import type { Now } from '../../../shared/util/durations.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 
 export function now(): Now {

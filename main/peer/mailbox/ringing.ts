@@ -6,8 +6,8 @@ import type { JoinPush } from '../../../shared/push/join-push.ts';
 import type { ClaimUrgency } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import type { MailTopology } from './mail-topology.ts';
 import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
 
 export interface PendingClaim {
   readonly claim: RingClaim;

@@ -1,8 +1,8 @@
 /** Posts one of this device's stored (non-ephemeral) events, with a timestamp newer than every reader's cursor, so that none skips it. */
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { MailStore } from './mail-store.ts';
 import type { PostRequest, Relays } from '../network/nostr-relays.ts';
+import type { MailStore } from './mail-store.ts';
 
 export interface StampedPostDeps {
   readonly relays: Pick<Relays, 'post'>;

@@ -1,6 +1,6 @@
-import { expect, test, vi } from 'vitest';
 import { createIdentity } from '../keys/identity.ts';
 import { PushSubscriptionStore } from './subscription-store.ts';
+import { expect, test, vi } from 'vitest';
 
 function device() {
   const [identity, data, removed] = [createIdentity(), { subscriptions: {} }, new Set()];

@@ -5,9 +5,9 @@ import { type SignedSubscription, subscriptionSignedBytes } from '../../../share
 import { encodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { type Identity, verifySignature } from '../keys/identity.ts';
-import type { GroupState } from '../group/group-state.ts';
 import type { Directories } from '../group/directories.ts';
+import type { GroupState } from '../group/group-state.ts';
+import { type Identity, verifySignature } from '../keys/identity.ts';
 import type { MailStore } from './mail-store.ts';
 
 export interface PushSubscriptionStoreDeps {

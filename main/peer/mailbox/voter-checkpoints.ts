@@ -4,10 +4,10 @@
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 import { encodeCheckpointRecord } from '../../../shared/record/mailbox.ts';
 import { CHECKPOINT } from '../../../shared/record/record-types.ts';
 import type { GroupParts } from '../group/parts.ts';
-import { votersIn } from '../../../shared/protocol/wire/entry-codec.ts';
 
 export class VoterCheckpoints {
   readonly #deps: Pick<GroupParts, 'group' | 'outbox' | 'runner'>;

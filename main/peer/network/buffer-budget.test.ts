@@ -1,7 +1,7 @@
+import { BufferBudget } from './buffer-budget.ts';
 import { once } from 'node:events';
 import { Duplex } from 'node:stream';
 import { expect, test } from 'vitest';
-import { BufferBudget } from './buffer-budget.ts';
 
 function streams(count: number): readonly Duplex[] {
   return Array.from({ length: count }, () => {

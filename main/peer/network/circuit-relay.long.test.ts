@@ -1,14 +1,14 @@
 /** Relayed connections: two peers that can't reach each other, and a member that is connected to both. */
-import { type AddressInfo, connect, createServer } from 'node:net';
-import { afterEach, expect, test, vi } from 'vitest';
+import type { PeerId } from '../../../shared/protocol/types.ts';
 import { createGroup } from '../keys/group-id.ts';
 import { founder } from '../keys/testing/groups.ts';
-import type { PeerId } from '../../../shared/protocol/types.ts';
-import { HEADER_BYTES } from './connection/frame-codec.ts';
+import { relayFrame, CircuitRelay, type CircuitRelayOwner } from './circuit-relay.ts';
 import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
+import { HEADER_BYTES } from './connection/frame-codec.ts';
 import { FRAME } from './connection/handshake.ts';
 import { fullMessage, overTls, TestPeer, type TestPeerOptions } from './connections.acceptance.ts';
-import { relayFrame, CircuitRelay, type CircuitRelayOwner } from './circuit-relay.ts';
+import { type AddressInfo, connect, createServer } from 'node:net';
+import { afterEach, expect, test, vi } from 'vitest';
 
 const group = createGroup(founder.publicKey);
 const opened: TestPeer[] = [];

@@ -4,17 +4,17 @@
  * to end, so the relay can neither read nor alter anything.
  */
 import { network } from '#platform/network';
+import type { PeerId } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import type { PeerId } from '../../../shared/protocol/types.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
-import type { TransportOwner, Channel } from './transport.ts';
-import type { LimiterSlot } from './connection-limiter.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { createNonce } from '../keys/identity.ts';
+import type { LimiterSlot } from './connection-limiter.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
 import { FRAME } from './connection/handshake.ts';
 import { RELAY_CALLS_A_SECOND, CRYPTO_HANDSHAKE_MS } from './limits.ts';
 import { type RelaySegment, RelayedStream } from './relayed-stream.ts';
+import type { TransportOwner, Channel } from './transport.ts';
 
 /**
  * The connection limiter counts all callers behind one relay as one source. Only the relay says who is calling, and it

@@ -1,5 +1,5 @@
 /** Combines two transports: `tcp` dials hosts, and `dht` dials DHT keys. */
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { dhtKeyOf, joinAddresses } from '../../util/addresses.ts';
 import type { Transport } from './transport.ts';
 

@@ -1,15 +1,15 @@
-import { expect, test } from 'vitest';
 import type { Entries } from '../../../shared/protocol/messages.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
-import { Random } from '../../../shared/random.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
 import { chainedPart, encodeDeletion } from '../../../shared/record/record.ts';
+import { Random } from '../../../shared/util/random.ts';
 import { identityFromPrivateKey, sha256 } from '../keys/identity.ts';
-import { decodeCompactEntries, encodeCompactEntries } from './compact-entries.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash, RecordVerifier } from '../record/verification.ts';
+import { decodeCompactEntries, encodeCompactEntries } from './compact-entries.ts';
+import { expect, test } from 'vitest';
 
 const GROUP = new Uint8Array(16).fill(7);
 const BEGUN_AT = Date.UTC(2026, 0, 1);

@@ -35,8 +35,8 @@ import {
   MERKLE_DEPTH_MAX,
   NODE_BYTES,
 } from '../../../shared/record/record.ts';
-import { FRAME_BYTES_MAX } from './limits.ts';
 import { chainHash, DerivedEntry } from '../record/verification.ts';
+import { FRAME_BYTES_MAX } from './limits.ts';
 
 /** A frame with fewer entries gains too little. */
 export const COMPACT_ENTRIES_MIN = 8;

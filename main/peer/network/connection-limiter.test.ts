@@ -1,5 +1,4 @@
 /** The rate and concurrency limits for unauthenticated connections, and which one is evicted. */
-import { expect, test } from 'vitest';
 import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import {
   KNOWN_AFTER_MS,
@@ -8,6 +7,7 @@ import {
   CONCURRENT_HANDSHAKES_MAX,
   CONCURRENT_HANDSHAKES_PER_SOURCE,
 } from './limits.ts';
+import { expect, test } from 'vitest';
 
 /** A limiter with a fake clock, and a list of the evicted connections. */
 function setUp() {

@@ -5,7 +5,7 @@
  * recently, the sooner it is refused, so first-time peers get through a flood from a thousand addresses. Established
  * connections are not affected.
  */
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { isIPv6 } from '../../util/ip.ts';
 import {
   TOKENS_RESERVED_FOR_KNOWN,

@@ -2,9 +2,13 @@
  * The `ConnectionManager` contract over TCP, and what needs real sockets: malformed input, idle and half-open connections,
  * network cuts and slow readers.
  */
-import { createServer, connect, type Server, type Socket } from 'node:net';
-import { afterEach, describe, expect, test, vi } from 'vitest';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
+import { err, ok } from '../../../shared/util/result.ts';
+import { formatAddress } from '../../util/addresses.ts';
+import { createGroup } from '../keys/group-id.ts';
+import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
+import { founder } from '../keys/testing/groups.ts';
+import { ConnectionManager } from './connection-manager.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
 import {
   FRAME,
@@ -13,11 +17,16 @@ import {
   VERSIONS,
   CONFIRM_FRAME,
 } from './connection/handshake.ts';
-import { err, ok } from '../../../shared/result.ts';
-import { formatAddress } from '../../util/addresses.ts';
-import { createGroup } from '../keys/group-id.ts';
-import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
-import { founder } from '../keys/testing/groups.ts';
+import {
+  fullMessage,
+  describeConnectionsContract,
+  type RecordedConnectionEvent,
+  numbered,
+  overTls,
+  TestPeer,
+  type TestPeerOptions,
+} from './connections.acceptance.ts';
+import type { ConnectionManagerDeps } from './connections.ts';
 import {
   ACTIVITY_REPORT_MS,
   FRAME_COSTS_BYTES,
@@ -29,19 +38,10 @@ import {
   CONCURRENT_HANDSHAKES_PER_SOURCE,
   UNAUTHENTICATED_FRAME_BYTES_MAX,
 } from './limits.ts';
-import type { Transport } from './transport.ts';
-import { ConnectionManager } from './connection-manager.ts';
-import type { ConnectionManagerDeps } from './connections.ts';
 import { RawPeer, type RawPeerOptions } from './testing/raw-peer.ts';
-import {
-  fullMessage,
-  describeConnectionsContract,
-  type RecordedConnectionEvent,
-  numbered,
-  overTls,
-  TestPeer,
-  type TestPeerOptions,
-} from './connections.acceptance.ts';
+import type { Transport } from './transport.ts';
+import { createServer, connect, type Server, type Socket } from 'node:net';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 
 const group = createGroup(founder.publicKey);
 const opened: { close: () => unknown }[] = [];

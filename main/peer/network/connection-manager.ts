@@ -3,13 +3,10 @@
  * two connections, the peer with the higher id chooses which to keep, because it sends CONFIRM last. The connection that it chose first
  * is kept for as long as it answers pings. The manager never interprets messages.
  */
-import { assert } from '../../../shared/assert.ts';
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import { type IndirectConnection, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
-import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
-import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from './compact-entries.ts';
-import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import { NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
 import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import {
   bytesEqual,
@@ -17,8 +14,11 @@ import {
   type PeerId,
   type PeerKey,
 } from '../../../shared/protocol/types.ts';
+import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import type { IndirectConnection } from '../../../shared/status/peer.ts';
+import { assert } from '../../../shared/util/assert.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
   type Address,
   bareHost,
@@ -26,16 +26,13 @@ import {
   formatAddress,
   parseAddressList,
 } from '../../util/addresses.ts';
-import {
-  OutboundConnections,
-  type EstablishedConnection,
-  BENIGN_REFUSALS,
-} from './outbound-connections.ts';
-import type { Transport, Channel, Listening, Route } from './transport.ts';
+import { type GroupIdentity, groupOf } from '../keys/group-id.ts';
+import type { SystemError } from './byte-stream.ts';
+import { CircuitRelay } from './circuit-relay.ts';
+import { COMPACT_ENTRIES_MIN, encodeCompactEntries } from './compact-entries.ts';
+import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
 import { Connection, type ConnectionOwner, type ConnectionEnd } from './connection/connection.ts';
 import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
-import { ConnectionLimiter, type LimiterSlot } from './connection-limiter.ts';
-import { type ReadTraffic, ReadBudgetShare } from './read-budget.ts';
 import {
   badFrame,
   featureFrame,
@@ -45,6 +42,7 @@ import {
   VERSIONS,
   versionRefusal,
 } from './connection/handshake.ts';
+import type { AuthenticatedPeer, ConnectionManagerDeps, Refusal } from './connections.ts';
 import {
   INDIRECT_PROBE_MS,
   INDIRECT_KEEP_ALIVE_MS,
@@ -54,11 +52,14 @@ import {
   KEEP_ALIVE_MS,
   IDLE_TIMEOUT_MS,
 } from './limits.ts';
-import { type GroupIdentity, groupOf } from '../keys/group-id.ts';
-import type { AuthenticatedPeer, ConnectionManagerDeps, Refusal } from './connections.ts';
-import { CircuitRelay } from './circuit-relay.ts';
-import type { SystemError } from './byte-stream.ts';
+import {
+  OutboundConnections,
+  type EstablishedConnection,
+  BENIGN_REFUSALS,
+} from './outbound-connections.ts';
+import { type ReadTraffic, ReadBudgetShare } from './read-budget.ts';
 import { SharedTimer } from './shared-timer.ts';
+import type { Transport, Channel, Listening, Route } from './transport.ts';
 
 /** How often connections are checked for idle timeouts. */
 const WATCH_MS = 1_000;

@@ -2,20 +2,20 @@
  * The acceptance suite of `ConnectionManager`, run over every transport. Each test peer records its events, and the tests
  * wait for conditions on these, never for a fixed time.
  */
-import { TlsTransport } from '../../platform/network/tls-transport.ts';
-import { ConnectionManager } from './connection-manager.ts';
-import { afterEach, describe, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
-import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import { createLogger } from '../../platform/logger.ts';
+import { TlsTransport } from '../../platform/network/tls-transport.ts';
 import { createGroup, type GroupIdentity } from '../keys/group-id.ts';
 import { createIdentity, createNonce, type Identity, secureRandomBytes } from '../keys/identity.ts';
 import { founder } from '../keys/testing/groups.ts';
+import { ConnectionManager } from './connection-manager.ts';
 import type { ConnectionRefused, ConnectionManagerDeps, Refusal } from './connections.ts';
+import { afterEach, describe, expect, test } from 'vitest';
 
 /** Creates connection managers that can reach each other. */
 export type CreateConnections = (options: ConnectionManagerDeps) => ConnectionManager;

@@ -5,18 +5,17 @@
  * when a connection closes is lost, and the core retransmits. connection-manager.ts implements it; connections.acceptance.ts
  * tests it.
  */
-import type { Features } from '../../../shared/features.ts';
-import type { JoinFailureCause } from '../../../shared/model.ts';
-import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
+import type { Features, JoinFailureCause } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
+import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Epoch, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { GroupIdentity } from '../keys/group-id.ts';
 import type { Identity } from '../keys/identity.ts';
+import type { Credentials } from './connection/credentials.ts';
 import type { AttachEndpoint } from './pages/group-endpoint.ts';
 import type { TransportOwner } from './transport.ts';
-import type { Credentials } from './connection/credentials.ts';
 
 /** Why a connection is refused. */
 export type RefusalCode =

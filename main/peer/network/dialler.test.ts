@@ -1,5 +1,4 @@
 /** The dialler's backoff, on a fake clock. */
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
 import { dhtAddress, formatAddress, type SeedAddress } from '../../util/addresses.ts';
@@ -13,6 +12,7 @@ import {
   REDIAL_MAX_MS,
   REDIAL_REFUSED_MS,
 } from './limits.ts';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 
 interface Dialled {
   readonly target: DialTarget;

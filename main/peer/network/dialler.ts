@@ -4,8 +4,8 @@
  * to minutes. It opens no sockets; its owner reports how each attempt ended.
  */
 import type { Timer } from '#platform/runtime';
-import { backoffMs } from '../../../shared/backoff.ts';
 import type { Member, PeerId } from '../../../shared/protocol/types.ts';
+import { backoffMs } from '../../../shared/util/backoff.ts';
 import {
   type Address,
   dhtKeyOf,

@@ -2,7 +2,7 @@
  * The mailbox's interface to Nostr relays. One implementation (main/peer/mailbox/nostr) serves all groups of an app, with one
  * socket and one rate limit per relay. It opens a socket only while a subscription or a post needs it.
  */
-import type { RelayProbe, RelayStatus } from '../../../shared/mailbox/status.ts';
+import type { RelayProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
 
 /** The largest content of one event, bytes. */
 export const EVENT_BYTES_MAX = 32 * 1024;

@@ -16,12 +16,12 @@ import {
   parseAddressList,
   type SeedAddress,
 } from '../../util/addresses.ts';
-import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
-import type { Connection, ConnectionEnd } from './connection/connection.ts';
-import { Dialler, type DialTarget } from './dialler.ts';
-import type { ConnectionManagerDeps, RefusalCode } from './connections.ts';
 import type { CircuitRelay } from './circuit-relay.ts';
+import type { Connection, ConnectionEnd } from './connection/connection.ts';
+import type { ConnectionManagerDeps, RefusalCode } from './connections.ts';
+import { Dialler, type DialTarget } from './dialler.ts';
 import { type RedialOutcome, LivenessChecks } from './liveness-check.ts';
+import type { Transport, Channel, DialFailure, Listening } from './transport.ts';
 
 /** Refusals that occur in a healthy group, and are no errors. */
 export const BENIGN_REFUSALS: ReadonlySet<RefusalCode> = new Set([

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { STRANGERS_BYTES_PER_SECOND } from './limits.ts';
 import { ReadBudgetShare } from './read-budget.ts';
+import { expect, test } from 'vitest';
 
 const second = STRANGERS_BYTES_PER_SECOND;
 const nothing = { reads: 0, bytes: 0, frames: 0, sentBytes: 0 };

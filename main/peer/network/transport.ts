@@ -3,7 +3,7 @@
  * tamper-proof between their two endpoints. connection/handshake.ts authenticates the endpoints, using the channel's `binding`.
  */
 import type { PeerId } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import type { ByteStream, SystemError } from './byte-stream.ts';
 import type { LimiterSlot } from './connection-limiter.ts';

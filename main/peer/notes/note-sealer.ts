@@ -4,11 +4,11 @@
  * `crypto_sign_ed25519_pk_to_curve25519`. So a recipient need not publish an encryption key, and the record does not name its
  * recipients.
  */
-import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import type { PeerKey } from '../../../shared/model.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import type { Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
+import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 
 /** Every member stores a note permanently, so it gets less padding than mail. */
 const SMALLEST_BYTES = 256;

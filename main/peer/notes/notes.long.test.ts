@@ -1,10 +1,10 @@
-import { describe, expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import type { Peer } from '../assembly/peer.ts';
+import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 import { x25519PublicKeyOf, NoteSealer } from './note-sealer.ts';
 import { type Note, NOTE_BYTES_MAX } from './notes.ts';
+import { describe, expect, test } from 'vitest';
 
 const keyOf = (peer: Peer) => peer.status().key;
 const textsOf = (notes: readonly Note[]) => notes.map(({ content }) => decodeUtf8(content));

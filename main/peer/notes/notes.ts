@@ -2,16 +2,16 @@
  * Notes: payloads that one device encrypts (seals) for some other devices, and that the whole group stores and forwards as NOTE
  * records. So they reach devices that are never online at the same time. The encryption code is loaded lazily, with the first note.
  */
-import { lazy } from '../../../shared/lazy.ts';
 import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
 import { badCommand } from '../command-errors.ts';
 import { uncommittedInReplica } from '../group/history.ts';
+import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
-import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;
 export const NOTE_RECIPIENTS_MAX = 64;

@@ -1,9 +1,9 @@
 /** The acceptance suite of `Crypto`: published test vectors, and the Ed25519 edge cases on which all peers must agree. */
-import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import type { Crypto } from './crypto.ts';
 import { ED25519_EDGE_CASES } from './testing/ed25519-edge-cases.ts';
+import { describe, expect, test } from 'vitest';
 
 const SHA256_OF_ABC = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad';
 

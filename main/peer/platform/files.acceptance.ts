@@ -1,6 +1,6 @@
 /** The acceptance suite for implementations of `Files`. */
-import { beforeEach, describe, expect, test } from 'vitest';
 import type { Files } from './files.ts';
+import { beforeEach, describe, expect, test } from 'vitest';
 
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 const MISSING = { code: 'ENOENT' };

@@ -2,10 +2,9 @@
  * The acceptance suite of `Transport`, and of the encrypted streams that transports and tunnels provide. The layer above has
  * its own, network/connections.acceptance.ts, which also runs over every transport.
  */
-import { afterEach, describe, expect, test } from 'vitest';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { concatBytes } from '../../util/bytes.ts';
 import type { Address } from '../../util/addresses.ts';
+import { concatBytes } from '../../util/bytes.ts';
 import type { ByteStream } from '../network/byte-stream.ts';
 import {
   BINDING_BYTES,
@@ -14,6 +13,7 @@ import {
   type TransportOwner,
 } from '../network/transport.ts';
 import type { OpenTunnel, Tunnel, TunnelCarrier } from '../network/tunnel.ts';
+import { afterEach, describe, expect, test } from 'vitest';
 
 type Secured = Pick<Channel, 'stream' | 'binding'>;
 

@@ -1,8 +1,8 @@
 /** What the peer needs of the platform's network, imported as `#platform/network`. */
 import type { AddressProbeResult } from '../../../shared/diagnostics/findings.ts';
-import type { Result } from '../../../shared/result.ts';
-import type { Logger } from '../../util/logger.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
+import type { Logger } from '../../util/logger.ts';
 import type { LocalDiscovery } from '../network/local-discovery.ts';
 import type { Transport } from '../network/transport.ts';
 import type { OpenTunnel } from '../network/tunnel.ts';

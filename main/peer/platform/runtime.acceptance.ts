@@ -1,7 +1,7 @@
 /** The acceptance suite of `Runtime`. */
-import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { Runtime } from './runtime.ts';
+import { expect, test } from 'vitest';
 
 export function describeRuntimeContract(runtime: Runtime): void {
   test('tasks run after the caller has returned: nextTick first, each kind in order', async () => {

@@ -1,7 +1,7 @@
 /** The acceptance suite for implementations of `Sql`. */
-import { expect, test } from 'vitest';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import type { LogFile, Sql, SqlDatabase } from './sql.ts';
+import { expect, test } from 'vitest';
 
 /** `newFolder` returns an empty folder that exists. */
 export function describeSqlContract(sql: Sql, newFolder: () => string): void {

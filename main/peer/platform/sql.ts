@@ -4,7 +4,7 @@
  * extended result code, such as `SQLITE_CONSTRAINT_UNIQUE`.
  */
 import type { PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 
 /**
  * A prepared statement. Parameters are positional values, arrays of them, and one object for the `@named` ones. A BLOB is a

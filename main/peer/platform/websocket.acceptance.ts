@@ -1,6 +1,6 @@
 /** The acceptance suite of `WebSockets`. */
-import { expect, onTestFinished, test } from 'vitest';
 import type { WebSockets } from './websocket.ts';
+import { expect, onTestFinished, test } from 'vitest';
 
 /**
  * A `ws://` server on loopback. It echoes text, except that it answers `binary` with a binary message, `large` with 2,000

@@ -1,7 +1,7 @@
 /** The acceptance suite for implementations of `Workers`. */
-import { expect, test } from 'vitest';
 import { packOps } from '../storage/write-codec.ts';
 import type { WorkerPort, Workers } from './workers.ts';
+import { expect, test } from 'vitest';
 
 const TAIL = { entries: 10, bytes: 1_000 };
 

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { encryptPush } from './encryption.ts';
+import { expect, test } from 'vitest';
 
 test('the encryption matches the test vector of RFC 8291', () => {
   const body = encryptPush(

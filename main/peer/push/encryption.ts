@@ -1,12 +1,12 @@
 /** Message encryption (RFC 8291) and VAPID (RFC 8292). Both throw on a key that is not on the curve. */
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import type { PushTarget } from '../../../shared/push/subscription.ts';
+import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../../util/bytes.ts';
 import { gcm } from '@noble/ciphers/aes.js';
 import { p256 } from '@noble/curves/nist.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { randomBytes } from '@noble/hashes/utils.js';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import type { PushTarget } from '../../../shared/push/subscription.ts';
-import { base64UrlOf, bytesOfBase64Url, concatBytes } from '../../util/bytes.ts';
 
 /** The record size of 4,096 as a uint32, and the length of the sender's key. */
 const LENGTHS = Uint8Array.of(0, 0, 16, 0, 65);

@@ -1,8 +1,8 @@
 /** Whose phones a guest rings. */
-import { expect, test } from 'vitest';
-import { DAY_MS } from '../../../shared/durations.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { createJoinPushes } from './join-pushes.ts';
+import { expect, test } from 'vitest';
 
 test('members who have opened the chat come before those who have not', () => {
   const names = ['Ben', 'Cleo', 'Dev', 'Eva'];

@@ -2,13 +2,13 @@
  * Builds and sends join pushes: prepared push notifications that tell a member's phone that a join request is waiting. The inviter puts
  * them into the invite's preview, and the joining peer sends them.
  */
-import { DAY_MS } from '../../../shared/durations.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { JOIN_PUSHES_MAX, type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
 import { declarativePush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { JoinPushes } from '../mailbox/ringing.ts';

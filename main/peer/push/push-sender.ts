@@ -1,5 +1,5 @@
 /** Runs the `Ringer` state machine: feeds it the mailbox's letters, and sends the push notifications that it decides on. */
-import { type Letter, recipientOf, recordsIn } from '../../../shared/mailbox/letter.ts';
+import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
@@ -14,9 +14,10 @@ import {
 } from '../../../shared/push/ringer.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
+import { recipientOf } from '../../../shared/recipient.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
-import { hmac, type Identity } from '../keys/identity.ts';
 import type { Logger } from '../../util/logger.ts';
+import { hmac, type Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';

@@ -1,14 +1,14 @@
 /** Web Push among real peers, with a test relay and a mock push service. */
-import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { startTestRelay } from '../../platform/test-relay/test-relay.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
-import { letPass, Person, quit } from '../mailbox/scenarios/testing/world.ts';
-import { createRelayPool } from '../mailbox/nostr/pool.ts';
 import type { Peer } from '../assembly/peer.ts';
+import { createRelayPool } from '../mailbox/nostr/pool.ts';
+import { letPass, Person, quit } from '../mailbox/scenarios/testing/world.ts';
 import type { PeerOptions } from '../peer-options.ts';
 import { finalAt, SILENT, startPeer, until, valueOf } from '../testing/peers.ts';
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 async function startGroup(sessionHooks?: PeerOptions['sessionHooks']) {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);

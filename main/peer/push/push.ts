@@ -5,8 +5,8 @@ import type { Subscription } from '../../../shared/push/subscription.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { OpenRinging } from '../mailbox/ringing.ts';
-import type { PushRecordPublisher, PushRecordPublisherDeps } from './record-publisher.ts';
 import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
+import type { PushRecordPublisher, PushRecordPublisherDeps } from './record-publisher.ts';
 
 export type PushDeps = PushRecordPublisherDeps &
   Omit<PushSenderDeps, 'startedAt'> & {

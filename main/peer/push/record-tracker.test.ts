@@ -1,7 +1,7 @@
 /** Which texts may ring when their deletions and hidings arrive with them, or before them. */
-import { expect, test } from 'vitest';
 import { answers, deletes, hides, says } from '../../../shared/view/testing/log-builder.ts';
 import { PushRecordTracker } from './record-tracker.ts';
+import { expect, test } from 'vitest';
 
 const [ADMIN, BEN, CLEO] = [1, 2, 3];
 

@@ -8,8 +8,8 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import type { TextAlert } from '../../../shared/push/ringer.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import type { History } from '../group/history.ts';
 import type { GroupState } from '../group/group-state.ts';
+import type { History } from '../group/history.ts';
 
 const RECORDS_MAX = 2_000;
 

@@ -1,10 +1,10 @@
 /** A seeded day of a club on real peers: phones that are never online together, and a laptop in the evening. */
-import { expect, test } from 'vitest';
-import { Random } from '../../../shared/random.ts';
+import { Random } from '../../../shared/util/random.ts';
 import { letPass, quit } from '../mailbox/scenarios/testing/world.ts';
 import { until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { ringsAt } from './testing/phones.ts';
+import { expect, test } from 'vitest';
 
 /** `LOCKSTEP_DAY=30,100` runs the size of docs/figures.md. */
 const [PHONES, MESSAGES] = (process.env.LOCKSTEP_DAY ?? '8,20').split(',').map(Number);

@@ -1,11 +1,11 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
-import { expect, test } from 'vitest';
 import { parseInvite } from '../keys/invite.ts';
-import { DAY_MS, letPass, quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
 import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts';
+import { DAY_MS, letPass, quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
 import { linkOf, until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { subscriptionAt } from './testing/phones.ts';
+import { expect, test } from 'vitest';
 
 async function clubOfTwo() {
   const club = await startClub();

@@ -8,8 +8,8 @@ import { decodeSubscription, type Subscription } from '../../../shared/push/subs
 import type { SealedSubscription } from '../../../shared/record/push.ts';
 import type { Sealer } from '../mailbox/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
-import type { PushRecordTracker } from './record-tracker.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
+import type { PushRecordTracker } from './record-tracker.ts';
 
 export interface SubscribersDeps extends Pick<
   MailTopologyDeps,

@@ -1,10 +1,10 @@
-import { expect, test, vi } from 'vitest';
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { PUSHES_MAX } from '../../../shared/push/transport.ts';
 import { pushTransport } from '../../platform/push.ts';
 import { MockPushService } from '../../platform/web-push/testing/mock-push-service.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import { WebPushClient } from './web-push-client.ts';
+import { expect, test, vi } from 'vitest';
 
 // Only the sender's clock is wrong.
 vi.mock('../../util/clock.ts', () => ({ wallNow: vi.fn(), monotonicNow: vi.fn() }));

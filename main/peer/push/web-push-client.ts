@@ -1,6 +1,5 @@
 /** A Web Push client (RFC 8030): encrypts and signs pushes, and hands them to a transport. */
 import { runtime } from '#platform/runtime';
-import { HOUR_MS } from '../../../shared/durations.ts';
 import { type JoinPush, authorizeJoinPush } from '../../../shared/push/join-push.ts';
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
@@ -12,6 +11,7 @@ import {
   type PushTransport,
   type SealedPush,
 } from '../../../shared/push/transport.ts';
+import { HOUR_MS } from '../../../shared/util/durations.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';

@@ -1,11 +1,11 @@
-import { expect, test } from 'vitest';
+import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../../shared/record/record.ts';
-import { verifiedPayloadOf } from '../../../shared/record/payload.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { testGroup } from '../keys/testing/groups.ts';
-import { RecordVerifier } from './verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
+import { RecordVerifier } from './verification.ts';
+import { expect, test } from 'vitest';
 
 test('a record forged in an author’s name is marked as unsigned, and deletes nothing', () => {
   const { id } = testGroup;

@@ -1,7 +1,5 @@
 /** Record encoding, ids and Merkle proofs: each record authenticates its content and author by itself. */
-import { describe, expect, test } from 'vitest';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { sha256 } from '../keys/identity.ts';
 import { buildMerkleTree, merkleRootOf } from '../../../shared/record/merkle-proof.ts';
 import { TEXT } from '../../../shared/record/record-types.ts';
 import {
@@ -15,6 +13,8 @@ import {
   type RecordContext,
   textIn,
 } from '../../../shared/record/record.ts';
+import { sha256 } from '../keys/identity.ts';
+import { describe, expect, test } from 'vitest';
 
 const saying: RecordContext = {
   origin: new Uint8Array(16).fill(1),

@@ -3,8 +3,6 @@
  * core its id must match its record, and erased content needs the author's signed deletion. A message's own signature
  * is verified lazily, when it is read, and does not affect the order.
  */
-import { must } from '../../../shared/assert.ts';
-import { chainHashWith } from '../../../shared/protocol/wire/codec.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import {
   bytesEqual,
@@ -16,6 +14,7 @@ import {
   type PeerKey,
   type Seq,
 } from '../../../shared/protocol/types.ts';
+import { chainHashWith } from '../../../shared/protocol/wire/codec.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
 import { encodeAdmission, verifyAdmission } from '../../../shared/record/membership.ts';
@@ -29,7 +28,8 @@ import {
   isRemovalOrRetirement,
   recordId,
 } from '../../../shared/record/record.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
 

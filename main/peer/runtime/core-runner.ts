@@ -9,8 +9,8 @@ import type { Input, KnownPeer, Read, Ready } from '../../../shared/protocol/rea
 import type { Replica } from '../../../shared/protocol/replica.ts';
 import { type Epoch, EPOCH_ZERO, type Message } from '../../../shared/protocol/types.ts';
 import { Alarm, monotonicNow, wallNow } from '../../util/clock.ts';
-import type { LogStore } from '../storage/log-store.ts';
 import type { MetadataStore } from '../data-folder/folder-metadata.ts';
+import type { LogStore } from '../storage/log-store.ts';
 import type { Tracer } from './tracer.ts';
 
 export interface CoreRunnerDeps {

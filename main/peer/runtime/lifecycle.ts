@@ -3,10 +3,10 @@
  * a fatal error here. shutdown.ts does the teardown that follows.
  */
 import type { PeerError } from '../../../shared/model.ts';
-import type { PeerEvent } from '../peer-event.ts';
 import { type Epoch, EPOCH_ZERO } from '../../../shared/protocol/types.ts';
 import { Timeouts } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
+import type { PeerEvent } from '../peer-event.ts';
 
 export interface LifecycleDeps {
   readonly onEvent: (event: PeerEvent) => void;

@@ -1,10 +1,10 @@
 /** The outbox: queueing, submission order, and exactly one answer per request. */
-import { beforeEach, describe, expect, test } from 'vitest';
-import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { PeerError, SendOutcome } from '../../../shared/model.ts';
-import { err, ok } from '../../../shared/result.ts';
-import { Outbox } from './outbox.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import type { SignedSubmission, RecordRequest } from '../record/record-writer.ts';
+import { Outbox } from './outbox.ts';
+import { beforeEach, describe, expect, test } from 'vitest';
 
 const closing: PeerError = { code: 'NOT_READY', message: 'words', fatal: false };
 

@@ -6,18 +6,17 @@ import type {
   MessageId,
   PeerError,
   PeerKey,
-  PendingMessage,
   PersonKey,
   SendOutcome,
 } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { hasTrait } from '../../../shared/record/record-types.ts';
 import { HybridClock } from '../../../shared/record/hybrid-clock.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
-import { err, ok } from '../../../shared/result.ts';
+import { type PendingMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
+import { hasTrait } from '../../../shared/record/record-types.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts';
 import { CLOSED_BEFORE_STORED } from '../command-errors.ts';
+import type { RecordRequest, SignedSubmission } from '../record/record-writer.ts';
 
 export interface SendRequest {
   /** Receives the outcome, before the `accepted` event. */

@@ -2,14 +2,14 @@
  * The lowest of a peer's four layers: runtime/, group/, services/ and the features. assembly/assemble.ts builds one object for each,
  * from which the classes of the layers above pick their dependencies.
  */
-import type { Identity } from '../keys/identity.ts';
 import type { Logger } from '../../util/logger.ts';
-import type { LogStore } from '../storage/log-store.ts';
-import type { Outbox } from './outbox.ts';
 import type { MetadataStore } from '../data-folder/folder-metadata.ts';
+import type { Identity } from '../keys/identity.ts';
 import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
+import type { LogStore } from '../storage/log-store.ts';
 import type { CoreRunner } from './core-runner.ts';
 import type { Lifecycle } from './lifecycle.ts';
+import type { Outbox } from './outbox.ts';
 
 /** What a peer has whether or not it knows its group: settings, identity, storage, and the means to drive a replica. */
 export interface RuntimeParts {

@@ -2,11 +2,13 @@
  * Turns the replica's inputs and outputs into the trace events of shared/trace, for the inspector. It sees only this
  * peer's end of each frame, has no side effects, and exists only while the peer is watched.
  */
-import type { PeerStatus, ReplicaStatus } from '../../../shared/model.ts';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import type { ReplicaStatus } from '../../../shared/model.ts';
 import type { Input, Ready } from '../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../shared/protocol/replica.ts';
 import type { Entry, Member, Message } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { CONTROL_RECORD_SYMBOLS, type ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import {
   traceStart,
@@ -15,7 +17,6 @@ import {
   tracedStatusOf,
   traceTurn,
 } from '../../../shared/trace/instrument.ts';
-import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import { monotonicNow } from '../../util/clock.ts';
 
 /** Receives the trace events of one turn. */

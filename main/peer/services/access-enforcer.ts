@@ -1,22 +1,20 @@
 /** Enforces the roster: disconnects removed members and peers whose admission failed, and ends this peer if it is one of them. */
 import type { FatalCode, PeerError, PeerId, PeerKey } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
-import { RETIREMENT } from '../../../shared/record/record-types.ts';
-import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
 import { monotonicNow } from '../../util/clock.ts';
-import type { Refusal } from '../network/connections.ts';
-import { fatalError } from './refusal-handler.ts';
-import type { GroupParts } from '../group/parts.ts';
 import { WAIT } from '../admission/admission-refusals.ts';
+import type { GroupParts } from '../group/parts.ts';
+import type { Refusal } from '../network/connections.ts';
 import type { LearnerEnforcer } from './learner-enforcer.ts';
-import { decodeRemovalEvidence, type RemovalEvidence } from '../admission/removal-evidence.ts';
+import type { OwnRemoval } from './own-removal.ts';
+import { fatalError } from './refusal-handler.ts';
 
 export interface AccessEnforcerDeps extends Pick<
   GroupParts,
   'directories' | 'group' | 'lifecycle' | 'network' | 'online' | 'runner' | 'status'
 > {
   readonly learnerEnforcer: LearnerEnforcer;
+  readonly ownRemoval: OwnRemoval;
 }
 
 /**
@@ -43,16 +41,14 @@ export class AccessEnforcer {
 
   /** Call when a pending record may have changed the roster or a directory. */
   onPendingChange(message: Message): void {
-    this.#persistOwnRemoval({ message, isFinal: false }, 'back');
+    this.#deps.ownRemoval.persist({ message, isFinal: false }, 'back');
     this.#onChange();
   }
 
   /** Call when a committed entry may have changed the roster or a directory. */
   onFinalChange(entry: Entry): void {
     this.#onChange();
-    if (entry.kind !== 'message') return;
-    this.#deps.group.admissionControl?.onFinal(entry);
-    this.#enforceAdmission(entry);
+    if (entry.kind === 'message') this.#enforceAdmission(entry);
   }
 
   #onChange(): void {
@@ -91,54 +87,12 @@ export class AccessEnforcer {
       lifecycle.fail(NOT_LINKED);
       return;
     }
-    const isPresent = (who: PeerKey): boolean => who === group.self || online.isConnected(who);
+    const isPresent = (who: PeerKey): boolean => who === group.self || online.hasConnectionTo(who);
     const failure = group.admissionControl?.refusalForVoidAdmission(entry, isPresent) ?? null;
     if (failure === null) return;
     const { refusal, who } = failure;
     if (who === group.self) lifecycle.fail(fatalError(refusal.code as FatalCode, refusal.message));
     for (const [id, key] of online.connected) if (key === who) this.#disconnect(id, refusal);
-  }
-
-  /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
-  applyRemovalEvidence(bytes: Uint8Array): boolean {
-    const { directories, group } = this.#deps;
-    const { roster, self } = group;
-    const decoded = decodeRemovalEvidence(bytes);
-    if (decoded === null) return false;
-    const { isFinal, message, vouchers = [] } = decoded;
-    const newVouchers = vouchers.filter((voucher) => {
-      const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
-      const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
-      return isNew && group.isIntact(voucher) && directories.applyEvidence(voucher, 'pending');
-    });
-    const evidence = { isFinal, message, vouchers: newVouchers };
-    if (roster.wouldRemove(message)) {
-      if (directories.applyEvidence(message, 'pending')) this.#persistOwnRemoval(evidence, 'back');
-    } else if (isFinal && !roster.removed.has(self)) {
-      // The removal is void in this roster if two admins have removed each other. Apply it anyway, because it was committed first.
-      if (directories.applyEvidence(message, 'final-elsewhere'))
-        this.#persistOwnRemoval(evidence, 'front');
-    }
-    if (!roster.removed.has(self)) return false;
-    this.#deps.lifecycle.stopAsRemoved();
-    return true;
-  }
-
-  /**
-   * Stores the record that removes this peer, since at the next start no member may be online to send it again. A retirement that
-   * is not final is not stored: a competing retirement may still void it, so the next start learns the outcome from the members.
-   *
-   * The next start applies the pending records in their stored order. If two admins have removed each other, the first removal voids
-   * the second, so one that is already final goes to the 'front', ahead of this peer's own. 'back' keeps the order of arrival.
-   */
-  #persistOwnRemoval(evidence: RemovalEvidence, at: 'front' | 'back'): void {
-    const { isFinal, message, vouchers = [] } = evidence;
-    const { group, runner } = this.#deps;
-    if (group.roster.removed.get(group.self)?.id !== message.id) return;
-    if (recordTypeOf(message.body) === RETIREMENT && !isFinal) return;
-    const records = [...vouchers, message];
-    for (const record of at === 'front' ? records.toReversed() : records)
-      runner.persistPending(record, at);
   }
 
   /** Disconnects removed members, and reports removed and departed members to the replica. */

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { ClockSkew } from './clock-skew.ts';
+import { expect, test } from 'vitest';
 
 const DAY = 86_400_000;
 

@@ -1,6 +1,6 @@
 import { network } from '#platform/network';
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { Diagnostics, probeAddress, groupSeedsByHost } from './diagnostics.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 test('seeds with the same peer id are one host, in any order', () => {
   const seeds = ['7:10.0.0.5:6001', '8:10.0.0.6:6001', '7:[fd00::5]:6001', '10.0.0.9:6001'];

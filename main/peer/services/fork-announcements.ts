@@ -1,10 +1,10 @@
 /** Tracks members' claims that the group has forked without this peer, and reports a claim once shared/fork-policy.ts accepts it. */
-import type { Ready } from '../../../shared/protocol/ready.ts';
 import { type ForkAnnouncement, reactionToFork } from '../../../shared/fork-policy.ts';
 import type { PeerKey } from '../../../shared/model.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
 import { monotonicNow } from '../../util/clock.ts';
-import type { GroupParts } from '../group/parts.ts';
 import { forkIn } from '../data-folder/fork.ts';
+import type { GroupParts } from '../group/parts.ts';
 
 export type ForkAnnouncementsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'status'>;
 
@@ -47,7 +47,7 @@ export class ForkAnnouncements {
     this.#emitIfDue();
   }
 
-  /** Emits `fork-offered` at most once for each member's fork. */
+  /** Emits `fork-announced` at most once for each member's fork. */
   #emitIfDue(): void {
     if (this.#offer === null) return;
     const { by, roots } = this.#offer;
@@ -62,7 +62,7 @@ export class ForkAnnouncements {
     if (reaction === 'forget') return;
     this.#reported.add(by);
     this.#deps.lifecycle.emit({
-      kind: 'fork-offered',
+      kind: 'fork-announced',
       by,
       followsAutomatically: reaction === 'come-along',
       roots,

@@ -1,5 +1,4 @@
 /** Learners among real peers: their records, their ids, a founder's handover, and an admin's ban. */
-import { expect, test } from 'vitest';
 import type { Peer } from '../assembly/peer.ts';
 import {
   finalAt,
@@ -10,6 +9,7 @@ import {
   type TestPeer,
   until,
 } from '../testing/peers.ts';
+import { expect, test } from 'vitest';
 
 function learnersAt(peer: Peer): readonly (readonly [number, string])[] {
   return peer.status().members.flatMap(({ id, learner, name }) => (learner ? [[id, name]] : []));

@@ -2,12 +2,13 @@
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { AccessEnforcer } from './access-enforcer.ts';
-import type { ForkAnnouncements } from './fork-announcements.ts';
-import type { RecentExchange } from './recent-exchange.ts';
-import type { RecentSource } from './recent-source.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { Diagnostics } from './diagnostics.ts';
+import type { ForkAnnouncements } from './fork-announcements.ts';
+import type { OwnRemoval } from './own-removal.ts';
 import type { ReadReceipts } from './read-receipts.ts';
+import type { RecentExchange } from './recent-exchange.ts';
+import type { RecentSource } from './recent-source.ts';
 import type { RefusalHandler } from './refusal-handler.ts';
 
 /** Adds access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
@@ -17,6 +18,7 @@ export interface ServiceParts extends GroupParts {
   readonly diagnostics: Diagnostics;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;
+  readonly ownRemoval: OwnRemoval;
   readonly readReceipts: ReadReceipts;
   readonly recent: RecentExchange;
   readonly recentSource: RecentSource;

@@ -1,9 +1,9 @@
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { keyOf, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
-import { decodeRecentFrame, encodeRecentFrame } from './recent-frames.ts';
 import { LAG_THRESHOLD, RecentExchange } from './recent-exchange.ts';
+import { decodeRecentFrame, encodeRecentFrame } from './recent-frames.ts';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 
 test('a newcomer reads the newest messages, with names, topics and hidings, before half of the history', async () => {
   const { peer: ada } = await startPeer(1, { name: 'Ada', groupName: 'Choir' });

@@ -2,15 +2,15 @@
  * Recent messages first: a peer that is far behind asks a member for the newest messages, and keeps them as detached ones while
  * its history loads. The request goes out before the catch-up's first FETCH, so the answer does not queue behind the history.
  */
-import { FEATURE, type Features, hasFeature } from '../../../shared/features.ts';
-import type { PeerId, PeerKey, Seq } from '../../../shared/model.ts';
+import { FEATURE, hasFeature } from '../../../shared/features.ts';
+import type { Features, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { monotonicNow, sleep } from '../../util/clock.ts';
-import { FRAME_BYTES_MAX } from '../network/limits.ts';
 import type { GroupParts } from '../group/parts.ts';
+import { FRAME_BYTES_MAX } from '../network/limits.ts';
 import { decodeRecentFrame, encodeRecentFrame, type RecentFrame } from './recent-frames.ts';
 import { ANSWER_BYTES_MAX, type RecentSource } from './recent-source.ts';
 

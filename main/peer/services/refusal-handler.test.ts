@@ -1,10 +1,9 @@
 /** Which refusals are fatal for a peer, and which peers are refused. */
-import { describe, expect, test } from 'vitest';
 import type { PeerError } from '../../../shared/model.ts';
 import type { ConnectedPeer, KnownPeer } from '../../../shared/protocol/ready.ts';
 import { keyOf, memberOf } from '../../../shared/protocol/testing/entries.ts';
-import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
 import { refusalForIdConflict } from '../group/connection-authoriser.ts';
+import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
 import {
   fatalErrorFor,
   isTrustedToRefuse,
@@ -12,6 +11,7 @@ import {
   type RefusalContext,
   versionError,
 } from './refusal-handler.ts';
+import { describe, expect, test } from 'vitest';
 
 /** Every member that answers refuses, and is trusted. */
 const sure: RefusalContext = { isTrusted: true, isInviteInvalid: false, isUnanimous: true };

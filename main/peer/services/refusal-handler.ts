@@ -11,10 +11,10 @@ import {
 } from '../../../shared/model.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
-import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
 import { isBrowserBanRefusal } from '../admission/admission-refusals.ts';
 import type { InviteCredentials } from '../admission/invite-credentials.ts';
 import type { GroupParts } from '../group/parts.ts';
+import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
 
 /** The most peers for which a version mismatch is reported. */
 const VERSION_REPORTS_MAX = 10;

@@ -1,12 +1,12 @@
-import { expect, test } from 'vitest';
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import { encodeList } from '../../../shared/record/contents.ts';
 import { LIST, MEMBER_NAME } from '../../../shared/record/record-types.ts';
+import { DetachedFile } from '../group/detached-file.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { joinPeer, SILENT, startPeer, valueOf } from '../testing/peers.ts';
-import { DetachedFile } from '../group/detached-file.ts';
+import { expect, test } from 'vitest';
 
 test('a peer starts with its detached messages: names apply, and a list among them takes picks', async () => {
   const ada = await startPeer(1);

@@ -1,14 +1,14 @@
 /** A database file that has lost its WAL is detected, without false positives. */
-import SqliteDatabase from 'better-sqlite3';
-import { cpSync, mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { CHECKPOINT_PAGES } from './checkpointer.ts';
 import { LogDatabase } from './database.ts';
 import { DATABASE_FILE } from './file-names.ts';
 import { metadata, group, messageOf, wideTail } from './store.acceptance.ts';
 import { store } from './testing/conversation.ts';
+import SqliteDatabase from 'better-sqlite3';
+import { cpSync, mkdtempSync, rmSync, statSync, truncateSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 
 const WAL_FILE = `${DATABASE_FILE}-wal`;
 

@@ -3,21 +3,23 @@
  * writes, one transaction each, and reads. All calls are synchronous; the storage server makes them.
  */
 import { type LogFile, sql, type SqlDatabase } from '#platform/sql';
-import { assert } from '../../../shared/assert.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
+import type { KnownPeer } from '../../../shared/protocol/ready.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
-import type { KnownPeer } from '../../../shared/protocol/ready.ts';
-import { bytesEqual } from '../../../shared/protocol/types.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 import { DELETION } from '../../../shared/record/record-types.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { assert } from '../../../shared/util/assert.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Checkpointer } from './checkpointer.ts';
-import { checkChain, checkPages, checkRecent, checkRows, checkState } from './integrity-check.ts';
 import { Eraser } from './eraser.ts';
+import { checkChain, checkPages, checkRecent, checkRows, checkState } from './integrity-check.ts';
 import { type LogRow, MESSAGE, validLogRow } from './log-row.ts';
+import { type LogStatements, prepareLogStatements } from './log-statements.ts';
 import type {
   EntryRange,
   FolderMetadata,
@@ -29,7 +31,6 @@ import { migrate, SCHEMA_VERSION, schemaVersion, UNRELEASED } from './migrations
 import { PendingTable } from './pending-table.ts';
 import { RangeReader } from './range-reader.ts';
 import { stateChecksumOf, type StateRow } from './state-row.ts';
-import { type LogStatements, prepareLogStatements } from './log-statements.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
 import { loadStored, type PackedStoredState } from './stored-state.ts';
 import {
@@ -47,7 +48,6 @@ import {
   readSpans,
   unpackMessage,
 } from './write-codec.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 
 /**
  * The core holds only the newest ids in memory, so an old message that a leader sequences a second time is first

@@ -1,13 +1,9 @@
 /** A deletion erases its target from the disk, but only if both have the same author. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import { DELETION, TEXT } from '../../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../../shared/record/record.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
 import { createIdentity, sha256 } from '../keys/identity.ts';
 import { chainHash, RecordVerifier } from '../record/verification.ts';
 import { LogDatabase } from './database.ts';
@@ -15,6 +11,10 @@ import { group } from './store.acceptance.ts';
 import { loadPending } from './stored-state.ts';
 import { Author, logOf, store } from './testing/conversation.ts';
 import { unpackEntries } from './write-codec.ts';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 
 const SECRET = 'nobody may find this';
 const adaIdentity = createIdentity();

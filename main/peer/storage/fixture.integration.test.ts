@@ -2,18 +2,18 @@
  * Data folders of released versions open without loss. The fixtures never change: e2e/processes/make-fixtures.ts adds
  * those of a new release.
  */
+import type { Entry } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { ok } from '../../../shared/util/result.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { unpacked } from '../../platform/testing/tarballs.ts';
+import { openPeer } from '../assembly/peer.ts';
+import { atStoredPorts } from '../network/testing/stored-ports.ts';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
-import { ok } from '../../../shared/result.ts';
-import { createLogger } from '../../platform/logger.ts';
-import { unpacked } from '../../platform/testing/tarballs.ts';
-import { atStoredPorts } from '../network/testing/stored-ports.ts';
-import { openPeer } from '../assembly/peer.ts';
 
 let folder = '';
 

@@ -4,20 +4,20 @@
  * none. A value of the wrong type may also throw (see `readingError` in storage-errors.ts).
  */
 import type { SqlDatabase } from '#platform/sql';
-import { must } from '../../../shared/assert.ts';
+import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { decodeRoots, groupOf } from '../keys/group-id.ts';
 import { sha256 } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
 import { ENTRY_KINDS, isValidLogRow, type LogRow } from './log-row.ts';
+import { IS_ACT } from './migrations/0006-indexes.ts';
+import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
 import { isUntouched, type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
 import { loadKnown, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
-import { IS_ACT } from './migrations/0006-indexes.ts';
-import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
-import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { hexOf } from '../../util/bytes.ts';
 
 /** Entries at the end of the log whose hash chain is verified at opening. */
 export const CHECKED_AT_OPENING = 1_000;

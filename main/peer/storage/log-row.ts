@@ -3,9 +3,9 @@
  * corrupted value may come back with any type.
  */
 import { BODY_BYTES_MAX } from '../../../shared/model.ts';
+import type { EntryKind } from '../../../shared/protocol/types.ts';
 import { decodeVoters } from '../../../shared/protocol/wire/codec.ts';
 import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
-import type { EntryKind } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 

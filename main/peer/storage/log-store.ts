@@ -6,7 +6,7 @@
 import type { PeerError, PeerId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { DurableState, Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 
 export interface StoredGroup {
   /** The group's original id, 16 bytes: hashes and records are bound to it. */

@@ -3,13 +3,13 @@
  * come and go a thousand at a time, mostly FIFO, so an index on disk would cost more than the rows, and a consecutive
  * run is removed with one DELETE.
  */
-import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import { runtime } from '#platform/runtime';
-import { PACKED, PackedInsert } from './packed-insert.ts';
+import type { SqlDatabase, SqlStatement } from '#platform/sql';
 import type { Message } from '../../../shared/protocol/types.ts';
+import { MESSAGE } from './log-row.ts';
+import { PACKED, PackedInsert } from './packed-insert.ts';
 import { messageOfRow, type MessageColumns } from './stored-state.ts';
 import { crcOfMessage, endOf, type EntrySpan, type MessageSpan } from './write-codec.ts';
-import { MESSAGE } from './log-row.ts';
 
 type PendingSpan = [...message: MessageSpan, ord: number, crc: number];
 

@@ -2,6 +2,29 @@
  * The SQLite store passes the acceptance suite, rejects writes that would break the log, and detects corruption before
  * the peer relies on the data.
  */
+import type { PeerError } from '../../../shared/model.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
+import type { Entry, Epoch, Message } from '../../../shared/protocol/types.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { Random } from '../../../shared/util/random.ts';
+import type { Result } from '../../../shared/util/result.ts';
+import { LogDatabase } from './database.ts';
+import { DATABASE_FILE } from './file-names.ts';
+import { checkInSteps } from './integrity-check.ts';
+import type { LogStore, StoreHandlers } from './log-store.ts';
+import { SCHEMA_VERSION, UNRELEASED } from './migrations/index.ts';
+import { openSqliteLogStore } from './sqlite-log-store.ts';
+import {
+  drive,
+  metadata,
+  group,
+  makeLog,
+  messageOf,
+  type OpenStore,
+  describeLogStoreContract,
+  wideTail,
+} from './store.acceptance.ts';
+import { packOp } from './write-codec.ts';
 import SqliteDatabase from 'better-sqlite3';
 import {
   mkdirSync,
@@ -19,29 +42,6 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { PeerError } from '../../../shared/model.ts';
-import { Random } from '../../../shared/random.ts';
-import type { Entry, Epoch, Message } from '../../../shared/protocol/types.ts';
-import type { Result } from '../../../shared/result.ts';
-import { LogDatabase } from './database.ts';
-import { DATABASE_FILE } from './file-names.ts';
-import type { LogStore, StoreHandlers } from './log-store.ts';
-import { SCHEMA_VERSION, UNRELEASED } from './migrations/index.ts';
-import { openSqliteLogStore } from './sqlite-log-store.ts';
-import {
-  drive,
-  metadata,
-  group,
-  makeLog,
-  messageOf,
-  type OpenStore,
-  describeLogStoreContract,
-  wideTail,
-} from './store.acceptance.ts';
-import { checkInSteps } from './integrity-check.ts';
-import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { packOp } from './write-codec.ts';
 
 /** Number of single-bit flips. With this seed, some of them cause exceptions. */
 const FLIPS = 1_000;

@@ -3,13 +3,13 @@
  * FIFO queue. A write that is not urgent is buffered until an urgent one, a read or a timer flushes it.
  */
 import { type StoragePort, workers } from '#platform/workers';
-import { assert } from '../../../shared/assert.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
-import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import type { Write, WriteOp } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { assert } from '../../../shared/util/assert.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { Alarm } from '../../util/clock.ts';
 import type {
   EntryRange,
@@ -20,8 +20,8 @@ import type {
   StoreHandlers,
   StoreOptions,
 } from './log-store.ts';
-import { type PackedStoredState, unpackStored } from './stored-state.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
+import { type PackedStoredState, unpackStored } from './stored-state.ts';
 import { packErasure, packIds, packOp, packOps, unpackEntries } from './write-codec.ts';
 
 /** How long a write that is not urgent may be buffered. */

@@ -3,10 +3,10 @@
  * transaction. It reveals a corrupted promise, commit index or key before the peer acts on it. The checksum also covers the
  * number of pending messages and known peers, because a per-row CRC cannot reveal a missing row.
  */
-import { sha256 } from '../keys/identity.ts';
-import type { Staleness } from './log-store.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../../util/bytes.ts';
+import { sha256 } from '../keys/identity.ts';
+import type { Staleness } from './log-store.ts';
 
 /** The state row as SQLite returns it. `mark` is the commit index. */
 export interface StateRow {

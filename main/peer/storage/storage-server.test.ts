@@ -1,9 +1,9 @@
 /** The storage server's batching, and its behaviour after a failed write. */
-import { expect, test } from 'vitest';
 import type { PeerError } from '../../../shared/model.ts';
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { StorageServer } from './storage-server.ts';
 import { metadata, group } from './store.acceptance.ts';
+import { expect, test } from 'vitest';
 
 const full: PeerError = { code: 'DISK', message: 'full', fatal: true };
 const packed = new Uint8Array(1);

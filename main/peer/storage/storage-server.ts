@@ -3,9 +3,9 @@
  * go into the next, and one reply acknowledges all its writes. After the first failure nothing is written or
  * acknowledged.
  */
-import { assertNever } from '../../../shared/assert.ts';
-import type { PeerError } from '../../../shared/model.ts';
 import { runtime, type Timer } from '#platform/runtime';
+import type { PeerError } from '../../../shared/model.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { WorkerPort } from '../platform/workers.ts';
 import { LogDatabase } from './database.ts';

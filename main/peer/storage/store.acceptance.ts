@@ -1,10 +1,7 @@
 /** The acceptance suite for implementations of `LogStore`. Each test opens, closes and reopens one folder. */
-import { expect, test } from 'vitest';
-import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import { chainHashWith, encodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
-import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import type { Seq } from '../../../shared/model.ts';
 import type { WriteOp } from '../../../shared/protocol/ready.ts';
+import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type {
   Entry,
   EntryKind,
@@ -12,7 +9,10 @@ import type {
   Message,
   UnhashedEntry,
 } from '../../../shared/protocol/types.ts';
+import { chainHashWith, encodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
+import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import { sha256 } from '../keys/identity.ts';
+import { stored, testGroup } from '../keys/testing/groups.ts';
 import type {
   FolderMetadata,
   LogStore,
@@ -20,8 +20,8 @@ import type {
   StoreHandlers,
   TailLimits,
 } from './log-store.ts';
-import { stored, testGroup } from '../keys/testing/groups.ts';
 import { unpackEntries } from './write-codec.ts';
+import { expect, test } from 'vitest';
 
 /** Opens a store on the folder of one test. */
 export type OpenStore = (handlers: StoreHandlers, tail: TailLimits) => Promise<LogStore>;

@@ -3,19 +3,19 @@
  * log's tail stays packed, because it is sent to the main thread.
  */
 import type { SqlDatabase } from '#platform/sql';
-import { must } from '../../../shared/assert.ts';
-import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
-import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
 import type { KnownPeer } from '../../../shared/protocol/ready.ts';
 import type { Message, PeerKey, Position, VoterSet } from '../../../shared/protocol/types.ts';
+import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
+import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
+import { must } from '../../../shared/util/assert.ts';
+import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log-store.ts';
 import { type LogRow, unreadable, validLogRow } from './log-row.ts';
+import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log-store.ts';
 import type { StateRow } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
-import { hexOf } from '../../util/bytes.ts';
 
 /** {@link StoredState} with the tail as packed entries. */
 export type PackedStoredState = Omit<StoredState, 'durable'> & {

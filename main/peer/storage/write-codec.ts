@@ -6,16 +6,16 @@
  * The legacy journal (legacy-journal.ts) contains packed writes, so the encoding of these operations must not change.
  */
 import { runtime } from '#platform/runtime';
-import { assertNever } from '../../../shared/assert.ts';
+import type { KnownPeer, WriteOp } from '../../../shared/protocol/ready.ts';
+import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
-import type { KnownPeer, WriteOp } from '../../../shared/protocol/ready.ts';
-import type { Entry, Message, MessageId } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
-import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
-import { ENTRY_KINDS, withoutSeqSuffix, type LogRow } from './log-row.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
+import { ENTRY_KINDS, withoutSeqSuffix, type LogRow } from './log-row.ts';
 
 export const OP = {
   cut: 1,

@@ -2,16 +2,16 @@
  * Real peers in the test's own process: SQLite in a temporary folder, connections on loopback. They close when the test
  * ends.
  */
+import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
+import { ok, type Result } from '../../../shared/util/result.ts';
+import { createLogger } from '../../platform/logger.ts';
+import { openPeer, type Peer, type PeerOptions } from '../assembly/peer.ts';
+import type { InviteStore } from '../keys/invite-store.ts';
+import type { PeerEvent } from '../peer-event.ts';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, vi } from 'vitest';
-import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
-import type { PeerEvent } from '../peer-event.ts';
-import { ok, type Result } from '../../../shared/result.ts';
-import type { InviteStore } from '../keys/invite-store.ts';
-import { createLogger } from '../../platform/logger.ts';
-import { openPeer, type Peer, type PeerOptions } from '../assembly/peer.ts';
 
 export const SILENT = createLogger({ level: 'silent' });
 

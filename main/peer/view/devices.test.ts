@@ -1,5 +1,4 @@
 /** The rows of a person with two devices, with real signatures. */
-import { expect, onTestFinished, test } from 'vitest';
 import { encodeEdit } from '../../../shared/record/contents.ts';
 import { admissionTypeOf, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
 import { EDIT, RETIREMENT, TEXT } from '../../../shared/record/record-types.ts';
@@ -9,6 +8,7 @@ import { createIdentity, verifySignature } from '../keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../keys/invite.ts';
 import { Author, logOf } from '../storage/testing/conversation.ts';
 import { ViewDatabase } from './view-database.ts';
+import { expect, onTestFinished, test } from 'vitest';
 
 test('a linked device writes and edits as its person until an admin retires it, which gets a row', () => {
   const group = new Uint8Array(16).fill(7);

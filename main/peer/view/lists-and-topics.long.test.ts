@@ -1,12 +1,10 @@
 /** Lists and topics in a view. The result at each seq does not depend on how the view was built. */
-import fc from 'fast-check';
-import { expect, test } from 'vitest';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { encodeList, encodeText } from '../../../shared/record/contents.ts';
-import { encodeKey } from '../../../shared/record/membership.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { encodeClosing, encodeOption, encodePick } from '../../../shared/record/list.ts';
+import { encodeKey } from '../../../shared/record/membership.ts';
 import * as types from '../../../shared/record/record-types.ts';
 import { encodeDeletion, textIn } from '../../../shared/record/record.ts';
 import type { Verdicts } from '../../../shared/record/roster.ts';
@@ -19,6 +17,8 @@ import { createIdentity, sha256 } from '../keys/identity.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
 
 const GROUP = new Uint8Array(16).fill(7);
 const [TRIP, FOOD] = ['aa'.repeat(8), 'bb'.repeat(8)];

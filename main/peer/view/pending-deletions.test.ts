@@ -1,17 +1,17 @@
 /** A pending deletion takes effect whenever it reaches the projector. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
 import { encodeEdit } from '../../../shared/record/contents.ts';
 import { EDIT, TEXT } from '../../../shared/record/record-types.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
 import { createIdentity } from '../keys/identity.ts';
-import { temporaryFolder } from '../testing/peers.ts';
 import { Author, logOf } from '../storage/testing/conversation.ts';
 import { packEntries } from '../storage/write-codec.ts';
+import { temporaryFolder } from '../testing/peers.ts';
 import { Projector } from './projector.ts';
 import { VIEW_FILE } from './view-file.ts';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 
 const group = new Uint8Array(16).fill(3);
 const [ada, ben] = [new Author(group, createIdentity()), new Author(group, createIdentity())];

@@ -4,8 +4,8 @@
  */
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
-import { personAt } from '../../../shared/record/verdicts.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
+import { personAt } from '../../../shared/record/verdicts.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import { NO_VERDICTS } from '../../../shared/view/fold.ts';
 

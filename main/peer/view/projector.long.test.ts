@@ -2,20 +2,6 @@
  * The projector keeps the view in step with the log whatever happens to the view's file, and search finds the right
  * rows.
  */
-import SqliteDatabase from 'better-sqlite3';
-import {
-  copyFileSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { setImmediate as nextTurn } from 'node:timers/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import type { MessageDetails, SearchResult } from '../../../shared/view/results.ts';
 import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
 import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
@@ -39,6 +25,7 @@ import {
 } from '../../../shared/record/record-types.ts';
 import { encodeDeletion } from '../../../shared/record/record.ts';
 import { EMPTY_VIEW, NO_VERDICTS } from '../../../shared/view/fold.ts';
+import type { MessageDetails, SearchResult } from '../../../shared/view/results.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { says, story } from '../../../shared/view/testing/log-builder.ts';
 import { FINDS, partsOf } from '../../../shared/view/testing/search-cases.ts';
@@ -50,6 +37,19 @@ import { Projector } from './projector.ts';
 import { ViewDatabase } from './view-database.ts';
 import { VIEW_FILE } from './view-file.ts';
 import type { ViewChange } from './view-messages.ts';
+import SqliteDatabase from 'better-sqlite3';
+import {
+  copyFileSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 
 const GROUP = new Uint8Array(16).fill(7);
 /** Entries per read. */

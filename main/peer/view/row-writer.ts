@@ -11,6 +11,7 @@ import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';
 import type { ProofsTable } from './proofs-table.ts';
+import type { SearchIndex } from './search-index.ts';
 import {
   COLUMNS,
   ERASED_ROW,
@@ -20,7 +21,6 @@ import {
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
-import type { SearchIndex } from './search-index.ts';
 import type { TopicsTable } from './topics-table.ts';
 
 const NO_ROWS: readonly RowIndex[] = [];

@@ -1,8 +1,8 @@
 /** Full-text search of a view: the FTS5 index of message texts, and an index of rows by day for date ranges. */
 import type { SqlDatabase } from '#platform/sql';
-import { DAY_MS } from '../../../shared/durations.ts';
 import type { PersonKey, TopicView } from '../../../shared/model.ts';
 import { hasAddress } from '../../../shared/record/link-preview.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import type { FoldChange } from '../../../shared/view/fold.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import {
@@ -16,6 +16,7 @@ import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { LAST_BODIES } from './changes-table.ts';
 import { ADDED_LABELS } from './lists-table.ts';
+import { ftsQueryFor } from './search-query.ts';
 import {
   COLUMNS,
   keyBytes,
@@ -24,7 +25,6 @@ import {
   textOf,
   attachmentsInBody,
 } from './stored-row.ts';
-import { ftsQueryFor } from './search-query.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
 /** Changed texts buffered before a flush; each may have 64 KiB. */

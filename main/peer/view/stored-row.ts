@@ -1,6 +1,5 @@
 /** Converts between a `Row` and its columns in the `rows` table. */
 import { runtime } from '#platform/runtime';
-import { must } from '../../../shared/assert.ts';
 import type { MessageId, PeerKey, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { KEY_BYTES, readKey, writeKey } from '../../../shared/protocol/wire/key.ts';
@@ -16,6 +15,7 @@ import {
   SALT_BYTES,
   SIGNATURE_BYTES,
 } from '../../../shared/record/record.ts';
+import { must } from '../../../shared/util/assert.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */

@@ -4,6 +4,12 @@
  * the queries; row-writer.ts writes the rows. The projector calls `commit` when idle, and resumes from there after a crash.
  */
 import { sql, type SqlDatabase } from '#platform/sql';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import { isMentioned } from '../../../shared/mute.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { isControlRecord, isAmendment } from '../../../shared/record/record.ts';
+import { type Deletion, rowAfter, rowHiddenBy } from '../../../shared/view/changes.ts';
+import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type ViewState } from '../../../shared/view/fold.ts';
 import type {
   SearchResult,
   ListNotice,
@@ -11,12 +17,6 @@ import type {
   SkippedRows,
   Unread,
 } from '../../../shared/view/results.ts';
-import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { isMentioned } from '../../../shared/mute.ts';
-import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { isControlRecord, isAmendment } from '../../../shared/record/record.ts';
-import { type Deletion, rowAfter, rowHiddenBy } from '../../../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type ViewState } from '../../../shared/view/fold.ts';
 import {
   type RowIndex,
   type ProtocolSummary,
@@ -35,6 +35,9 @@ import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';
 import { ProofsTable } from './proofs-table.ts';
+import { RowWriter, type CommitTiming } from './row-writer.ts';
+import { SearchIndex } from './search-index.ts';
+import { parseJumpTarget } from './search-query.ts';
 import {
   COLUMNS,
   HIDDEN_ROW,
@@ -44,9 +47,6 @@ import {
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
-import { RowWriter, type CommitTiming } from './row-writer.ts';
-import { SearchIndex } from './search-index.ts';
-import { parseJumpTarget } from './search-query.ts';
 import { TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
 import {

@@ -1,12 +1,5 @@
 /** Messages between `ViewClient` and the view server. Both ends are in one process, so they are not validated. */
 import type {
-  SearchResult,
-  ListNotice,
-  MessageDetails,
-  SkippedRows,
-  Unread,
-} from '../../../shared/view/results.ts';
-import type {
   MessageId,
   PeerError,
   PersonKey,
@@ -15,8 +8,15 @@ import type {
   TopicView,
 } from '../../../shared/model.ts';
 import type { Verdicts } from '../../../shared/record/roster.ts';
-import type { ArrivalContext } from '../../../shared/view/late-arrival.ts';
 import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
+import type { ArrivalContext } from '../../../shared/view/late-arrival.ts';
+import type {
+  SearchResult,
+  ListNotice,
+  MessageDetails,
+  SkippedRows,
+  Unread,
+} from '../../../shared/view/results.ts';
 import type { RowIndex, ProtocolSummary, Row } from '../../../shared/view/row.ts';
 import type { Clocks } from '../../../shared/view/written-at.ts';
 

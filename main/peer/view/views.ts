@@ -3,8 +3,8 @@
  * changes.
  */
 import { type ViewPort, workers } from '#platform/workers';
-import { assertNever } from '../../../shared/assert.ts';
 import type { PeerError, Seq } from '../../../shared/model.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import type { Deletion } from '../../../shared/view/changes.ts';
 import type { Logger } from '../../util/logger.ts';
 import type {

@@ -4,7 +4,7 @@
  */
 import type { Duplex } from 'node:stream';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { createLogger } from '../logger.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
 import type { Channel } from '../../peer/network/transport.ts';

@@ -9,7 +9,7 @@
  */
 import type { Duplex } from 'node:stream';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { hmac, secureRandomBytes, secretsEqual, sha256 } from '../../peer/keys/identity.ts';

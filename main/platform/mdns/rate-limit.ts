@@ -1,5 +1,5 @@
 /** Rate limit for mDNS traffic: one token bucket for each source address, and one for all sources together. */
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 
 export class SourceRateLimiter {
   readonly #fromOne: number;

@@ -6,9 +6,9 @@
 import type { Server as RelayServer } from 'blind-relay';
 import type HyperDHT from 'hyperdht';
 import type { KeyPair, Server, Stream } from 'hyperdht';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { type Address, dhtAddress, dhtKeyOf, formatAddress } from '../../util/addresses.ts';
 import { hmac, type Identity, identityFromPrivateKey } from '../../peer/keys/identity.ts';
 import type {

@@ -4,7 +4,7 @@
  */
 import { createServer, isIPv6, type ListenOptions, type Server, type Socket } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Address } from '../../util/addresses.ts';
 import type { TransportOwner } from '../../peer/network/transport.ts';
 import { NETWORK_POLL_MS } from '../../peer/network/limits.ts';

@@ -10,7 +10,7 @@ import {
   type TLSSocket,
 } from 'node:tls';
 import { type Duplex, getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
   type Address,
   dhtKeyOf,

@@ -1,5 +1,5 @@
 /** Owns the process's single HTTP server for the web client, shared by all groups. Nothing is loaded and no port is open before `start`. */
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Logger } from '../../util/logger.ts';
 import { type Address, formatAddress, isEveryInterface } from '../../util/addresses.ts';
 import { SharedListener } from '../../peer/network/pages/shared-listener.ts';

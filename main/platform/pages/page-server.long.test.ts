@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { knockFrame } from '../../peer/network/connection/handshake.ts';
 import { PAGE_CONNECTION_LIMITS, IDLE_TIMEOUT_MS } from '../../peer/network/limits.ts';
 import type { Channel } from '../../peer/network/transport.ts';

@@ -5,10 +5,10 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { type ServerOptions, type WebSocket, WebSocketServer } from 'ws';
-import { assert } from '../../../shared/assert.ts';
+import { assert } from '../../../shared/util/assert.ts';
 import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
-import type { Result } from '../../../shared/result.ts';
-import { TokenBucket } from '../../../shared/token-bucket.ts';
+import type { Result } from '../../../shared/util/result.ts';
+import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { type Address, formatAddress } from '../../util/addresses.ts';
 import { ConnectionLimiter, type LimiterSlot } from '../../peer/network/connection-limiter.ts';
 import {

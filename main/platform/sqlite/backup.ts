@@ -7,7 +7,7 @@ import SqliteDatabase from 'better-sqlite3';
 import { copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { addonError } from './addon-error.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
 import { corrupt } from '../../peer/storage/storage-errors.ts';

@@ -16,7 +16,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, describe, expect, test, vi } from 'vitest';
 import type { WriteOp } from '../../../shared/protocol/ready.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { LogDatabase } from '../../peer/storage/database.ts';
 import { writesIn } from './legacy-journal.ts';
 import { DATABASE_FILE, JOURNAL_FILE } from '../../peer/storage/file-names.ts';

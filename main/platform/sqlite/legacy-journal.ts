@@ -8,7 +8,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { retryWhileBusySync } from '../fs/retry-busy.ts';
 import { JOURNAL_FILE } from '../../peer/storage/file-names.ts';
 

@@ -6,7 +6,7 @@ import SqliteDatabase from 'better-sqlite3';
 import { chmodSync, closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { LogFile, SqlDatabase, WalState } from '../../peer/platform/sql.ts';
 import { corrupt, errorCodeOf, readingError } from '../../peer/storage/storage-errors.ts';
 import { makePrivateFolder } from '../fs/private-folder.ts';

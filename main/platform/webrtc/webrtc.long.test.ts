@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import type { Channel, Transport } from '../../peer/network/transport.ts';
 import type { Answerer, Signalling } from '../../peer/network/webrtc/signalling.ts';
 import { WebRtcTransport } from '../../peer/network/webrtc/webrtc-transport.ts';

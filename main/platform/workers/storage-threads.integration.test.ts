@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { LogStore } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';

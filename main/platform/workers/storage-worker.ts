@@ -1,6 +1,6 @@
 /** Entry point of a storage thread. It runs one storage server per data folder; the servers take turns, a transaction each. */
 import { type MessagePort, parentPort } from 'node:worker_threads';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import type { TailLimits } from '../../peer/storage/log-store.ts';
 import { serveStorage } from '../../peer/storage/storage-server.ts';
 import { portOver } from './worker-thread.ts';

@@ -1,12 +1,12 @@
 /** Shows the archive that is attached to a message. The importer's name comes from the signed message, never from the file. */
 import { Info } from 'lucide-react';
 import { useCallback, useEffect } from 'react';
-import { archiveTitleIn } from '../../../shared/archive/file-name.ts';
+import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
 import { readArchiveFile } from '../../../shared/archive/read-export.ts';
 import type { ReaderHost } from '../../../shared/archive/streams.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -4,9 +4,9 @@ import { ARCHIVE_BYTES_MAX, ARCHIVE_MESSAGES_MAX } from '../../../shared/archive
 import { readExport } from '../../../shared/archive/read-export.ts';
 import type { ReaderHost } from '../../../shared/archive/streams.ts';
 import type { ListedChat } from '../../../shared/archive/telegram.ts';
-import { DAY_MS } from '../../../shared/durations.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

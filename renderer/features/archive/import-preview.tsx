@@ -6,10 +6,10 @@ import {
   archivedName,
   archiveLines,
 } from '../../../shared/archive/archive.ts';
-import { archiveFileName } from '../../../shared/archive/file-name.ts';
+import { archiveFileName } from '../../../shared/files/archive-name.ts';
 import type { ImportedChat } from '../../../shared/archive/imported-chat.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, test } from 'vitest';
 import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
-import { err } from '../../../shared/result.ts';
+import { err } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { conversationOf, openPhase, snapshot, textRow } from '../../testing/samples.ts';

@@ -16,7 +16,7 @@ import {
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DraftTarget } from '../../../shared/ipc/contract.ts';
 import { type PersonKey, TEXT_BYTES_MAX } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { shortcutsOf } from '../../../shared/ui-commands.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';

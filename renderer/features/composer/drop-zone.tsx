@@ -5,7 +5,7 @@
 import { Ban, Upload } from 'lucide-react';
 import { type RefObject, useRef, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import type { ChatState } from '../../store/chat-state.ts';

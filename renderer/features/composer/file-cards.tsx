@@ -2,7 +2,7 @@
 import { File as FileIcon, Files, X } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';

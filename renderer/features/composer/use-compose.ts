@@ -7,7 +7,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { parseListCommand } from '../lists/list-draft.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

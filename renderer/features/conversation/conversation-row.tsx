@@ -3,7 +3,7 @@ import { Flag, LogIn, LogOut, Mailbox, PenLine, Pin, TriangleAlert, Vote } from 
 import { memo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerStatus, PersonKey, Seq } from '../../../shared/model.ts';
+import type { PersonKey, Seq } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -29,6 +29,7 @@ import { MessageLine } from '../message/message-line.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
 import { RowNumber } from './row-number.tsx';
 import { useSeqGap } from './use-seq-gap.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface ConversationRowProps extends RowWithContext {
   readonly selfPerson: PersonKey;

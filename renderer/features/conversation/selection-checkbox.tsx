@@ -1,6 +1,6 @@
 /** A message's checkbox in selection mode. It replaces the author's avatar. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { messagePreviewOf } from '../../text/preview.ts';

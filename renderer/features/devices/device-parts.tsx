@@ -1,7 +1,7 @@
 /** Small parts that the device dialogs share. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { formatSince } from '../../text/dates.ts';
 import './devices.css';
 

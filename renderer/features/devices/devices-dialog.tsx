@@ -3,7 +3,7 @@ import { Globe, Laptop, type LucideIcon, ShieldQuestion, Smartphone } from 'luci
 import { type FormEvent, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceId, DeviceKind, DevicesView, DeviceView } from '../../../shared/ipc/devices.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

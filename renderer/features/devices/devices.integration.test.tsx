@@ -4,7 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DevicesView, DeviceView } from '../../../shared/ipc/devices.ts';
-import { err } from '../../../shared/result.ts';
+import { err } from '../../../shared/util/result.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { appView, firstView } from '../../testing/samples.ts';

@@ -1,9 +1,9 @@
 /** Pairing on the new device: paste the link, confirm that it is the user's own, compare the number, and share groups. */
 import { type FormEvent, useEffect, useState } from 'react';
-import { assertNever } from '../../../shared/assert.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { LinkRequestView } from '../../../shared/ipc/devices.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

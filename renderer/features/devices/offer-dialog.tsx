@@ -1,9 +1,9 @@
 /** Linking on the device that has the groups: the link or QR code, then the confirmation. */
 import { useState } from 'react';
-import { assertNever } from '../../../shared/assert.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceId, DevicesView, LinkOfferView } from '../../../shared/ipc/devices.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';

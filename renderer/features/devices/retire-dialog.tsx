@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';

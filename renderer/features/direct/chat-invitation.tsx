@@ -2,7 +2,7 @@
 import { MessageCircle } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DirectChatView } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { pictureAddressOf } from '../../store/direct.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

@@ -4,7 +4,6 @@ import { act, cleanup, screen, within } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
@@ -18,6 +17,7 @@ import {
   status,
   textRow,
 } from '../../testing/samples.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 afterEach(cleanup);
 

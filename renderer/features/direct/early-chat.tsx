@@ -4,7 +4,7 @@ import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DirectChatView } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { selectedGroup } from '../../store/selectors.ts';

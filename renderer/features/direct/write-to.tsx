@@ -3,12 +3,13 @@ import { MessageCircle } from 'lucide-react';
 import { useId } from 'react';
 import { directObstacle } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerStatus, PersonKey } from '../../../shared/model.ts';
+import type { PersonKey } from '../../../shared/model.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import './direct.css';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export function WriteTo(props: {
   readonly status: PeerStatus;

@@ -25,7 +25,7 @@ import { useDragOut } from './use-drag-out.ts';
 import { useDrawn } from './use-drawn.ts';
 import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
-import { archiveTitleIn } from '../../../shared/archive/file-name.ts';
+import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
 import { ArchiveCard } from '../archive/archive-card.tsx';
 import './attachment.css';
 

@@ -1,6 +1,6 @@
 /** Helpers shared by all file views: file name, thumbnail and frame size. */
 import { type CSSProperties, useMemo } from 'react';
-import type { Attachment } from '../../../shared/record/attachment.ts';
+import type { Attachment } from '../../../shared/files/attachment.ts';
 
 /** Maximum size of an inline picture or video, CSS pixels. */
 const WIDTH_MAX = 400;

@@ -1,5 +1,5 @@
 /** Layout of a group's gallery: files grouped by month and split into grid rows. Pure. */
-import type { Attachment, Media } from '../../../shared/record/attachment.ts';
+import type { Attachment, Media } from '../../../shared/files/attachment.ts';
 import type { AnyHit } from '../search/new-hits.ts';
 
 /** A message with a file. */

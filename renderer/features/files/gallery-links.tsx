@@ -10,7 +10,7 @@ import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMonth, formatShortDay } from '../../text/dates.ts';
-import { BrowserLink } from '../../text/message-text.tsx';
+import { BrowserLink } from '../message-text/message-text.tsx';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { useHits } from '../search/use-search.ts';
 import { thumbnailDataUrl } from './file-parts.tsx';

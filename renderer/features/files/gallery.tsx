@@ -8,7 +8,7 @@ import { Film, Image } from 'lucide-react';
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
-import type { Media } from '../../../shared/record/attachment.ts';
+import type { Media } from '../../../shared/files/attachment.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { galleryLinesOf, galleryQuery, hasFile, type SentFile } from './gallery-layout.ts';

@@ -5,8 +5,7 @@ import { latin1Bytes } from '../../../shared/files/bytes.ts';
 import { webpOfSize } from '../../../shared/files/testing/samples.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { formatTime } from '../../text/dates.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -18,6 +17,7 @@ import {
   status,
   textRow,
 } from '../../testing/samples.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 afterEach(() => {
   cleanup();

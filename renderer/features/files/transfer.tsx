@@ -3,13 +3,14 @@ import { ArrowDownToLine, CloudOff, CloudUpload, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { SMALL_FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { FileState, MessageId } from '../../../shared/model.ts';
-import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { type Attachment, isVoice } from '../../../shared/files/attachment.ts';
 import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import type { FileState } from '../../../shared/status/peer.ts';
 
 export interface AttachmentProps {
   readonly message: MessageId;

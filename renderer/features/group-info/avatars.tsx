@@ -2,7 +2,7 @@
 import type { ComponentProps } from 'react';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { directChatOf, pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';

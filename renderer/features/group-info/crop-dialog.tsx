@@ -3,7 +3,7 @@ import { ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { SendOutcome } from '../../../shared/model.ts';
-import { err } from '../../../shared/result.ts';
+import { err } from '../../../shared/util/result.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { decodePictureFile } from '../../store/files/file-metadata.ts';
 import { Button } from '../../ui/button.tsx';

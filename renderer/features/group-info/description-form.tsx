@@ -1,6 +1,6 @@
 /** The editor of the group's description. */
 import { useEffect, useId, useRef, useState } from 'react';
-import { DESCRIPTION_LENGTH_MAX } from '../../../shared/group-info/limits.ts';
+import { DESCRIPTION_LENGTH_MAX } from '../../../shared/record/group-info-limits.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { useCommand } from '../../hooks/use-command.ts';

@@ -1,15 +1,15 @@
 /** The group's picture, name and description, and who may change them. */
 import { useRef, useState } from 'react';
-import type { DescriptionView } from '../../../shared/group-info/views.ts';
+import type { DescriptionView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
 import { authorName, canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatShortDay } from '../../text/dates.ts';
-import { MessageText } from '../../text/message-text.tsx';
+import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';

@@ -4,10 +4,10 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import { conversationOf, keyOf, snapshot, status, textRow } from '../../testing/samples.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 afterEach(cleanup);
 

@@ -1,10 +1,10 @@
 /** The bar above the conversation: the group's description, and one pinned message at a time. */
 import { Info, List, Pin } from 'lucide-react';
 import { useState } from 'react';
-import type { PinView } from '../../../shared/group-info/views.ts';
+import type { PinView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';

@@ -1,13 +1,13 @@
 /** All pinned messages in full, each with who pinned it. */
 import { useRef, useState } from 'react';
-import type { PinView } from '../../../shared/group-info/views.ts';
+import type { PinView } from '../../../shared/status/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull } from '../../text/dates.ts';
-import { MessageText } from '../../text/message-text.tsx';
+import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useMessage } from '../message/quote.tsx';

@@ -2,7 +2,7 @@
 import { LoaderCircle } from 'lucide-react';
 import { useState } from 'react';
 import type { ExportFormat, GroupCard } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';

@@ -5,7 +5,7 @@ import { type KeyboardEvent, lazy, type ReactNode, useRef, useState } from 'reac
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard } from '../../../shared/ipc/contract.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';

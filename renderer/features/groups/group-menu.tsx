@@ -15,8 +15,8 @@ import {
 } from 'lucide-react';
 import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupCard, GroupRef, NotificationLevel } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
 import { isOnlyAdmin, otherMembersPresence, removerName } from '../../store/selectors.ts';
@@ -31,6 +31,7 @@ import { MissingNotificationPermission } from '../settings/notification-permissi
 import { MarkItems, MuteMenu } from './mark-items.tsx';
 import '../../ui/menu.css';
 import { ownMemberOf } from '../../../shared/persons.ts';
+import type { NotificationLevel } from '../../../shared/mute.ts';
 
 /** Group actions that open a dialog first. */
 type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>['kind'], 'export'>;

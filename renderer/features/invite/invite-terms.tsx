@@ -1,6 +1,6 @@
 /** An invite's use limit and expiry, as a sentence with inline selects. */
 import { useState, type ComponentProps } from 'react';
-import { DAY_MS } from '../../../shared/durations.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import type { InviteTerms, InviteView } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { formatSince } from '../../text/dates.ts';

@@ -5,7 +5,7 @@
 import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { isMailLink, isSiteLink, seedsIn } from '../../text/invite-link.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

@@ -1,13 +1,13 @@
 /** Offers to fill an empty invite preview: with the founder's message as a pin, or with a description. */
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { PINS_MAX } from '../../../shared/group-info/limits.ts';
+import { PINS_MAX } from '../../../shared/record/group-info-limits.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
-import type { MessageId, PeerStatus } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { lastEditableMessage } from '../../store/conversation/references.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
@@ -19,6 +19,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from '../group-info/description-form.tsx';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 const QUOTE_LENGTH_MAX = 120;
 

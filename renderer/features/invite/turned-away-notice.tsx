@@ -2,8 +2,8 @@
 import { UserX } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TurnedAway } from '../../../shared/invites/turned-away.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import type { TurnedAway } from '../../../shared/status/turned-away.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

@@ -3,7 +3,7 @@
  * newest one with at least the default use limit. If there is none, one is created.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { DAY_MS } from '../../../shared/durations.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import type { InviteTerms, InviteView, InviteKey } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 

@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { describeCount } from '../../../shared/view/row-text.ts';
+import { describeCount } from '../../../shared/i18n/row-text.ts';
 import { seatedIn, waitingListOf } from '../../../shared/view/seats.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

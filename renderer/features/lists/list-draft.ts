@@ -6,7 +6,7 @@ import {
   SEATS_MAX,
   listOptionProblem,
 } from '../../../shared/record/list.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { OptionDraft } from '../../store/chat-state.ts';
 

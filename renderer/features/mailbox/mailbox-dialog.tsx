@@ -2,8 +2,7 @@
 import { useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts';
-import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
+import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
@@ -22,6 +21,7 @@ import {
   useMailboxCommand,
 } from './use-mailbox.ts';
 import './mailbox.css';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
   const status = useChat((state) => state.status);

@@ -2,13 +2,13 @@
 import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasUsableRelay } from '../../../shared/mailbox/availability.ts';
-import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
+import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { deviceName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { isMailboxAvailable } from './use-mailbox.ts';
 import './mailbox.css';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export function MailboxSection({ status }: { readonly status: PeerStatus }) {
   const { openDialog } = useActions();

@@ -5,9 +5,8 @@ import { afterEach, expect, test } from 'vitest';
 import { OWN_FEATURES } from '../../../shared/features.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupSnapshot } from '../../../shared/ipc/contract.ts';
-import type { MailboxStatus } from '../../../shared/mailbox/status.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
-import { err } from '../../../shared/result.ts';
+import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
+import { err } from '../../../shared/util/result.ts';
 import { describeGroupHealth } from '../../store/group-health.ts';
 import { lostVoters } from '../../store/selectors.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
@@ -23,6 +22,7 @@ import {
   textRow,
   waitingMessage,
 } from '../../testing/samples.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 afterEach(cleanup);
 

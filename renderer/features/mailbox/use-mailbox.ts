@@ -1,10 +1,10 @@
 /** The selected group's mailbox: its status, and the commands that change it. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { canSendToGroup, isAdmin, peopleOf, selectedGroup } from '../../store/selectors.ts';
 import { useActions } from '../../store/store-context.tsx';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** False if the app was started without the mailbox. */
 export function isMailboxAvailable({ app }: ChatState): boolean {

@@ -2,7 +2,7 @@
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode, RefObject } from 'react';
-import { type Attachment, isVoice } from '../../../shared/record/attachment.ts';
+import { type Attachment, isVoice } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { measureDuration } from './audio/duration.ts';
 import {

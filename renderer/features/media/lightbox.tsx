@@ -27,7 +27,7 @@ import { useMessage } from '../message/quote.tsx';
 import { useAnimated } from './use-animation.ts';
 import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
-import { TextWithSpoilers } from '../../text/spoiler.tsx';
+import { TextWithSpoilers } from '../message-text/spoiler.tsx';
 import './lightbox.css';
 
 /** The lightbox for the conversation, which navigates to the neighbouring pictures. */

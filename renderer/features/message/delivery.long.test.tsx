@@ -3,7 +3,6 @@ import { act, fireEvent, cleanup, screen, waitFor, within } from '@testing-libra
 import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test } from 'vitest';
 import type { GroupSnapshot } from '../../../shared/ipc/contract.ts';
-import type { FileState } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
@@ -18,6 +17,7 @@ import {
   textRow,
 } from '../../testing/samples.ts';
 import { formatTime } from '../../text/dates.ts';
+import type { FileState } from '../../../shared/status/peer.ts';
 
 afterEach(cleanup);
 

@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ForwardedMessage } from '../../store/chat-state.ts';
 import { forwardTargetsFor, type PaletteItem } from '../shell/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Combobox } from '../../ui/combobox.tsx';
+import { Combobox } from '../shell/combobox.tsx';
 import { isDownloaded } from '../files/transfer.tsx';
 
 export function ForwardDialog(props: {

@@ -3,7 +3,7 @@ import { Globe, Link, X } from 'lucide-react';
 import { sizeOfWebp } from '../../../shared/files/webp.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { BrowserLink } from '../../text/message-text.tsx';
+import { BrowserLink } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl } from '../files/file-parts.tsx';

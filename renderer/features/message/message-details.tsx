@@ -4,13 +4,8 @@ import { useCallback } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
-import { isOnServer } from '../../../shared/mailbox/status.ts';
-import {
-  type FileState,
-  isFormerMember,
-  type PeerKey,
-  type PeerStatus,
-} from '../../../shared/model.ts';
+import { isOnServer } from '../../../shared/status/mailbox.ts';
+import { isFormerMember, type PeerKey } from '../../../shared/model.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { deliveryOf, describeDelivery } from '../../store/conversation/delivery.ts';
@@ -28,8 +23,9 @@ import { formatFull } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
-import { TextWithSpoilers } from '../../text/spoiler.tsx';
+import { TextWithSpoilers } from '../message-text/spoiler.tsx';
 import './message-details.css';
+import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 export function MessageDetails(props: {
   readonly message: MessageRow;

@@ -19,7 +19,7 @@ import { isText, type MessageRow, type TextRow } from '../../store/conversation/
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
-import { MessageText } from '../../text/message-text.tsx';
+import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';

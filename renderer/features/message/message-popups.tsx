@@ -34,7 +34,7 @@ import {
 import { canBeOpened } from '../../../shared/files/names.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
-import { messageSummaryOf, textWithResult } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf, textWithResult } from '../../../shared/i18n/row-text.ts';
 import { isErasedOrHidden } from '../../../shared/view/row.ts';
 import { useCanCopyPictures, useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { ChatState } from '../../store/chat-state.ts';

@@ -1,15 +1,16 @@
 /** One-line quote of the message being replied to. A click jumps to it. */
 import { CornerUpLeft } from 'lucide-react';
 import { useEffect, useMemo } from 'react';
-import type { MessageId, PeerStatus } from '../../../shared/model.ts';
+import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { messageById } from '../../store/conversation/references.ts';
 import type { MessageRow } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import './quote.css';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export function Quote(props: {
   readonly id: MessageId;

@@ -1,10 +1,11 @@
 /** The reactions below a message. A click toggles the user's own reaction. */
-import type { MessageId, PeerStatus, PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { EmojiReaction } from '../../../shared/view/row.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName, canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import './reactions.css';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** More people than this are counted, not named. */
 const NAMED_MAX = 12;

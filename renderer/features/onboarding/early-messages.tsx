@@ -5,7 +5,7 @@ import { findInvite } from '../../../shared/invites/link.ts';
 import { type JoiningPhase, needsInvitation } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { GREY, preferredColourOf } from '../../store/colours.ts';
 import { shownDirectChat } from '../../store/direct.ts';

@@ -5,7 +5,7 @@ import { isInviteLink } from '../../../shared/invites/link.ts';
 import type { InviteLinkInfo } from '../../../shared/ipc/contract.ts';
 import { preferredColourOf } from '../../store/colours.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { isDhtAddress, addressScopeOf } from '../../text/address-scope.ts';

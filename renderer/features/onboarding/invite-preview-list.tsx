@@ -2,10 +2,10 @@
 import { Info, type LucideIcon, Pin } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { InvitePreview } from '../../../shared/mailbox/invite-preview.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { MessageText } from '../../text/message-text.tsx';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { MessageText } from '../message-text/message-text.tsx';
 import './invite-preview-list.css';
+import type { InvitePreview } from '../../../shared/status/mailbox.ts';
 
 export function InvitePreviewList({
   preview: { description, pins },

@@ -1,7 +1,7 @@
 /** The start card's heading in a browser that an invite link has opened. It follows the site's invitation page. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { InviteLinkInfo } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { preferredColourOf } from '../../store/colours.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';

@@ -1,7 +1,7 @@
 /** Who is in the group according to its invite link: initials, and “Ada, Ben, Cleo and 9 others”. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { initialsOf } from '../../text/initials.ts';
 import '../../ui/avatar.css';
 import './invited-people.css';

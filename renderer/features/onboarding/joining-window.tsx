@@ -12,7 +12,7 @@ import {
   leadsToWrongHost,
   needsInvitation,
 } from '../../../shared/ipc/contract.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

@@ -15,8 +15,8 @@ import {
 import type { Sentence as Parts } from '../../../shared/i18n/grammar.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { FormError, InviteLinkInfo, StartView } from '../../../shared/ipc/contract.ts';
-import type { Result } from '../../../shared/result.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import type { Result } from '../../../shared/util/result.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

@@ -12,8 +12,8 @@ import type {
   StartView,
 } from '../../../shared/ipc/contract.ts';
 import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
-import { err, ok } from '../../../shared/result.ts';
-import type { Result } from '../../../shared/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 
 /** Join by invite link, create a group, or join by address. */

@@ -3,7 +3,7 @@ import { File, Film, Image, Music } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ListedMessage, MessageListing as Listing } from '../../../shared/ipc/overview.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, isoTime } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';

@@ -1,7 +1,7 @@
 /** Rename dialog. A rejection is shown at the field. */
 import { useEffect, useRef, useState } from 'react';
 import type { PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/result.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -4,7 +4,6 @@
 import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
 import { type AriaAttributes, type KeyboardEvent, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
@@ -23,6 +22,7 @@ import { useToday } from '../conversation/conversation-hooks.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { useActiveByMail } from './use-active-by-mail.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
 const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import type { PersonKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Row } from '../../../shared/view/row.ts';
-import { messageSummaryOf } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { lastMessage } from '../../store/conversation/references.ts';
 import { authorName, personEntryOf } from '../../store/selectors.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { NewRecoveryFile } from '../../../shared/ipc/recovery.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';

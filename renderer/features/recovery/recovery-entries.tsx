@@ -1,9 +1,9 @@
 /** The entry points of the lazily loaded recovery dialogs, and the banners about the recovery file. */
 import { LifeBuoy } from 'lucide-react';
 import { lazy, useEffect } from 'react';
-import { DAY_MS, HOUR_MS } from '../../../shared/durations.ts';
+import { DAY_MS, HOUR_MS } from '../../../shared/util/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isAdmin, selectedGroup } from '../../store/selectors.ts';

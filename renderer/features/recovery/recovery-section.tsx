@@ -2,7 +2,7 @@
 import { useEffect, useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatDated } from '../../text/dates.ts';
 import { Button } from '../../ui/button.tsx';

@@ -2,7 +2,7 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { RECOVERY_FILE_BYTES_MAX, type RecoveryPreview } from '../../../shared/ipc/recovery.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { formatDated } from '../../text/dates.ts';

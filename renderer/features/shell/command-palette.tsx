@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { paletteSectionsFor } from './palette-items.ts';
 import type { PaletteItem } from './palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Combobox } from '../../ui/combobox.tsx';
+import { Combobox } from './combobox.tsx';
 import { authorQuery } from '../search/use-search.ts';
 
 export function CommandPalette({ onClose }: { readonly onClose: () => void }) {

@@ -1,6 +1,6 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
 import { lazy, useCallback } from 'react';
-import { assertNever } from '../../../shared/assert.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';

@@ -1,7 +1,7 @@
 /** The banners below the header: faults, errors and news. banner.tsx shows one of them. */
 import { ListChecks, OctagonAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { describeListNotification } from '../../../shared/view/row-text.ts';
+import { describeListNotification } from '../../../shared/i18n/row-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import type { GroupHealth } from '../../store/group-health.ts';
 import { knownAuthorName, otherMembersPresence } from '../../store/selectors.ts';

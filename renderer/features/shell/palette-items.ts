@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PersonKey } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { UI_COMMANDS, type UiCommand } from '../../../shared/ui-commands.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import type { ChatState } from '../../store/chat-state.ts';

@@ -5,13 +5,13 @@ import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
 import type { AppView } from '../../../shared/ipc/contract.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { createChatStore } from '../../store/chat-store.ts';
 import { ChatProvider } from '../../store/store-context.tsx';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { appView, club, keyOf, settings, snapshot } from '../../testing/samples.ts';
 import { Banner } from '../shell/banner.tsx';
 import { DayAndNightOffer } from './day-and-night-offer.tsx';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 const NEXT = 'next note';
 const RINGING = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;

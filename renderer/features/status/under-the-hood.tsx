@@ -2,7 +2,7 @@
 import { Check, Copy, Eye } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { PeerStatus, PeerView } from '../../../shared/model.ts';
+import type { PeerView } from '../../../shared/model.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
@@ -14,6 +14,7 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useElectionRows } from '../conversation/use-election-rows.ts';
 import { StatusRow } from './status-row.tsx';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export function UnderTheHood() {
   const status = useChat((state) => state.status);

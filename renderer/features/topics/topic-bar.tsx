@@ -4,7 +4,7 @@ import { Bell, BellOff, Settings2, Lock, LockOpen, PenLine, Plus } from 'lucide-
 import { useEffect, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
 import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';

@@ -3,7 +3,7 @@ import { Menu } from '@base-ui/react/menu';
 import { Check, FolderInput } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { mayManage, topicById, topicsIn } from '../../store/topics.ts';

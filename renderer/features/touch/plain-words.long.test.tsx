@@ -4,8 +4,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, expect, test, vi } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES } from '../../../shared/ipc/capabilities.ts';
-import type { FileState } from '../../../shared/model.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
 import {
@@ -17,6 +16,7 @@ import {
   status,
   textRow,
 } from '../../testing/samples.ts';
+import type { FileState } from '../../../shared/status/peer.ts';
 
 afterEach(() => {
   cleanup();

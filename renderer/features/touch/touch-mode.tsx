@@ -5,7 +5,7 @@
 import { type ReactNode, useEffect, useLayoutEffect } from 'react';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
-import { isFormField } from '../../ui/input-method.ts';
+import { isFormField } from '../../hooks/input-method.ts';
 import { TouchContext } from '../../ui/touch/touch-context.ts';
 import '../../styles/touch/controls.css';
 import '../../styles/touch/conversation.css';

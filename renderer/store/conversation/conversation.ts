@@ -4,7 +4,7 @@
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
 import type { ConversationView, RowsChange } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PendingMessage, TopicId } from '../../../shared/model.ts';
+import type { MessageId, TopicId } from '../../../shared/model.ts';
 import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
 import {
   BY_POSITION,
@@ -13,6 +13,7 @@ import {
 } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { mayLackMessages } from './history-gap.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 
 /** Rows per page, and per `loadRows` request. */
 export const PAGE_SIZE = 100;

@@ -2,12 +2,13 @@
 import { partnerOf } from '../../../shared/direct.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.ts';
-import { isOnServer } from '../../../shared/mailbox/status.ts';
-import { type FileState, isFormerMember, isLive, type PeerStatus } from '../../../shared/model.ts';
+import { isOnServer } from '../../../shared/status/mailbox.ts';
+import { isFormerMember, isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
 import { canSendToGroup, isSelf, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
 import { type MessageRow, newestMessageIndex, rowAt } from './rows.ts';
+import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 /** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
 export type Delivery =

@@ -2,7 +2,8 @@
  * Detects whether messages may be missing around the detached ones, which are kept outside the log until their authors' earlier
  * records arrive. It looks for breaks in the chain of each record's `after` link to its predecessor. Pure.
  */
-import type { PeerKey, PendingMessage } from '../../../shared/model.ts';
+import type { PeerKey } from '../../../shared/model.ts';
+import type { PendingMessage } from '../../../shared/record/payload.ts';
 
 /**
  * True if a detached record lacks its predecessor. The welcome that answers a join request (main/peer/mailbox/joining/welcome.ts) omits

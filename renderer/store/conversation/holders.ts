@@ -1,16 +1,11 @@
 /** Which members have stored a message or its file, as far as this peer knows. Pure. */
 import { t } from '../../../shared/i18n/texts.ts';
-import {
-  type FileState,
-  isFormerMember,
-  type PeerStatus,
-  type PeerKey,
-  type PersonKey,
-} from '../../../shared/model.ts';
+import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
 import { authorName, isSelf, readPositionOf } from '../selectors.ts';
 import type { MessageRow } from './rows.ts';
+import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface Holders {
   readonly stored: readonly PeerKey[];

@@ -1,6 +1,6 @@
 /** Tests how “joined” rows are folded, and under which day they stand. */
 import { expect, test } from 'vitest';
-import { DAY_MS } from '../../../shared/durations.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 import { conversationOf, joinedRow, keyOf, SAMPLE_NOW, textRow } from '../../testing/samples.ts';
 import { conversationFromSnapshot } from './conversation.ts';
 import { calendarTimeAt, foldedJoinsAt } from './join-rows.ts';

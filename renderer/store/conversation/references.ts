@@ -1,10 +1,10 @@
 /** Looks up referenced messages among the pending ones, the loaded rows, and those fetched individually. Pure. */
 import type { DraftTarget, MessageVersion } from '../../../shared/ipc/contract.ts';
-import type { MessageId, PeerStatus } from '../../../shared/model.ts';
-import { isVoice } from '../../../shared/record/attachment.ts';
+import type { MessageId } from '../../../shared/model.ts';
+import { isVoice } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
-import { textWithResult } from '../../../shared/view/row-text.ts';
+import { textWithResult } from '../../../shared/i18n/row-text.ts';
 import type { ChatState, DialogState, ForwardedMessage } from '../chat-state.ts';
 import type { ConversationState, RowPage } from './conversation.ts';
 import {
@@ -18,6 +18,7 @@ import {
 } from './rows.ts';
 import { authorName, canSendToGroup, isAdmin, isSelf } from '../selectors.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** Maximum number of rows to scan backwards for a last message. */
 const SCAN_ROWS_MAX = 1_000;

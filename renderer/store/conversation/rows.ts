@@ -5,11 +5,11 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
 import { usesMailbox } from '../../../shared/mailbox/availability.ts';
-import type { MessageId, PeerStatus, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { List } from '../../../shared/record/list.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { type PendingMessageRow, rowAfter } from '../../../shared/view/changes.ts';
-import { rowAsText } from '../../../shared/view/row-text.ts';
+import { rowAsText } from '../../../shared/i18n/row-text.ts';
 import type {
   MessageRowContent,
   RowIndex,
@@ -20,6 +20,7 @@ import type { ChatState } from '../chat-state.ts';
 import { authorName, canSendToGroup, nameOf, personEntryOf } from '../selectors.ts';
 import { type ConversationState, finalRowAt, PAGE_SIZE, pageOf } from './conversation.ts';
 import { calendarTimeAt, foldedJoinsAt } from './join-rows.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.

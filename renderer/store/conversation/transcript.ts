@@ -1,11 +1,11 @@
 /** Formats conversation rows as plain text for the clipboard, with authors and times. Pure. */
-import type { PeerStatus } from '../../../shared/model.ts';
 import { plainText } from '../../../shared/markup/plain-text.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { messageSummaryOf, resultLines } from '../../../shared/view/row-text.ts';
+import { messageSummaryOf, resultLines } from '../../../shared/i18n/row-text.ts';
 import { dayOf, formatDay, formatTime } from '../../text/dates.ts';
 import type { MessageRow, ShownRow } from './rows.ts';
 import { authorName } from '../selectors.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /**
  * One line per message, as in “Ann, 18:30, See you there”; a single message yields only its text. If the messages span

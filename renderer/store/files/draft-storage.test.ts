@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { LockstepBridge } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { type ChatStore, createChatStore } from '../chat-store.ts';
 

@@ -13,7 +13,7 @@ import {
   STRIPPED_BYTES_MAX,
 } from '../../../shared/files/strip-metadata.ts';
 import { type Size, stripWebp, traitsOfWebp } from '../../../shared/files/webp.ts';
-import { type Attachment, PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import { type Attachment, PIXELS_MAX } from '../../../shared/files/attachment.ts';
 import { convertHeic } from './heic/convert-heic.ts';
 import { probePlayableMedia } from './media-metadata.ts';
 import { reEncodePicture } from './re-encode.ts';

@@ -1,6 +1,6 @@
 /** Extracts the metadata of an audio or video file by loading it into a player, and captures a video's thumbnail. */
 import type { Probed } from '../../../shared/files/probe.ts';
-import { PIXELS_MAX } from '../../../shared/record/attachment.ts';
+import { PIXELS_MAX } from '../../../shared/files/attachment.ts';
 import type { AttachmentMetadata } from './file-metadata.ts';
 import { releasePlayer } from './player-source.ts';
 import { NO_THUMBNAIL, createThumbnail } from './thumbnail.ts';

@@ -1,6 +1,6 @@
 /** The sizes of the copies that travel in records, with an encoder whose output grows with pixels and quality. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { REDUCED_BYTES_MAX } from '../../../shared/record/attachment.ts';
+import { REDUCED_BYTES_MAX } from '../../../shared/files/attachment.ts';
 import { createReducedPicture, createThumbnail } from './thumbnail.ts';
 
 vi.mock('./libwebp.ts', () => ({ encodeWithLibwebp: () => Promise.reject(new Error('offline')) }));

@@ -4,7 +4,7 @@ import {
   REDUCED_PIXELS_MAX,
   THUMBNAIL_BYTES_MAX,
   THUMBNAIL_PIXELS_MAX,
-} from '../../../shared/record/attachment.ts';
+} from '../../../shared/files/attachment.ts';
 import { encodeWebp } from './encode-webp.ts';
 
 /** Thumbnail sizes and qualities to try, best first. */

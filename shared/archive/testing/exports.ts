@@ -1,10 +1,10 @@
 /** Generates exports as WhatsApp and Telegram write them, and reads them with Node's primitives. */
-import { pipeline } from 'node:stream';
-import { createInflateRaw, deflateRawSync } from 'node:zlib';
 import { crc32 } from '../../files/crc32.ts';
 import type { ArchivedMessage } from '../archive.ts';
 import { type ExportFile, readExport } from '../read-export.ts';
 import type { ReaderHost } from '../streams.ts';
+import { pipeline } from 'node:stream';
+import { createInflateRaw, deflateRawSync } from 'node:zlib';
 
 export const nodeHost: ReaderHost = {
   inflate: (chunks) => pipeline(chunks, createInflateRaw(), () => undefined),

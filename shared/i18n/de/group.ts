@@ -1,6 +1,6 @@
 /** Texts about a group and its members. */
-import type { group as texts } from '../en/group.ts';
 import { UNREAD_MAX } from '../../view/row.ts';
+import type { group as texts } from '../en/group.ts';
 import { grammarOf } from '../grammar.ts';
 
 const { and, count, countUpTo, plural } = grammarOf('de');

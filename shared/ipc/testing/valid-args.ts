@@ -1,7 +1,7 @@
 /** Generates valid arguments for any request from its schema, so that tests cover all requests without listing them. */
-import * as v from 'valibot';
-import { assert } from '../../assert.ts';
+import { assert } from '../../util/assert.ts';
 import { type RequestName, REQUESTS } from '../requests.ts';
+import * as v from 'valibot';
 
 export type AnyArgs = Readonly<Record<string, unknown>>;
 

@@ -7,10 +7,7 @@
  * only for an established leader (E3) or a winner that is making progress (E5). A peer outside the newest voter set of
  * the more up-to-date log neither answers nor wins (E4).
  */
-import { assertNever, must } from '../../assert.ts';
-import { adopt } from '../replication/append.ts';
-import { stopCatchUp } from '../replication/catch-up.ts';
-import { isTrustedPeer, wasVoter } from '../trust.ts';
+import { assertNever, must } from '../../util/assert.ts';
 import { waitsToLead } from '../membership/membership.ts';
 import type {
   Answer,
@@ -26,24 +23,9 @@ import type {
 } from '../messages.ts';
 import { afterWrites, nextRequest, markStatusDirty, send, sendAfterWrites } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
-import { observeEpochNumber, raisePromise } from './promise.ts';
+import { adopt } from '../replication/append.ts';
+import { stopCatchUp } from '../replication/catch-up.ts';
 import type { PreVoting, Preparing, CampaignReason, Synchronising } from '../roles.ts';
-import {
-  backOff,
-  beginRound,
-  forgetLostWinner,
-  scheduleCampaign,
-  scheduleCampaignLast,
-  campaignNow,
-  isCampaignDue,
-  cancelCampaign,
-  trackFailure,
-  replyTimeoutMs,
-  postponeCampaign,
-  waitForHigher,
-  waitForPropagation,
-  yieldForLonger,
-} from './candidacy.ts';
 import {
   type ReplicaState,
   hasHistory,
@@ -67,6 +49,7 @@ import {
   beginAttempt,
   endAttempt,
 } from '../transitions.ts';
+import { isTrustedPeer, wasVoter } from '../trust.ts';
 import {
   type Epoch,
   type PeerId,
@@ -75,12 +58,29 @@ import {
   comparePositions,
 } from '../types.ts';
 import {
+  backOff,
+  beginRound,
+  forgetLostWinner,
+  scheduleCampaign,
+  scheduleCampaignLast,
+  campaignNow,
+  isCampaignDue,
+  cancelCampaign,
+  trackFailure,
+  replyTimeoutMs,
+  postponeCampaign,
+  waitForHigher,
+  waitForPropagation,
+  yieldForLonger,
+} from './candidacy.ts';
+import {
   hearsOfEstablished,
   indirectLeader,
   letsOthersLead,
   maybeYield,
   yields,
 } from './flap-damping.ts';
+import { observeEpochNumber, raisePromise } from './promise.ts';
 import { isDialling } from './start-up.ts';
 
 /**
@@ -151,7 +151,7 @@ function peersAbove(s: ReplicaState): number {
   for (const { id } of voterSet.voters) {
     if (id <= s.self.id) continue;
     const peer = s.peers.get(id);
-    if (peer?.hasHealthyConnection === true && !peer.leaving) above++;
+    if (peer?.isConnectedNow === true && !peer.leaving) above++;
   }
   return above;
 }
@@ -198,7 +198,7 @@ function startPreVote(s: ReplicaState): void {
   };
   beginAttempt(s, attempt);
   for (const peer of s.peers.values()) {
-    if (peer.hasHealthyConnection && isTrustedPeer(s, peer)) askForSupport(s, attempt, peer.id);
+    if (peer.isConnectedNow && isTrustedPeer(s, peer)) askForSupport(s, attempt, peer.id);
   }
   if (attempt.awaited.size === 0) decide(s, attempt);
 }
@@ -261,7 +261,7 @@ function synchronisingWinner(s: ReplicaState, candidate: PeerId): PeerId | null 
     return s.self.id;
   }
   if (winner === null || winner.id === candidate || s.now >= winner.until) return null;
-  return s.peers.get(winner.id)?.isHealthy === true ? winner.id : null;
+  return s.peers.get(winner.id)?.isConnected === true ? winner.id : null;
 }
 
 function canAnswer(s: ReplicaState, election: Election): boolean {
@@ -440,7 +440,7 @@ export function onOwnPromise(s: ReplicaState, epoch: Epoch): void {
   // Restart the timeout: the time spent on this peer's disk must not shorten the others' time to reply.
   attempt.deadline = s.now + replyTimeoutMs(s, s.config.prepareMs);
   for (const peer of s.peers.values()) {
-    if (peer.hasHealthyConnection && isTrustedPeer(s, peer)) askForPromise(s, attempt, peer.id);
+    if (peer.isConnectedNow && isTrustedPeer(s, peer)) askForPromise(s, attempt, peer.id);
   }
   maybeWin(s, attempt);
 }

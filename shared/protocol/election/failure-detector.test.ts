@@ -1,9 +1,9 @@
 /**
  * The phi accrual detector: its floor, its adaptation to heartbeat intervals, and the widening after false suspicions.
  */
-import { describe, expect, test } from 'vitest';
 import { defaultConfig } from '../config.ts';
 import { FailureDetector } from './failure-detector.ts';
+import { describe, expect, test } from 'vitest';
 
 const { heartbeatMs, quietFactor, floorIntervals, widenedForMs } = defaultConfig;
 

@@ -19,9 +19,9 @@ export function hearsOfEstablished(s: ReplicaState, limit = Infinity): boolean {
 function ledElsewhere(
   s: ReplicaState,
 ): readonly { readonly id: PeerId; readonly leader: PeerId }[] {
-  return [...s.peers.values()].flatMap(({ isHealthy, heartbeat, id }) => {
+  return [...s.peers.values()].flatMap(({ isConnected, heartbeat, id }) => {
     const leader = heartbeat?.established === true ? heartbeat.leader : null;
-    return isHealthy && leader !== null && leader !== s.self.id ? [{ id, leader }] : [];
+    return isConnected && leader !== null && leader !== s.self.id ? [{ id, leader }] : [];
   });
 }
 
@@ -43,8 +43,8 @@ export function yields(s: ReplicaState): boolean {
 function wouldStrandFollower(s: ReplicaState): boolean {
   if (s.role.kind !== 'leading-provisionally') return false;
   const ways = new Set(ledElsewhere(s).flatMap(({ id, leader }) => [id, leader]));
-  return [...s.peers.values()].some(({ isHealthy, heartbeat }) => {
-    if (!isHealthy || heartbeat?.leader !== s.self.id) return false;
+  return [...s.peers.values()].some(({ isConnected, heartbeat }) => {
+    if (!isConnected || heartbeat?.leader !== s.self.id) return false;
     return !heartbeat.hears.some((id) => ways.has(id));
   });
 }
@@ -62,7 +62,7 @@ export function indirectLeader(s: ReplicaState): PeerState['followedLeader'] {
   if (s.role.kind === 'following' || s.role.kind === 'leading') return null;
   let newest: PeerState['followedLeader'] = null;
   for (const peer of s.peers.values()) {
-    const indirect = peer.hasHealthyConnection ? leaderThrough(s, peer) : null;
+    const indirect = peer.isConnectedNow ? leaderThrough(s, peer) : null;
     if (indirect === null) continue;
     if (newest === null || compareEpochs(indirect.epoch, newest.epoch) > 0) newest = indirect;
   }

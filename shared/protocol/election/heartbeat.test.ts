@@ -1,9 +1,9 @@
 /** Heartbeat rates: slower between followers of a large group, and matched to a faster peer. */
-import { expect, test } from 'vitest';
-import { defaultConfig, type ProtocolConfig } from '../config.ts';
 import { ScriptedCluster } from '../../sim/scripted.ts';
+import { defaultConfig, type ProtocolConfig } from '../config.ts';
 import type { Heartbeat } from '../messages.ts';
 import type { Entry } from '../types.ts';
+import { expect, test } from 'vitest';
 
 const { heartbeatMs, largeGroup, quietFactor } = defaultConfig;
 

@@ -2,19 +2,15 @@
  * Sends and handles heartbeats. Followers of a large group exchange them at a slower rate, because n² connections at
  * the full rate would use a good part of a CPU core. A role change triggers one at once (transitions.ts).
  */
-import { assertNever, must } from '../../assert.ts';
+import { assertNever, must } from '../../util/assert.ts';
 import { HEARTBEAT_MS_MIN } from '../config.ts';
-import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
-import { followEstablished, followCommitIndex } from '../replication/follower.ts';
 import type { Heartbeat } from '../messages.ts';
 import { markStatusDirty, send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
-import { observeEpochNumber } from './promise.ts';
-import { considerProvisional } from './provisional.ts';
-import type { Following } from '../roles.ts';
-import { isGroupIdle, trackGroupActivity } from './idle.ts';
+import { followEstablished, followCommitIndex } from '../replication/follower.ts';
 import { probe } from '../replication/leader.ts';
-import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
+import { offerRun } from '../replication/offers.ts';
+import type { Following } from '../roles.ts';
 import {
   type ReplicaState,
   isSelfVoter,
@@ -22,9 +18,13 @@ import {
   leaderThrough,
   newestVoterSet,
 } from '../state.ts';
-import { offerRun } from '../replication/offers.ts';
 import { becomeFollowing, becomeLeaderless } from '../transitions.ts';
+import { isTrustedPeer, isKnownVoter, withoutClaims } from '../trust.ts';
 import { type PeerId, type Position, compareEpochs } from '../types.ts';
+import { clearElectionDelay, extendWaitForWinner } from './candidacy.ts';
+import { isGroupIdle, trackGroupActivity } from './idle.ts';
+import { observeEpochNumber } from './promise.ts';
+import { considerProvisional } from './provisional.ts';
 
 /** The heartbeat fields that are the same for every recipient. */
 type Common = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
@@ -178,7 +178,7 @@ function learnLeader(s: ReplicaState, peer: PeerState, heartbeat: Heartbeat): vo
  */
 function maybeFollowThrough(s: ReplicaState, peer: PeerState): void {
   const indirect = leaderThrough(s, peer);
-  if (indirect === null || !peer.isHealthy || isSelfVoter(s)) return;
+  if (indirect === null || !peer.isConnected || isSelfVoter(s)) return;
   if (s.role.kind === 'following' || s.role.kind === 'leading') return;
   becomeFollowing(s, indirect);
 }

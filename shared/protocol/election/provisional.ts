@@ -5,10 +5,10 @@
  * maintains it).
  */
 import { PEER_ID_MAX } from '../../model.ts';
-import { isKnownVoter } from '../trust.ts';
 import { type ProvisionalRun, sameRun } from '../messages.ts';
 import { type ReplicaState, isConnected, isSelfVoter, isStandingDown } from '../state.ts';
 import { becomeFollowingProvisionally } from '../transitions.ts';
+import { isKnownVoter } from '../trust.ts';
 import type { PeerId } from '../types.ts';
 
 /** Follows the provisional leader `from`, unless this peer has a better leader or outranks it. */

@@ -3,24 +3,24 @@
  * new process reports a lower promise than before, because its data were rolled back (S7), and a peer whose id is bound
  * to another key.
  */
-import { retryCatchUpOnReconnect } from '../replication/catch-up.ts';
-import { isPlausibleEpoch, wasVoter } from '../trust.ts';
+import { VOTERS_MAX } from '../../model.ts';
 import { dropVotes, retryAttemptOnReconnect } from '../election/election.ts';
+import { observeEpochNumber } from '../election/promise.ts';
+import { disconnect, markAddressesDirty, markStatusDirty, send } from '../output.ts';
+import { PeerState } from '../peers.ts';
+import type { Disconnect, KnownPeer, ConnectedPeer } from '../ready.ts';
+import { retryCatchUpOnReconnect } from '../replication/catch-up.ts';
 import { onReconnectedToLeader } from '../replication/follower.ts';
+import { cancelWants } from '../replication/offers.ts';
+import { leaderRoute, resubmit } from '../replication/submission.ts';
+import type { ReplicaState } from '../state.ts';
+import { becomeLeaderless, startProgress } from '../transitions.ts';
+import { isPlausibleEpoch, wasVoter } from '../trust.ts';
+import { type Epoch, type Member, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
 import { introductions, roomForStrangers } from './addresses.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner, learnerWithId } from './learners.ts';
 import { dropMembershipRequestsOf, resetMembershipAfterPause } from './membership.ts';
-import { disconnect, markAddressesDirty, markStatusDirty, send } from '../output.ts';
-import { PeerState } from '../peers.ts';
-import { observeEpochNumber } from '../election/promise.ts';
-import { VOTERS_MAX } from '../../model.ts';
-import type { Disconnect, KnownPeer, ConnectedPeer } from '../ready.ts';
-import type { ReplicaState } from '../state.ts';
-import { cancelWants } from '../replication/offers.ts';
-import { leaderRoute, resubmit } from '../replication/submission.ts';
-import { becomeLeaderless, startProgress } from '../transitions.ts';
-import { type Epoch, type Member, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
 
 /**
  * Limit on connections to peers that were never voters: as many as can join at once. Each costs 0.1 % of a CPU core.

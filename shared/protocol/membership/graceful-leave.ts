@@ -2,8 +2,6 @@
  * Graceful leave: the peer hands over leadership, asks to be removed from the voter set, and exits once the remaining
  * peers no longer need it.
  */
-import { VOTERS_KEPT, hearsJoiningPeer, isVoterConnected, isTimeToAsk } from './membership.ts';
-import type { MembershipState } from './membership.ts';
 import { emit, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
@@ -18,6 +16,8 @@ import {
   hasKeyOf,
 } from '../state.ts';
 import type { Member, VoterSet } from '../types.ts';
+import { VOTERS_KEPT, hearsJoiningPeer, isVoterConnected, isTimeToAsk } from './membership.ts';
+import type { MembershipState } from './membership.ts';
 
 /** Starts a graceful leave and announces it in immediate heartbeats. */
 export function startLeaving(s: ReplicaState): void {
@@ -108,7 +108,7 @@ function isVoteNeeded(s: ReplicaState): boolean {
  */
 function strandsJoiningPeers(s: ReplicaState): boolean {
   const voters = newestVoterSet(s)?.voters ?? [];
-  const stays = ({ isHealthy, leaving }: PeerState): boolean => isHealthy && !leaving;
+  const stays = ({ isConnected, leaving }: PeerState): boolean => isConnected && !leaving;
   const others = voters.filter((voter) => voter.id !== s.self.id && isVoterConnected(s, voter));
   const peers = others.map(({ id }) => s.peers.get(id) as PeerState);
   const { leavingSince } = s.membership;

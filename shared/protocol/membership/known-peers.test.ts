@@ -1,8 +1,8 @@
 /** The stored records of known peers. */
-import { expect, test } from 'vitest';
-import { knownPeersInFork } from './known-peers.ts';
 import type { KnownPeer } from '../ready.ts';
 import { chain, epoch, memberOf } from '../testing/entries.ts';
+import { knownPeersInFork } from './known-peers.ts';
+import { expect, test } from 'vitest';
 
 test('a fork keeps only the id bindings of the voter sets before it', () => {
   const known = [1, 2, 3].map((id): KnownPeer => {

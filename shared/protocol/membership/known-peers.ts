@@ -2,11 +2,11 @@
  * The persistent record of every peer this one has heard of, by public key: name, address, highest promise, and whether
  * a final voter set has bound the id to the key. Only this file changes it.
  */
-import { decodeVoters } from '../wire/codec.ts';
 import { write } from '../output.ts';
 import type { KnownPeer } from '../ready.ts';
 import type { ReplicaState } from '../state.ts';
 import { type Entry, EPOCH_ZERO, type PeerId, type PeerKey } from '../types.ts';
+import { decodeVoters } from '../wire/codec.ts';
 
 /** Replaces the record of a peer and queues it for the disk. */
 export function saveKnownPeer(s: ReplicaState, peer: KnownPeer): void {

@@ -1,20 +1,9 @@
 /** Founding a group, and the limit on its voters. Protocol scripts cover the rest of membership. */
-import { expect, test } from 'vitest';
 import { VOTERS_MAX } from '../../model.ts';
-import { decodeVoters } from '../wire/codec.ts';
 import { defaultConfig } from '../config.ts';
-import { onPeerConnected } from './connections.ts';
-import {
-  canDecideWithout,
-  foundGroup,
-  maybeReconfigure,
-  onFormer,
-  onJoin,
-  onLeave,
-} from './membership.ts';
 import type { PeerState } from '../peers.ts';
-import type { Leading } from '../roles.ts';
 import { onAck } from '../replication/leader.ts';
+import type { Leading } from '../roles.ts';
 import { ReplicaState, newestVoterSet } from '../state.ts';
 import {
   chain,
@@ -27,6 +16,17 @@ import {
   readableHash,
 } from '../testing/entries.ts';
 import { becomeLeading } from '../transitions.ts';
+import { decodeVoters } from '../wire/codec.ts';
+import { onPeerConnected } from './connections.ts';
+import {
+  canDecideWithout,
+  foundGroup,
+  maybeReconfigure,
+  onFormer,
+  onJoin,
+  onLeave,
+} from './membership.ts';
+import { expect, test } from 'vitest';
 
 test('a founder writes a voter set of itself after hash 0, in an epoch below all electable ones', () => {
   const options = { id: idOf(1), sentAt: 5, chainHash: readableHash, groupHash: hashZero };

@@ -6,15 +6,12 @@
  * removes itself. Joins are limited so that the connected old voters are a quorum of the new set (E8).
  */
 import { VOTERS_MAX } from '../../model.ts';
-import { appendAsLeader } from '../replication/append.ts';
-import { encodeVoters } from '../wire/codec.ts';
 import { leadWaitMs } from '../config.ts';
-import { keyBoundTo } from './known-peers.ts';
-import { learnerWithId } from './learners.ts';
 import type { Join, JoinRefused } from '../messages.ts';
 import { disconnect, emit, markAddressesDirty, markStatusDirty, send } from '../output.ts';
 import { type PeerState, sendHeartbeatsSoon } from '../peers.ts';
 import { isQuorum } from '../quorum.ts';
+import { appendAsLeader } from '../replication/append.ts';
 import type { Leading } from '../roles.ts';
 import {
   type ReplicaState,
@@ -40,6 +37,9 @@ import {
   type VoterSet,
   compareEpochs,
 } from '../types.ts';
+import { encodeVoters } from '../wire/codec.ts';
+import { keyBoundTo } from './known-peers.ts';
+import { learnerWithId } from './learners.ts';
 
 /**
  * Leaves and evictions never shrink a voter set of at least this size below it. Any two of the last three can commit,
@@ -254,7 +254,7 @@ function hasMoved({ peers }: ReplicaState, { voters }: VoterSet): boolean {
     const before = peers.get(id);
     const metBefore = before?.key === key ? before.metAt : -Infinity;
     return [...peers.values()].some(
-      (peer) => peer.key === key && peer.id !== id && peer.isHealthy && peer.metAt > metBefore,
+      (peer) => peer.key === key && peer.id !== id && peer.isConnected && peer.metAt > metBefore,
     );
   });
 }
@@ -367,7 +367,7 @@ function isVoterLeaving(s: ReplicaState, voters: readonly Member[]): boolean {
  */
 function bridgesJoiningPeer(s: ReplicaState, id: PeerId): boolean {
   const peer = s.peers.get(id);
-  return s.membership.leaving && peer?.isHealthy === true && hearsJoiningPeer(s, peer);
+  return s.membership.leaving && peer?.isConnected === true && hearsJoiningPeer(s, peer);
 }
 
 /** This voter hears a joining peer to which this peer is not connected yet. */
@@ -375,7 +375,7 @@ export function hearsJoiningPeer(s: ReplicaState, { heartbeat }: PeerState): boo
   const voters = newestVoterSet(s)?.voters ?? [];
   const isKnown = (id: PeerId): boolean =>
     id === s.self.id ||
-    s.peers.get(id)?.isHealthy === true ||
+    s.peers.get(id)?.isConnected === true ||
     voters.some((voter) => voter.id === id) ||
     [...s.learners.values()].some(({ member }) => member.id === id);
   return heartbeat?.hears.some((id) => !isKnown(id)) === true;
@@ -400,7 +400,7 @@ function hasResigned(s: ReplicaState, voter: Member): boolean {
 
 /** The voter was restored from an old copy and rejoined; its vote under this id is permanently void (S11). */
 function hasAnotherId({ peers }: ReplicaState, { id, key }: Member): boolean {
-  return [...peers.values()].some((peer) => peer.isHealthy && peer.key === key && peer.id !== id);
+  return [...peers.values()].some((peer) => peer.isConnected && peer.key === key && peer.id !== id);
 }
 
 function sorted(members: readonly Member[]): readonly Member[] {
@@ -430,7 +430,7 @@ function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
 function isReadyToJoin(s: ReplicaState, role: Leading, member: Member): boolean {
   const peer = s.peers.get(member.id);
   const progress = role.progress.get(member.id);
-  if (peer?.hasHealthyConnection !== true || peer.leaving || peer.key !== member.key) return false;
+  if (peer?.isConnectedNow !== true || peer.leaving || peer.key !== member.key) return false;
   if ((peer.heartbeat?.echo?.stamp ?? 0) < s.membership.awakeSince) return false;
   if (progress === undefined || progress.matched === 0) return false;
   return progress.matched + s.config.caughtUpEntries >= s.log.last.seq;
@@ -462,7 +462,7 @@ function trackUnheard(s: ReplicaState, members: readonly Member[]): void {
  */
 function hasLeftOrTimedOut(s: ReplicaState, id: PeerId): boolean {
   const peer = s.peers.get(id);
-  if (peer?.leaving === true && !peer.isHealthy) return true;
+  if (peer?.leaving === true && !peer.isConnected) return true;
   const since = s.membership.unheardSince.get(id);
   if (since === undefined) return false;
   const { evictAfterMs, evictMaxMs } = s.config;
@@ -489,7 +489,7 @@ function isHeardBySomeone(
   if (peer !== undefined && !peer.suspected) return true;
   return members.some((member) => {
     const other = s.peers.get(member.id);
-    return other?.isHealthy === true && other.heartbeat?.hears.includes(id) === true;
+    return other?.isConnected === true && other.heartbeat?.hears.includes(id) === true;
   });
 }
 

@@ -4,13 +4,10 @@
  * that queue in the same write (V3). Final entries are never truncated. A suffix is truncated only together with its
  * replacement, except when a sole voter rolls back a voter set.
  */
-import { assert, must } from '../../assert.ts';
-import { decodeVoters } from '../wire/codec.ts';
-import { HASH_BYTES } from '../wire/entry-codec.ts';
-import type { Accept } from '../messages.ts';
-import { invalidateLookupsAfter, resubmitSoon } from './ordering.ts';
-import { cancelDeferredAcks, write } from '../output.ts';
+import { assert, must } from '../../util/assert.ts';
 import { raisePromise } from '../election/promise.ts';
+import type { Accept } from '../messages.ts';
+import { cancelDeferredAcks, write } from '../output.ts';
 import type { Leading } from '../roles.ts';
 import type { ReplicaState } from '../state.ts';
 import {
@@ -22,6 +19,9 @@ import {
   compareEpochs,
   messageOf,
 } from '../types.ts';
+import { decodeVoters } from '../wire/codec.ts';
+import { HASH_BYTES } from '../wire/entry-codec.ts';
+import { invalidateLookupsAfter, resubmitSoon } from './ordering.ts';
 
 /** The result of an attempt to adopt entries. */
 export type Adoption =

@@ -1,7 +1,7 @@
 /** Catch-up over a slow path, where a batch takes longer than the initial timeout. */
-import { expect, test } from 'vitest';
-import { defaultConfig } from '../config.ts';
 import { ScriptedCluster } from '../../sim/scripted.ts';
+import { defaultConfig } from '../config.ts';
+import { expect, test } from 'vitest';
 
 /** Delivers each frame from a source to peer 2 after `ms`, one after the other, until peer 2 has `seq`. */
 function trickle(stage: ScriptedCluster, ms: number, seq: number): number {

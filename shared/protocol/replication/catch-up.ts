@@ -4,18 +4,13 @@
  * next batch is requested only while few writes are outstanding (backpressure). A synchronising winner (election.ts)
  * uses the same frames.
  */
-import { must } from '../../assert.ts';
-import { adopt, isInOwnLog } from './append.ts';
-import { isTrustedPeer } from '../trust.ts';
-import { commitTo } from './commit.ts';
-import { onDiverged } from './divergence.ts';
-import { framedBytes } from '../wire/entry-codec.ts';
+import { must } from '../../util/assert.ts';
 import type { Entries, Fetch } from '../messages.ts';
 import { emit, nextRequest, read, send } from '../output.ts';
 import type { Following } from '../roles.ts';
 import { type ReplicaState, exponentialBackoffMs } from '../state.ts';
-import { orderDeferredFor } from './order-messages.ts';
 import { becomeLeaderless } from '../transitions.ts';
+import { isTrustedPeer } from '../trust.ts';
 import {
   EPOCH_ZERO,
   type Entry,
@@ -26,6 +21,11 @@ import {
   compareEpochs,
   comparePositions,
 } from '../types.ts';
+import { framedBytes } from '../wire/entry-codec.ts';
+import { adopt, isInOwnLog } from './append.ts';
+import { commitTo } from './commit.ts';
+import { onDiverged } from './divergence.ts';
+import { orderDeferredFor } from './order-messages.ts';
 
 /** Backpressure: the next batch is requested only while at most this many writes are outstanding. */
 const WRITES_IN_FLIGHT_MAX = 4;
@@ -80,8 +80,7 @@ export function startCatchUp(s: ReplicaState, target: Seq): void {
  */
 function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   const above = [...s.peers.values()].filter(
-    (peer) =>
-      peer.hasHealthyConnection && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
+    (peer) => peer.isConnectedNow && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
   );
   const others = above.filter(({ id }) => id !== s.catchUp.useless);
   const able = others.length > 0 ? others : above;
@@ -92,7 +91,7 @@ function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   if (followers.length > 0) return s.random.pick(followers).id;
   const any = able.find((peer) => peer.id === leader) ?? able[0];
   if (any !== undefined) return any.id;
-  return leader !== null && s.peers.get(leader)?.hasHealthyConnection === true ? leader : null;
+  return leader !== null && s.peers.get(leader)?.isConnectedNow === true ? leader : null;
 }
 
 function fetchFrom(s: ReplicaState, from: PeerId, target: Seq): void {
@@ -113,8 +112,8 @@ export function checkCatchUp(s: ReplicaState): void {
   const { fetching } = catchUp;
   if (fetching === null) return;
   const source = s.peers.get(fetching.from);
-  if (s.now < fetching.deadline && source?.hasHealthyConnection === true) return;
-  if (source?.hasHealthyConnection === true) catchUp.timeouts++;
+  if (s.now < fetching.deadline && source?.isConnectedNow === true) return;
+  if (source?.isConnectedNow === true) catchUp.timeouts++;
   catchUp.useless = fetching.from;
   stopCatchUp(s);
   startCatchUp(s, fetching.target);

@@ -2,14 +2,14 @@
  * Advances the commit index and delivers the newly final entries, in order and without gaps (G2). The caller guarantees
  * that those entries are committed and equal to the group's (G1).
  */
-import { assert } from '../../assert.ts';
-import { decodeVoters } from '../wire/codec.ts';
+import { assert } from '../../util/assert.ts';
 import { saveKnownPeer } from '../membership/known-peers.ts';
 import { trackFirstVote, onNewestVoterSetFinal } from '../membership/membership.ts';
-import { dropProvisionalPositions, lookupFloor } from './ordering.ts';
 import { deliver, disconnect, markAddressesDirty, markStatusDirty, write } from '../output.ts';
 import { type ReplicaState, newestVoterSet } from '../state.ts';
 import { EPOCH_ZERO, type Entry, type Seq } from '../types.ts';
+import { decodeVoters } from '../wire/codec.ts';
+import { dropProvisionalPositions, lookupFloor } from './ordering.ts';
 
 /** Advances the commit index to `seq`, which must be in this log, and delivers the entries up to it. */
 export function commitTo(s: ReplicaState, seq: number): void {

@@ -3,22 +3,22 @@
  * entries that are durable and known to match the leader's log, not simply its last stored seq (S1). Its commit index
  * advances only over entries matched in this epoch or confirmed by an equal chain hash (S2).
  */
-import { adopt } from './append.ts';
-import { sendBehind, startCatchUp } from './catch-up.ts';
-import { commitTo } from './commit.ts';
-import { onDiverged } from './divergence.ts';
+import { raisePromise } from '../election/promise.ts';
+import { considerProvisional } from '../election/provisional.ts';
 import { resetRequestTimers } from '../membership/membership.ts';
 import type { Accept, Coordinator, Heartbeat } from '../messages.ts';
 import { send, sendAfterWrites } from '../output.ts';
 import type { PeerState } from '../peers.ts';
-import { raisePromise } from '../election/promise.ts';
-import { considerProvisional } from '../election/provisional.ts';
 import type { Following } from '../roles.ts';
-import { advanceCommit } from './leader.ts';
-import { endStalenessAt } from './stale.ts';
 import { type ReplicaState, hasHistory, isConnected } from '../state.ts';
 import { becomeFollowing } from '../transitions.ts';
 import { type Epoch, type PeerId, bytesEqual, compareEpochs } from '../types.ts';
+import { adopt } from './append.ts';
+import { sendBehind, startCatchUp } from './catch-up.ts';
+import { commitTo } from './commit.ts';
+import { onDiverged } from './divergence.ts';
+import { advanceCommit } from './leader.ts';
+import { endStalenessAt } from './stale.ts';
 
 /**
  * Follows `from` as established leader of `epoch`, or replies REJECT if a higher epoch was promised. Returns the

@@ -3,15 +3,15 @@
  * followers, collects ACKs, and advances the commit index when a quorum of each active voter set has stored an entry of
  * its own epoch (Raft §3.6.2). Its own copy counts only once it is durable (S5).
  */
-import { must } from '../../assert.ts';
-import { commitTo } from './commit.ts';
-import { framedBytes } from '../wire/entry-codec.ts';
+import { must } from '../../util/assert.ts';
 import type { Accept, Ack, Behind } from '../messages.ts';
 import { send } from '../output.ts';
 import { quorumSeq } from '../quorum.ts';
 import type { Leading, FollowerProgress } from '../roles.ts';
 import { type ReplicaState, activeVoterSets, hasKeyOf } from '../state.ts';
 import { type Epoch, type Member, type PeerId, type Seq, compareEpochs } from '../types.ts';
+import { framedBytes } from '../wire/entry-codec.ts';
+import { commitTo } from './commit.ts';
 
 /** Sends each peer the entries that it lacks, or an empty ACCEPT if only the commit index has changed. */
 export function flushAccepts(s: ReplicaState, role: Leading): void {

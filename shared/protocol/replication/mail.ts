@@ -3,7 +3,7 @@
  * or reordered, so it is never a vote, an ACK or a sign of life (M1). Final entries count only with a checkpoint: a
  * voter's signed statement that the chain hash at some seq is final.
  */
-import { assertNever } from '../../assert.ts';
+import { assertNever } from '../../util/assert.ts';
 import { clearElectionDelay } from '../election/candidacy.ts';
 import { trackGroupActivity } from '../election/idle.ts';
 import { raisePromise } from '../election/promise.ts';

@@ -1,10 +1,10 @@
 /** Messages that arrive by mail: each is ordered or queued if its predecessor is here, and otherwise goes back to the host (M2). */
 import { trackGroupActivity } from '../election/idle.ts';
-import { lookUp, release, resubmitSoon } from './ordering.ts';
 import { emit } from '../output.ts';
 import type { ReplicaState } from '../state.ts';
 import type { Message, MessageId } from '../types.ts';
 import { keepPending, orderAttached, orderSubmissions } from './order-messages.ts';
+import { lookUp, release, resubmitSoon } from './ordering.ts';
 
 /** Messages from the mail. Those whose predecessors are missing go back to the host (M2). */
 export function onMailedMessages(s: ReplicaState, messages: readonly Message[]): void {

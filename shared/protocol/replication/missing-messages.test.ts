@@ -1,7 +1,7 @@
 /** Requests for missing messages: each from one peer, in order, one request at a time. */
-import { expect, test } from 'vitest';
 import { idOf } from '../testing/entries.ts';
 import { MissingMessages } from './missing-messages.ts';
+import { expect, test } from 'vitest';
 
 const [a, b, c, d] = [idOf(1), idOf(2), idOf(3), idOf(4)];
 

@@ -1,12 +1,10 @@
 /** OFFER and WANT: a peer announces messages by id, and the receiver requests those that it lacks. */
 import { isFinalLearner } from '../membership/learners.ts';
-import { isKnownVoter } from '../trust.ts';
-import { framedBytes } from '../wire/entry-codec.ts';
 import { type Offer, type Want, sameRun } from '../messages.ts';
-import { type Submission, lookUp, readMessage, takeReader } from './ordering.ts';
 import { send } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
+import { isKnownVoter } from '../trust.ts';
 import {
   type Entry,
   type Message,
@@ -15,7 +13,9 @@ import {
   type Seq,
   messageOf,
 } from '../types.ts';
+import { framedBytes } from '../wire/entry-codec.ts';
 import { isFinal, orderSubmissions } from './order-messages.ts';
+import { type Submission, lookUp, readMessage, takeReader } from './ordering.ts';
 
 /** Ids in one OFFER: 16 bytes each, well under a frame. */
 const OFFER_IDS_MAX = 8_192;

@@ -5,12 +5,12 @@
  * order holds on every path, and a peer that holds a message also holds its predecessors (V1). Ids evicted from memory
  * are looked up on disk.
  */
-import { appendAsLeader } from './append.ts';
-import { type Submission, defer, lookUp, release, setProvisionalPosition } from './ordering.ts';
 import { broadcastPosition, emit, send, write } from '../output.ts';
 import type { Leading, LeadingProvisionally } from '../roles.ts';
 import type { ReplicaState } from '../state.ts';
 import { type Entry, type Message, type MessageId, messageOf } from '../types.ts';
+import { appendAsLeader } from './append.ts';
+import { type Submission, defer, lookUp, release, setProvisionalPosition } from './ordering.ts';
 
 /** Messages in the log above the commit index. */
 export function uncommittedMessages({ log, commitIndex }: ReplicaState): readonly Message[] {

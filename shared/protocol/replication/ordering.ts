@@ -3,12 +3,12 @@
  * message arrives, outstanding disk lookups, and rate limits for strangers. Only this file changes that state;
  * order-messages.ts decides what happens to a message.
  */
-import { TokenBucket } from '../../token-bucket.ts';
-import { framedBytes } from '../wire/entry-codec.ts';
+import { TokenBucket } from '../../util/token-bucket.ts';
 import { nextRequest, read } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
 import type { Entry, Message, MessageId, PeerId, Seq } from '../types.ts';
+import { framedBytes } from '../wire/entry-codec.ts';
 
 /** Limit on messages deferred for a predecessor. Excess messages are dropped, and their authors resubmit them. */
 const DEFERRED_MAX = 20_000;

@@ -1,7 +1,7 @@
 /** The pending queue: its order, and which messages may be sent. */
-import { expect, test } from 'vitest';
-import { PendingQueue } from './pending.ts';
 import { idOf, messageOf } from '../testing/entries.ts';
+import { PendingQueue } from './pending.ts';
+import { expect, test } from 'vitest';
 
 const [m1, m2, m3, m4] = [messageOf(1, 1), messageOf(2, 1, 1), messageOf(3, 2), messageOf(4, 2, 3)];
 const order = (pending: PendingQueue): string[] => [...pending.ids()];

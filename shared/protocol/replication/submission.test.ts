@@ -1,10 +1,10 @@
 /** Bursts of messages: SUBMIT frames and the leader's buffer of deferred messages stay within their limits. */
-import { expect, test } from 'vitest';
-import { encodeMessage } from '../wire/codec.ts';
+import { ScriptedCluster } from '../../sim/scripted.ts';
 import { defaultConfig } from '../config.ts';
 import { idOf, messageOf } from '../testing/entries.ts';
 import type { Message } from '../types.ts';
-import { ScriptedCluster } from '../../sim/scripted.ts';
+import { encodeMessage } from '../wire/codec.ts';
+import { expect, test } from 'vitest';
 
 /** A group of two that 2 leads. */
 function groupOfTwo(): ScriptedCluster {

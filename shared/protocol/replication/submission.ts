@@ -4,21 +4,14 @@
  * The author persists the message and submits it. Until it is final, the author resubmits it, in order, to each new
  * leader, on each reconnect and every few seconds (V4).
  */
-import { framedBytes } from '../wire/entry-codec.ts';
 import { type Submit, type Tentative, sameRun } from '../messages.ts';
-import {
-  forgetDeferred,
-  takeStrangerTokens,
-  release,
-  resubmitLater,
-  takeIdLookup,
-} from './ordering.ts';
 import { afterWrites, emit, send, sendSubmit, write } from '../output.ts';
 import type { PeerState } from '../peers.ts';
 import type { ReplicaState } from '../state.ts';
 import type { Message, MessageId, PeerId } from '../types.ts';
-import { isStranger, requestNext, sendOffer, sendWant } from './offers.ts';
+import { framedBytes } from '../wire/entry-codec.ts';
 import { attachMailed } from './mailed-messages.ts';
+import { isStranger, requestNext, sendOffer, sendWant } from './offers.ts';
 import {
   orderByRole,
   orderSubmissions,
@@ -26,6 +19,13 @@ import {
   uncommittedMessages,
   waitForPredecessor,
 } from './order-messages.ts';
+import {
+  forgetDeferred,
+  takeStrangerTokens,
+  release,
+  resubmitLater,
+  takeIdLookup,
+} from './ordering.ts';
 
 /** A message from the local user: persisted first, then submitted. */
 export function onSubmitOwn(

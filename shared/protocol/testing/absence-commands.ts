@@ -11,7 +11,6 @@
  *     open <id> <envelope> [bare]   the peer reads the sender's name and the checkpoint; `bare`: without the entries
  *     mail <id> <envelope> <name>…  the peer reads these messages of the envelope, final there or not
  */
-import { must } from '../../assert.ts';
 import {
   type Envelope,
   checkpointFor,
@@ -20,6 +19,7 @@ import {
   messagesAmong,
 } from '../../sim/absence/envelope.ts';
 import type { ScriptedCluster } from '../../sim/scripted.ts';
+import { must } from '../../util/assert.ts';
 import type { Mail } from '../ready.ts';
 
 export class AbsenceCommands {

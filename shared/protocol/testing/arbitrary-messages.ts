@@ -2,12 +2,12 @@
  * fast-check generators of valid protocol messages: every kind, every optional field, and boundary values of every
  * number. Tests corrupt the encoded bytes themselves.
  */
-import * as fc from 'fast-check';
 import { PEER_ID_MAX, TIME_MAX } from '../../model.ts';
-import { encodeVoters } from '../wire/codec.ts';
-import { readKey } from '../wire/key.ts';
 import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../messages.ts';
 import type { Entry, Epoch, Member, Message, Position } from '../types.ts';
+import { encodeVoters } from '../wire/codec.ts';
+import { readKey } from '../wire/key.ts';
+import * as fc from 'fast-check';
 
 export const arbitraryPeer = fc.integer({ min: 1, max: PEER_ID_MAX });
 const arbitraryInteger = fc.oneof(

@@ -2,7 +2,6 @@
  * Fixtures for unit tests: small entries, voter sets and logs with readable ids and keys, and a readable chain hash
  * that makes a broken chain obvious.
  */
-import { encodeVoters } from '../wire/codec.ts';
 import type { DurableState } from '../ready.ts';
 import {
   type ChainHash,
@@ -14,6 +13,7 @@ import {
   EPOCH_ZERO,
   POSITION_ZERO,
 } from '../types.ts';
+import { encodeVoters } from '../wire/codec.ts';
 import { encodeUtf8 } from '../wire/utf8.ts';
 
 /** Hash 0 of the logs made here. */

@@ -51,13 +51,13 @@
  *
  * absence-commands.ts has the commands for mail and learners.
  */
-import { assert } from '../../assert.ts';
+import { type FramePattern, ScriptedCluster } from '../../sim/scripted.ts';
+import type { LogLevel } from '../../sim/transcript.ts';
+import { assert } from '../../util/assert.ts';
 import { type ProtocolConfig, validateConfig } from '../config.ts';
 import { describeEntries, describeEpoch, describeMessage, describeStatus } from '../describe.ts';
 import type { ProtocolMessage } from '../messages.ts';
 import { type PeerId, bytesEqual } from '../types.ts';
-import { type FramePattern, ScriptedCluster } from '../../sim/scripted.ts';
-import type { LogLevel } from '../../sim/transcript.ts';
 import { AbsenceCommands } from './absence-commands.ts';
 import type { ScriptCommand } from './script.ts';
 

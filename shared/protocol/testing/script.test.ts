@@ -1,6 +1,6 @@
 /** Parsing and re-rendering of protocol scripts. */
-import { expect, test } from 'vitest';
 import { type ScriptCommand, rerender } from './script.ts';
+import { expect, test } from 'vitest';
 
 const echo = (commands: readonly ScriptCommand[]): string[] =>
   commands.map(({ name, args, line }) => `${line} ${name}(${args.join(',')})`);

@@ -2,8 +2,8 @@
  * Big-endian writer on a growable, reusable buffer; the codecs define the layout. Out-of-range values are local bugs
  * and are asserted, whereas byte-reader.ts reports bad input from peers.
  */
-import { assert } from '../../assert.ts';
 import { PEER_ID_MAX } from '../../model.ts';
+import { assert } from '../../util/assert.ts';
 import { KEY_BYTES, writeKey } from './key.ts';
 import { UUID_BYTES, writeUuid } from './uuid.ts';
 

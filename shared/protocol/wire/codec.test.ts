@@ -2,9 +2,10 @@
  * Tests the codec with random messages, random corruption and fixed byte vectors, so that the stored and wire formats
  * cannot change by accident.
  */
-import { createHash } from 'node:crypto';
-import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { BODY_BYTES_MAX, VOTERS_MAX } from '../../model.ts';
+import type { ProtocolMessage } from '../messages.ts';
+import { arbitraryMembers, arbitraryProtocolMessage } from '../testing/arbitrary-messages.ts';
+import type { Entry, Member } from '../types.ts';
 import {
   canonicalEntry,
   chainHashWith,
@@ -14,11 +15,10 @@ import {
   encodeMessage,
   groupHash,
 } from './codec.ts';
-import { BODY_BYTES_MAX, VOTERS_MAX } from '../../model.ts';
 import { framedBytes } from './entry-codec.ts';
-import type { ProtocolMessage } from '../messages.ts';
-import { arbitraryMembers, arbitraryProtocolMessage } from '../testing/arbitrary-messages.ts';
-import type { Entry, Member } from '../types.ts';
+import * as fc from 'fast-check';
+import { createHash } from 'node:crypto';
+import { describe, expect, test } from 'vitest';
 
 const sha256 = (bytes: Uint8Array): Uint8Array =>
   new Uint8Array(createHash('sha256').update(bytes).digest());

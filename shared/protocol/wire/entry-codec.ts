@@ -3,12 +3,9 @@
  * covers. The canonical form and the body of a `voters` entry are part of every stored history and must never change;
  * the frame encoding may change with the protocol version.
  */
-import { assert } from '../../assert.ts';
 import { BODY_BYTES_MAX, NAME_BYTES_MAX, TIME_MAX, VOTERS_MAX } from '../../model.ts';
-import { err, ok, type Result } from '../../result.ts';
-import { ByteReader } from './byte-reader.ts';
-import { ByteWriter } from './byte-writer.ts';
-import { KEY_BYTES } from './key.ts';
+import { assert } from '../../util/assert.ts';
+import { err, ok, type Result } from '../../util/result.ts';
 import type {
   ChainHash,
   Entry,
@@ -20,6 +17,9 @@ import type {
   Position,
   UnhashedEntry,
 } from '../types.ts';
+import { ByteReader } from './byte-reader.ts';
+import { ByteWriter } from './byte-writer.ts';
+import { KEY_BYTES } from './key.ts';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 
 /** Length of a SHA-256 chain hash, bytes. */

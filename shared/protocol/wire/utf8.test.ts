@@ -1,6 +1,6 @@
 /** Strict UTF-8: each string has exactly one encoding. */
-import { expect, test } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
+import { expect, test } from 'vitest';
 
 test('a string round-trips, including a byte order mark', () => {
   const text = '\uFEFFé√😀\u0000';

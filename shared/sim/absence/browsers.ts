@@ -2,7 +2,7 @@
  * Makes the learners (non-voting members) of a randomised run behave like browser peers: they join in batches, are suspended for
  * hours, and lose their storage.
  */
-import { Random } from '../../random.ts';
+import { Random } from '../../util/random.ts';
 import { Disk } from '../disk.ts';
 import { type Host, actor } from '../host.ts';
 import type { SimCluster } from '../machines.ts';

@@ -3,7 +3,7 @@
  * reordered, partly delivered, forged or lost. It also blocks connections in runs whose hosts are rarely online together.
  */
 import type { Message, MessageId, PeerKey } from '../../protocol/types.ts';
-import { Random } from '../../random.ts';
+import { Random } from '../../util/random.ts';
 import { isRemoved } from '../departures.ts';
 import { type Host, type HostPair, actor } from '../host.ts';
 import { type SimCluster, memberFor } from '../machines.ts';

@@ -7,10 +7,10 @@
  * - `welcomes`: a welcome was posted although the poster could see a recent one for the same newcomer.
  * - `delivery`: with working relays and regular visits, a device still lacks a record.
  */
-import { DAY_MS, HOUR_MS } from '../../durations.ts';
 import type { PeerKey } from '../../model.ts';
 import type { Member } from '../../protocol/types.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record-types.ts';
+import { DAY_MS, HOUR_MS } from '../../util/durations.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
 import { Visit, welcomeTagOf } from './visit.ts';
 import { MailWorld, type SimDevice } from './world.ts';

@@ -2,23 +2,24 @@
  * One online session of a simulated device. Like `MailService`, it drives the mailbox's state machine, but without encryption and
  * signatures.
  */
-import { must } from '../../assert.ts';
-import { DAY_MS } from '../../durations.ts';
-import { recipientOf, recordsIn } from '../../mailbox/letter.ts';
+import { recordsIn } from '../../mailbox/letter.ts';
 import {
   type DeliveryReport,
   type LetterFacts,
   MailMachine,
   type PostedEvent,
 } from '../../mailbox/machine.ts';
-import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
-import type { MailGroup, Now } from '../../mailbox/state.ts';
+import { ackRangesOf } from '../../mailbox/select-records.ts';
+import type { MailGroup } from '../../mailbox/state.ts';
 import type { PeerKey, Seq } from '../../model.ts';
 import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
+import { recipientOf } from '../../recipient.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
 import { isControlRecord } from '../../record/record.ts';
-import { TokenBucket } from '../../token-bucket.ts';
+import { must } from '../../util/assert.ts';
+import { DAY_MS, type Now } from '../../util/durations.ts';
+import { TokenBucket } from '../../util/token-bucket.ts';
 import type { SimEvent, SimRelay } from './relays.ts';
 import type { MailWorld, SimDevice } from './world.ts';
 

@@ -2,7 +2,7 @@
 import { freshState, type MailState, RETENTION_MS } from '../../mailbox/state.ts';
 import type { MessageId, PeerKey } from '../../model.ts';
 import type { Member, Message } from '../../protocol/types.ts';
-import { Random } from '../../random.ts';
+import { Random } from '../../util/random.ts';
 import { type SimEvent, SimRelay } from './relays.ts';
 import { SimReplica } from './replica.ts';
 

@@ -1,14 +1,14 @@
 /** All mutants of the protocol core. */
-import { electionMutants } from './election.ts';
-import { lifetimeMutants } from './lifetime.ts';
 import { byzantineMutants } from './byzantine.ts';
-import { livenessMutants } from './liveness.ts';
+import { electionMutants } from './election.ts';
 import { learnerMutants } from './learners.ts';
+import { lifetimeMutants } from './lifetime.ts';
+import { livenessMutants } from './liveness.ts';
 import { mailMutants } from './mail.ts';
 import { membershipMutants } from './membership.ts';
+import type { Mutant } from './mutant.ts';
 import { orderMutants } from './order.ts';
 import { safetyMutants } from './safety.ts';
-import type { Mutant } from './mutant.ts';
 
 export type { SourceEdit, Mutant } from './mutant.ts';
 

@@ -103,7 +103,7 @@ export const learnerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'state.ts',
-        find: '    return peer?.isHealthy === true && !peer.leaving && hasKeyOf(s, voter);',
+        find: '    return peer?.isConnected === true && !peer.leaving && hasKeyOf(s, voter);',
         replace: '    return peer !== undefined || voter.id !== s.self.id;',
       },
     ],

@@ -226,7 +226,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/membership.ts',
-        find: 'return other?.isHealthy === true && other.heartbeat?.hears.includes(id) === true;',
+        find: 'return other?.isConnected === true && other.heartbeat?.hears.includes(id) === true;',
         replace: 'return false;',
       },
     ],

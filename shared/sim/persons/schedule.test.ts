@@ -1,6 +1,6 @@
 /** A slice of the persons' simulation; e2e/sim/persons.ts runs any number of schedules. */
-import { expect, test } from 'vitest';
 import { runPersonsSchedule } from './schedule.ts';
+import { expect, test } from 'vitest';
 
 test('all peers derive the same persons, seats and texts in 200 schedules, which link, retire and remove', () => {
   const outcomes = Array.from({ length: 200 }, (_, i) => ({

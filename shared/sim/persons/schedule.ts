@@ -7,8 +7,8 @@
 import type { DeviceInviteKind, MessageId, PeerKey } from '../../model.ts';
 import { idOf, keyOf } from '../../protocol/testing/entries.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
-import { Random } from '../../random.ts';
 import type { Invite } from '../../record/membership.ts';
+import { Random } from '../../util/random.ts';
 import { checkFinalRoster, checkRoster, checkSettled } from './checkers.ts';
 import { bodyOf, type Forgery, type Intent, inviteBy } from './intents.ts';
 import { Model } from './model.ts';

@@ -13,7 +13,7 @@ import {
   REQUESTS,
 } from '../../../shared/ipc/requests.ts';
 import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
-import { ok } from '../../../shared/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { WantedFile } from '../messages.ts';
 import type { WorkerPort } from './held-requests.ts';
 import { trackOutcome } from './invitation.ts';

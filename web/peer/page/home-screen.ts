@@ -29,7 +29,7 @@ export function trackFragmentUsed(): void {
 }
 
 /**
- * The memberships that an earlier release encoded into the Home Screen icon's URL (worker/hand-over.ts). A Safari tab does not
+ * The memberships that an earlier release encoded into the Home Screen icon's URL (worker/legacy-parcel.ts). A Safari tab does not
  * import them, and only removes them from the URL.
  */
 export function parcelInAddress(): OfferedParcel | null {

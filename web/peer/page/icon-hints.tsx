@@ -5,7 +5,7 @@ import { ComposerHint } from '../../../renderer/features/composer/composer-hint.
 import { Button } from '../../../renderer/ui/button.tsx';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceLinks } from '../../../shared/ipc/devices.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { closeInstallOffer, install } from './install-hint.tsx';
 import type { WorkerClient } from './worker-client.ts';

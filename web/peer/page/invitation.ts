@@ -2,8 +2,8 @@
 import { hasJoined, trackJoined, takeAccepted } from '../../../renderer/store/site-storage.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
 import { isDeviceOrPairingLink } from '../../../shared/invites/pairing-link.ts';
-import { ok } from '../../../shared/result.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
+import { ok } from '../../../shared/util/result.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { isFragmentUsed, trackFragmentUsed } from './home-screen.ts';
 
 /** The invite link in the fragment, which holds a whole link or only its query; null if none. The start form reports a damaged link. */

@@ -8,7 +8,7 @@ import '../../../renderer/styles/base.css';
 import '../../../renderer/styles/contrast.css';
 import { createRoot } from 'react-dom/client';
 import { stopCaretWhenIdle } from '../../../renderer/resting-caret.ts';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
 import type { TabObstacle } from '../messages.ts';
 import { BetterPlaceScreen } from './better-place-screen.tsx';

@@ -1,5 +1,5 @@
 /**
- * The only screen of a retired tab, whose groups an earlier release moved to the Home Screen app (worker/hand-over.ts). The same
+ * The only screen of a retired tab, whose groups an earlier release moved to the Home Screen app (worker/legacy-parcel.ts). The same
  * identity keys must not run in two places.
  */
 import { useState } from 'react';

@@ -66,7 +66,7 @@ function followMessage(
   }
 
   const unsubscribe = store.subscribe((state, before) => {
-    // A snapshot replaces the phase, and discards the store's lookups and its scroll request.
+    // A snapshot replaces the phase, and discards the store's looked-up messages and its scroll request.
     const isSnapshot = state.phase !== before.phase;
     if (isSnapshot) lastStep = '';
     const hasLeft =

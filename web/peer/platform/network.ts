@@ -4,7 +4,7 @@ import { PEER_SOCKET_PATH } from '../../../main/peer/network/pages/websocket-pip
 import { WebSocketTransport } from '../../../main/peer/network/pages/websocket-transport.ts';
 import type { OpenTunnel } from '../../../main/peer/network/tunnel.ts';
 import type { Network } from '../../../main/peer/platform/network.ts';
-import { err } from '../../../shared/result.ts';
+import { err } from '../../../shared/util/result.ts';
 
 function createTransport(): WebSocketTransport {
   const { host, hostname, port, protocol } = location;

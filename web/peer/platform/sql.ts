@@ -2,7 +2,7 @@
 import type { LogFile, Sql, SqlDatabase } from '../../../main/peer/platform/sql.ts';
 import { DATABASE_FILE } from '../../../main/peer/storage/file-names.ts';
 import { readingError, storageError } from '../../../main/peer/storage/storage-errors.ts';
-import { err, ok } from '../../../shared/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import { files } from './files.ts';
 import { mounted } from './storage/mount.ts';
 

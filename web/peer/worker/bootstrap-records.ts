@@ -4,9 +4,9 @@
  */
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
 import { writeDetached } from '../../../main/peer/group/detached-file.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export class BootstrapRecords {
   readonly #tree: Pick<FileTree, 'get' | 'set'>;

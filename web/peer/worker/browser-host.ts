@@ -20,7 +20,7 @@ import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.
 import { ViewClient } from '../../../main/peer/view/views.ts';
 import { withTimeout } from '../../../main/util/with-timeout.ts';
 import { version } from '../../../package.json';
-import { assertNever } from '../../../shared/assert.ts';
+import { assertNever } from '../../../shared/util/assert.ts';
 import { FEATURE, OWN_FEATURES } from '../../../shared/features.ts';
 import { setAppLanguage, enableDeviceWording, t } from '../../../shared/i18n/texts.ts';
 import { BROWSER_CAPABILITIES, type Retention } from '../../../shared/ipc/capabilities.ts';

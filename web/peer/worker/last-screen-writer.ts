@@ -7,10 +7,10 @@ import { Alarm } from '../../../main/util/clock.ts';
 import { FIRST_ROW_GENERATION } from '../../../main/groups/conversation/conversation.ts';
 import { disconnectedStatus } from '../../../main/peer/idle-status.ts';
 import type { AppView, GroupEvent, GroupRef, GroupSnapshot } from '../../../shared/ipc/contract.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { encodeLastScreen } from '../last-screen.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** The delay from a change to the next write. */
 export const REWRITE_MS = 500;

@@ -2,8 +2,8 @@
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import type { SettingsStore } from '../../../main/groups/settings/settings-store.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { PeerStatus } from '../../../shared/model.ts';
 import { files } from '../platform/files.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** Maximum number of entries to catch up on without asking the user. */
 const UNASKED_MAX = 100_000;

@@ -1,6 +1,6 @@
 /** The transport of a browser peer on the static site without WebRTC. A static host is not a peer, so there is nobody to dial. */
 import type { Transport } from '../../../main/peer/network/transport.ts';
-import { err, ok } from '../../../shared/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 
 export function mailOnlyTransport(): Transport {
   return {

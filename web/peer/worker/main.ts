@@ -9,7 +9,7 @@ import { openCacheFile } from '../platform/storage/cache-file.ts';
 import { startSqlite } from '../platform/storage/databases.ts';
 import { type MountedStorage, mount } from '../platform/storage/mount.ts';
 import { BrowserHost } from './browser-host.ts';
-import { staysRetired, importHandOver } from './hand-over.ts';
+import { staysRetired, importParcel } from './legacy-parcel.ts';
 
 const post = (message: WorkerMessage): void => postMessage(message);
 
@@ -49,7 +49,7 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
       post({ kind: 'retired' });
       return null;
     }
-    if (pageInfo.parcel !== null && !(await importHandOver(storage.tree, pageInfo.parcel))) {
+    if (pageInfo.parcel !== null && !(await importParcel(storage.tree, pageInfo.parcel))) {
       post({ kind: 'stopped', obstacle: { kind: 'bad-parcel' } });
       return null;
     }

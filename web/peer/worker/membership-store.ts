@@ -12,7 +12,7 @@ import type {
 } from '../../../main/peer/storage/log-store.ts';
 import type { Retention } from '../../../shared/ipc/capabilities.ts';
 import type { PeerError } from '../../../shared/model.ts';
-import { err, ok, type Result } from '../../../shared/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
 import { type StoredMembership, MembershipTracker, restoringOps } from './membership-tracker.ts';
 

@@ -4,13 +4,13 @@ import { preferredColourOf } from '../../../renderer/store/colours.ts';
 import { hasJoined, trackAccepted } from '../../../renderer/store/site-storage.ts';
 import { initialsOf } from '../../../renderer/text/initials.ts';
 import { addressScopeOf } from '../../../renderer/text/address-scope.ts';
-import { must } from '../../../shared/assert.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { findInvite, type InviteLink } from '../../../shared/invites/link.ts';
 import type { InvitePeople } from '../../../shared/invites/people.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { sanitizeLine } from '../../../shared/sanitize-line.ts';
-import { err, ok } from '../../../shared/result.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 
 export function showInvitation(isOnPhone: boolean): void {
   // Another invitation may be opened in the same tab.

@@ -1,7 +1,7 @@
 /** Building blocks of the command table: the type of an entry, schema validation, and replies. */
 import * as v from 'valibot';
 import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
-import type { Result } from '../../../../shared/result.ts';
+import type { Result } from '../../../../shared/util/result.ts';
 import { badCommand } from '../../../peer/command-errors.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { HeadlessActions } from '../../user-interface.ts';

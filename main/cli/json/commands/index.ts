@@ -2,7 +2,7 @@
  * The command table of the JSON interface. To add a command, add one entry to one of these groups, and describe it in
  * ../../README.md. The error for an unknown `cmd` lists the names in this order.
  */
-import { lazy } from '../../../../shared/lazy.ts';
+import { lazy } from '../../../../shared/util/lazy.ts';
 import type { JsonCommand } from './command.ts';
 import { jsonDeviceCommands } from './devices.ts';
 import { jsonFileCommands } from './files.ts';

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { PeerError, SendOutcome, TopicId } from '../../../../shared/model.ts';
 import { LIST_STYLES, PRESETS } from '../../../../shared/record/list.ts';
 import { findTopicByName } from '../../../../shared/record/topic-directory.ts';
-import { ok, type Result } from '../../../../shared/result.ts';
+import { ok, type Result } from '../../../../shared/util/result.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';
 import { NO_LIST } from '../../../peer/commands/list-commands.ts';
 import { badCommand } from '../../../peer/command-errors.ts';

@@ -1,6 +1,6 @@
 /** JSON commands for names, invites and members. Invites and members are identified by their public keys. */
 import * as v from 'valibot';
-import { HOUR_MS } from '../../../../shared/durations.ts';
+import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { INVITE_USES_MAX } from '../../../../shared/model.ts';
 import {
   fieldlessCommand,

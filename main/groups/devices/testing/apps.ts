@@ -1,15 +1,15 @@
 /** Whole apps without their windows, in the test's process: real peers, SQLite and settings. They can quit, crash and start again. */
-import { cpSync } from 'node:fs';
-import { expect, onTestFinished } from 'vitest';
-import { must } from '../../../../shared/assert.ts';
 import { DESKTOP_CAPABILITIES } from '../../../../shared/ipc/capabilities.ts';
 import type { DirectView, GroupCard } from '../../../../shared/ipc/contract.ts';
-import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
 import type { DevicesView, LinkRoute } from '../../../../shared/ipc/devices.ts';
-import { isFormerMember, type PeerStatus } from '../../../../shared/model.ts';
+import type { RecoveryView } from '../../../../shared/ipc/recovery.ts';
+import { isFormerMember } from '../../../../shared/model.ts';
 import { personsOf } from '../../../../shared/persons.ts';
-import { err } from '../../../../shared/result.ts';
+import type { PeerStatus } from '../../../../shared/status/peer.ts';
+import { must } from '../../../../shared/util/assert.ts';
+import { err } from '../../../../shared/util/result.ts';
 import { openPeer, type Peer, type PeerOptions } from '../../../peer/assembly/peer.ts';
+import { openLocalStore } from '../../../peer/storage/testing/local-store.ts';
 import {
   NO_INVITES,
   SILENT,
@@ -17,17 +17,18 @@ import {
   until,
   valueOf,
 } from '../../../peer/testing/peers.ts';
-import { openLocalStore } from '../../../peer/storage/testing/local-store.ts';
 import { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
+import { SuspendablePeers } from '../../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../../session/group-session.ts';
 import { openSettingsStore, type SettingsStore } from '../../settings/settings-store.ts';
-import { SuspendablePeers } from '../../peer-handle/suspendable-peer.ts';
 import { openSession } from '../../testing/group-fixture.ts';
 import { localViews } from '../../testing/local-views.ts';
-import type { WindowController } from '../../window/window-controller.ts';
 import { UserServices } from '../../user-services.ts';
+import type { WindowController } from '../../window/window-controller.ts';
 import type { LazyDeviceService } from '../lazy-device-service.ts';
+import { cpSync } from 'node:fs';
+import { expect, onTestFinished } from 'vitest';
 
 const HOST = '127.0.0.1';
 
@@ -204,7 +205,7 @@ export class TestApp {
 
   async say(name: string, text: string): Promise<void> {
     valueOf(
-      await this.session.composer.sendText({ group: this.group(name).ref, text, replyTo: null }),
+      await this.session.drafts.sendText({ group: this.group(name).ref, text, replyTo: null }),
     );
   }
 

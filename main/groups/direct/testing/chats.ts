@@ -1,11 +1,11 @@
 /** Steps of the stories about direct chats, between apps whose users are named like them. */
-import { expect } from 'vitest';
-import { must } from '../../../../shared/assert.ts';
 import type { Answer, Args } from '../../../../shared/ipc/requests.ts';
 import { personsOf } from '../../../../shared/persons.ts';
+import { must } from '../../../../shared/util/assert.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import { until, valueOf } from '../../../peer/testing/peers.ts';
 import type { TestApp } from '../../devices/testing/apps.ts';
+import { expect } from 'vitest';
 
 export function peerIn(app: TestApp, group: string): Peer {
   return must(app.group(group).context.peerHandle, 'a peer').latestInstance;

@@ -1,10 +1,10 @@
 /** What the senders and loaders of sealed blobs share. */
-import { DAY_MS } from '../../../../shared/durations.ts';
 import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { wallNow } from '../../../util/clock.ts';
-import type { MailTopology } from '../mail-topology.ts';
 import type { MailStore } from '../mail-store.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import type { BlossomClient } from './blossom-client.ts';
 import type { JobPoolOwner } from './job-pool.ts';
 

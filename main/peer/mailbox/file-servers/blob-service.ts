@@ -3,20 +3,21 @@
  * (docs/file-servers.md). It runs the senders and loaders, and reads and writes the letters' blob sections.
  */
 import { files as fileSystem } from '#platform/files';
-import { HOUR_MS } from '../../../../shared/durations.ts';
 import { SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
 import { type BlobSection, HAS_MAX } from '../../../../shared/mailbox/blob-section.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
-import type { FileMail, MailboxStatus } from '../../../../shared/mailbox/status.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
+import type { FileMail, MailboxStatus } from '../../../../shared/status/mailbox.ts';
+import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
+import { withTimeout } from '../../../util/with-timeout.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { FileMailer, LocalFiles } from '../../files/mail-port.ts';
 import type { MailboxOptions } from '../../peer-options.ts';
-import { deviceStateIn } from '../blob-state.ts';
 import type { ServiceParts } from '../../services/parts.ts';
+import { deviceStateIn } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { BlobUploader } from './blob-uploader.ts';
 import { BlossomClient } from './blossom-client.ts';
@@ -25,7 +26,6 @@ import { FileSender, type FileSenderDeps } from './file-sender.ts';
 import { HistoryLoader, type HistoryLoaderDeps } from './history-loader.ts';
 import { HistorySender, type HistorySenderDeps } from './history-sender.ts';
 import { PartSpool } from './part-spool.ts';
-import { withTimeout } from '../../../util/with-timeout.ts';
 
 /** Changes within this time share one step. */
 const BATCH_MS = 50;

@@ -1,7 +1,7 @@
-import { randomBytes } from 'node:crypto';
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { startTestFileServer } from '../../../platform/test-relay/test-file-server.ts';
 import { BlossomClient, hashOfPart, probeFileServer, HEDGE_MS } from './blossom-client.ts';
+import { randomBytes } from 'node:crypto';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const PART = randomBytes(20_000);
 const HASH = await hashOfPart(PART);

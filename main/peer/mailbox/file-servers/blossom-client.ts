@@ -2,14 +2,14 @@
 import { crypto } from '#platform/crypto';
 import { httpRequest, type HttpOutcome, type HttpRequest } from '#platform/http';
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
-import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import type { RelayProbe } from '../../../../shared/status/mailbox.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
+import { withTimeout } from '../../../util/with-timeout.ts';
 import { hmac, secureRandomBytes } from '../../keys/identity.ts';
 import { secondsOf, signEvent } from '../nostr/event.ts';
 import { BLOB_KEY_BYTES, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
-import { withTimeout } from '../../../util/with-timeout.ts';
 
 const TOKEN_KIND = 24_242;
 /** A token is valid from this long before now until this long after it. */

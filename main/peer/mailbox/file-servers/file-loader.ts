@@ -4,9 +4,9 @@
  */
 import { DIGEST_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
 import { WANTS_MAX } from '../../../../shared/mailbox/blob-section.ts';
-import type { FileMail } from '../../../../shared/mailbox/status.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
+import type { FileMail } from '../../../../shared/status/mailbox.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';

@@ -2,10 +2,8 @@
  * Keeps a file on the group's servers while an absent device lacks it. Its author uploads it at once. Any holder checks the servers
  * every two days for two weeks, and at any age when a device asks for the file.
  */
-import { HOUR_MS } from '../../../../shared/durations.ts';
 import { FILE_CHUNK_BYTES, fileChunkCount } from '../../../../shared/files/chunks.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
-import type { FileMail } from '../../../../shared/mailbox/status.ts';
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import { shortIdOf } from '../../../../shared/push/section.ts';
 import {
@@ -13,11 +11,13 @@ import {
   MAILED_FILE_BYTES_MAX,
 } from '../../../../shared/record/file-servers.ts';
 import { BLOB_POINTER } from '../../../../shared/record/record-types.ts';
+import type { FileMail } from '../../../../shared/status/mailbox.ts';
+import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { concatBytes } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
-import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
 import type { ServiceParts } from '../../services/parts.ts';
+import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';

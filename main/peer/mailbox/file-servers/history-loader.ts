@@ -9,24 +9,24 @@ import {
   decodeRun,
   type LogSegment,
   type Letter,
-  recipientOf,
 } from '../../../../shared/mailbox/letter.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
 import { bytesEqual, type Entry, POSITION_ZERO } from '../../../../shared/protocol/types.ts';
+import { votersIn } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { recipientOf } from '../../../../shared/recipient.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { chainHash } from '../../record/verification.ts';
+import type { ServiceParts } from '../../services/parts.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
 import type { MailReader } from '../mail-reader.ts';
-import type { ServiceParts } from '../../services/parts.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
 import type { PartSpool } from './part-spool.ts';
 import { openPart } from './sealed-blob.ts';
-import { votersIn } from '../../../../shared/protocol/wire/entry-codec.ts';
 
 const JOB = 'history';
 

@@ -2,7 +2,6 @@
  * Encrypts the log entries that absent devices lack into a blob, uploads it, and offers it in a letter. The blob still contains messages
  * that are deleted later, so its key is random, and the blob is deleted as soon as those devices have it.
  */
-import { DAY_MS, HOUR_MS } from '../../../../shared/durations.ts';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import {
   HISTORY_PARTS_MAX,
@@ -10,16 +9,18 @@ import {
   offerIdOf,
   type StoredCheckpoint,
 } from '../../../../shared/mailbox/blob-section.ts';
-import { encodeRun, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
+import { encodeRun, type Letter } from '../../../../shared/mailbox/letter.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
+import { recipientOf } from '../../../../shared/recipient.ts';
+import { DAY_MS, HOUR_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
+import type { ServiceParts } from '../../services/parts.ts';
 import { deviceStateIn, newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';
-import type { ServiceParts } from '../../services/parts.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { hashOfPart } from './blossom-client.ts';

@@ -1,5 +1,5 @@
 /** Runs a few jobs at once, each key only once at a time, and a failed one again after an exponential backoff. */
-import { backoffMs } from '../../../../shared/backoff.ts';
+import { backoffMs } from '../../../../shared/util/backoff.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
 

@@ -1,5 +1,5 @@
-import { expect, test, vi } from 'vitest';
 import { withReadAhead } from './read-ahead.ts';
+import { expect, test, vi } from 'vitest';
 
 test('each part is read once, one part in advance, and none beyond the last', async () => {
   const read = vi.fn(async (index: number) => Uint8Array.of(index));

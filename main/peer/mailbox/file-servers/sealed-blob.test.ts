@@ -1,9 +1,9 @@
-import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { crypto } from '#platform/crypto';
 import { DIGEST_BYTES, FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
 import { fileKeyOf, openPart, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 
 const KEY = fileKeyOf({
   message: '01900000-0000-7000-8000-000000000000',

@@ -6,16 +6,16 @@
  *
  * Sealing is deterministic, so every holder of a file makes the same parts. A key must therefore never seal two different contents.
  */
-import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { hkdf } from '@noble/hashes/hkdf.js';
-import { sha256 } from '@noble/hashes/sha2.js';
 import { crypto, type Aead } from '#platform/crypto';
-import { assert } from '../../../../shared/assert.ts';
 import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
+import { assert } from '../../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
+import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { hkdf } from '@noble/hashes/hkdf.js';
+import { sha256 } from '@noble/hashes/sha2.js';
 
 /** The version fixes part size and padding. Any change of the format needs a new label, or nonces would repeat. */
 const FILE_KEY_LABEL = 'lockstep file blob 1';

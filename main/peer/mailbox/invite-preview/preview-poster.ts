@@ -1,23 +1,21 @@
 /** The inviter's side of invite previews: keeps a current one on the relays for each of this device's open invites. */
-import { DAY_MS } from '../../../../shared/durations.ts';
-import {
-  isEmptyInvitePreview,
-  type InvitePreview,
-} from '../../../../shared/mailbox/invite-preview.ts';
+import { isEmptyInvitePreview } from '../../../../shared/mailbox/invite-preview.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { InviteState } from '../../../../shared/record/roster-state.ts';
+import type { InvitePreview } from '../../../../shared/status/mailbox.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
+import { uncommittedInReplica } from '../../group/history.ts';
 import { hmac } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
-import { uncommittedInReplica } from '../../group/history.ts';
-import type { MailTopology } from '../mail-topology.ts';
-import type { MailStore } from '../mail-store.ts';
-import type { JoinPushes } from '../ringing.ts';
-import { type HighlightDeps, pinnedMessages } from '../joining/welcome-highlights.ts';
 import type { ServiceParts } from '../../services/parts.ts';
+import { type HighlightDeps, pinnedMessages } from '../joining/welcome-highlights.ts';
+import type { MailStore } from '../mail-store.ts';
+import type { MailTopology } from '../mail-topology.ts';
+import type { JoinPushes } from '../ringing.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
 /** The maximum number of invites with a preview; the newest are chosen. Every change costs one rate-limit token per invite. */

@@ -1,11 +1,10 @@
 /** The joining peer's subscription to its invite's preview. Nothing is stored, so each run reads it again. */
-import { isRelayUnavailable } from '../../../../shared/mailbox/status.ts';
 import {
   type DatedInvitePreview,
   isEmptyInvitePreview,
-  type InvitePreview,
 } from '../../../../shared/mailbox/invite-preview.ts';
 import type { JoinPush } from '../../../../shared/push/join-push.ts';
+import { type InvitePreview, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type { Relays, RelaySubscription } from '../../network/nostr-relays.ts';
 import { openInvitePreview, invitePreviewTagOf } from './sealed-preview.ts';

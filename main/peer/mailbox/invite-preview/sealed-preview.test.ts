@@ -1,9 +1,9 @@
-import { expect, test } from 'vitest';
-import { DESCRIPTION_LENGTH_MAX, PINS_MAX } from '../../../../shared/group-info/limits.ts';
+import { DESCRIPTION_LENGTH_MAX, PINS_MAX } from '../../../../shared/record/group-info-limits.ts';
 import { createIdentity } from '../../keys/identity.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
 import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { openInvitePreview, sealInvitePreview } from './sealed-preview.ts';
+import { expect, test } from 'vitest';
 
 const ada = createIdentity();
 const newTicket = () => ticketOf(ada, createInvite(ada, { until: 0, uses: 50 }));

@@ -2,11 +2,10 @@
  * Lets the guests of one invite talk while no member is online: a joining peer reads the greetings in the others' join requests. A guest
  * who has a welcome is left out, since its messages may have been deleted or hidden in the group.
  */
-import { DAY_MS } from '../../../../shared/durations.ts';
-import type { GuestGreeting } from '../../../../shared/mailbox/early-message.ts';
-import { isRelayUnavailable } from '../../../../shared/mailbox/status.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
+import { type GuestGreeting, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type {

@@ -1,18 +1,18 @@
 /** Keeps a joining peer's join request on the relays until it is answered. It needs no invite link, only the admission signed with one. */
-import { DAY_MS } from '../../../../shared/durations.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import type { SignedSubscription } from '../../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../../shared/push/subscription.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
-import type { OutgoingEvent, Relays } from '../../network/nostr-relays.ts';
 import type { Greetings } from '../../commands/greetings.ts';
 import type { PeerNetwork } from '../../group/network.ts';
-import { rendezvousOf, sealJoinRequest } from './join-request.ts';
+import type { OutgoingEvent, Relays } from '../../network/nostr-relays.ts';
 import { type MailIdentity, signedMailKeys } from '../mail-identity.ts';
 import type { MailStore } from '../mail-store.ts';
 import { postStamped } from '../stamped-post.ts';
+import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 
 /** A seed gets this long to answer before the request is posted. */
 const SEED_TIMEOUT_MS = 2_000;

@@ -1,10 +1,10 @@
 /** When a member answers a join request. */
-import { expect, test, vi } from 'vitest';
 import { createIdentity } from '../../keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../../keys/invite.ts';
+import { mailIdentityOf, signedMailKeys } from '../mail-identity.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { MailAdmitter } from './mail-admitter.ts';
-import { mailIdentityOf, signedMailKeys } from '../mail-identity.ts';
+import { expect, test, vi } from 'vitest';
 
 const [ada, id] = [createIdentity(), new Uint8Array(16)];
 const invite = { ...createInvite(ada, { until: 0, uses: 0 }), used: 0, isRevoked: false };

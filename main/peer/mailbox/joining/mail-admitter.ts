@@ -1,15 +1,18 @@
 /** A member's side of joining by mail: watches the invites' tags, and admits or refuses the peers whose requests it finds. */
 import { isLowOrderKey } from '../../../../shared/mailbox/low-order.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
-import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../../shared/mailbox/status.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
 import type { Member, Message } from '../../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
+import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../../shared/status/mailbox.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../../group/parts.ts';
+import type { RelayEvent } from '../../network/nostr-relays.ts';
+import type { MailStore } from '../mail-store.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import {
   isAuthenticRequest,
   type JoinRequest,
@@ -17,9 +20,6 @@ import {
   type Rendezvous,
   rendezvousOf,
 } from './join-request.ts';
-import type { MailTopology } from '../mail-topology.ts';
-import type { RelayEvent } from '../../network/nostr-relays.ts';
-import type { MailStore } from '../mail-store.ts';
 
 /** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;
@@ -183,7 +183,9 @@ export class MailAdmitter {
   /** Whether a member disconnected before it could publish its mail keys. This peer then publishes them, because a welcome needs them. */
   #lacksKeys(who: PeerKey): boolean {
     const { directories, group, online } = this.#deps;
-    return !online.isConnected(who) && !directories.mail.hasKeys(who) && group.roster.isMember(who);
+    return (
+      !online.hasConnectionTo(who) && !directories.mail.hasKeys(who) && group.roster.isMember(who)
+    );
   }
 
   #publishKeys({ isLearner, keys }: JoinRequest): Promise<boolean> {

@@ -1,13 +1,13 @@
 /** When a joining peer rings the inviter's phone. */
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { DAY_MS } from '../../../../shared/durations.ts';
 import { MailMachine } from '../../../../shared/mailbox/machine.ts';
 import { freshState } from '../../../../shared/mailbox/state.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { createIdentity } from '../../keys/identity.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
+import { sealInvitePreview } from '../invite-preview/sealed-preview.ts';
 import { mailIdentityOf } from '../mail-identity.ts';
 import { MailJoiner } from './mail-joiner.ts';
-import { sealInvitePreview } from '../invite-preview/sealed-preview.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const ada = createIdentity();
 const ticket = ticketOf(ada, createInvite(ada, { until: 0, uses: 0 }));

@@ -2,11 +2,10 @@
  * The joining peer's side of joining by mail: has its request posted, reads the invite preview, notices a refusal, and authenticates the
  * welcome. It runs until the peer has stored the group's relays, so a peer that was stopped halfway through its welcome asks again.
  */
-import type { GuestGreeting } from '../../../../shared/mailbox/early-message.ts';
-import type { InvitePreview } from '../../../../shared/mailbox/invite-preview.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
+import type { GuestGreeting, InvitePreview } from '../../../../shared/status/mailbox.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import { type GroupIdentity, groupOf } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
@@ -15,13 +14,13 @@ import {
   decodeCredentials,
   verifyMemberCredentials,
 } from '../../network/connection/credentials.ts';
+import type { RelayEvent, Relays } from '../../network/nostr-relays.ts';
+import { InvitePreviewReader } from '../invite-preview/preview-reader.ts';
+import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
+import type { JoinPushes } from '../ringing.ts';
 import { refusalIdOf, refusalTagOf } from './join-request.ts';
 import { JoinRequester, type JoinRequesterDeps, REPOST_MS } from './join-requester.ts';
 import { listsRefusal } from './refusal-notice.ts';
-import type { RelayEvent, Relays } from '../../network/nostr-relays.ts';
-import type { JoinPushes } from '../ringing.ts';
-import { InvitePreviewReader } from '../invite-preview/preview-reader.ts';
-import { WaitingGuests } from '../invite-preview/waiting-guests.ts';
 
 /** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 5_000;

@@ -4,14 +4,14 @@
  */
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
-import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { monotonicNow } from '../../../util/clock.ts';
-import { secureRandomBytes } from '../../keys/identity.ts';
 import type { GroupState } from '../../group/group-state.ts';
-import { refusalIdOf, refusalTagOf } from './join-request.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { NoticePoster } from '../notice-poster.ts';
+import { refusalIdOf, refusalTagOf } from './join-request.ts';
 
 /** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
 const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };

@@ -1,13 +1,9 @@
 /** Selects what a new member sees first, however old it is: the description, the pinned messages and the open lists. */
-import type { InfoChange } from '../../../../shared/group-info/records.ts';
-import type { Attribution } from '../../../../shared/group-info/views.ts';
-import { orderBacklog } from '../../../../shared/mailbox/backlog-order.ts';
 import { sizeOf } from '../../../../shared/mailbox/select-records.ts';
-import type { InvitePreviewPin } from '../../../../shared/mailbox/invite-preview.ts';
-import type { MessageId, PeerKey, PersonKey, Seq } from '../../../../shared/model.ts';
+import type { Attribution, MessageId, PeerKey, PersonKey, Seq } from '../../../../shared/model.ts';
 import type { Entry, Message } from '../../../../shared/protocol/types.ts';
 import type { Text } from '../../../../shared/record/contents.ts';
-import type { Verdicts } from '../../../../shared/record/verdicts.ts';
+import type { InfoChange } from '../../../../shared/record/group-info.ts';
 import type { List } from '../../../../shared/record/list.ts';
 import {
   assignedTopicIn,
@@ -16,6 +12,9 @@ import {
 } from '../../../../shared/record/payload.ts';
 import { LIST, PICK } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
+import type { Verdicts } from '../../../../shared/record/verdicts.ts';
+import type { InvitePreviewPin } from '../../../../shared/status/mailbox.ts';
+import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import {
   contentAfterChanges,
   foldPending,

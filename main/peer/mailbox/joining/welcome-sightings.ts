@@ -2,15 +2,15 @@
  * Reports to the state machine the welcome letters that members have posted for other devices, so that only one member posts each. A bogus
  * welcome from one member keeps the others from posting theirs until the joining peer repeats its join request.
  */
-import { recipientOf } from '../../../../shared/mailbox/letter.ts';
 import type { MailMachine } from '../../../../shared/mailbox/machine.ts';
-import type { GroupState } from '../../group/group-state.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
+import { recipientOf } from '../../../../shared/recipient.ts';
+import type { GroupState } from '../../group/group-state.ts';
+import type { RelayEvent } from '../../network/nostr-relays.ts';
 import type { ReceivedLetter } from '../fragments.ts';
-import { welcomeTagOf } from './join-request.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import { now } from '../now.ts';
-import type { RelayEvent } from '../../network/nostr-relays.ts';
+import { welcomeTagOf } from './join-request.ts';
 
 /** The most waiting sightings; the oldest are dropped first. */
 const WAITING_MAX = 256;

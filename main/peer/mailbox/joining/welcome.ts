@@ -1,17 +1,18 @@
 /** Composes the welcome for a peer that was admitted by mail: the whole history if it fits, or else what it needs to take part. */
-import { must } from '../../../../shared/assert.ts';
-import { encodeLetter, type Letter, recipientOf } from '../../../../shared/mailbox/letter.ts';
+import { encodeLetter, type Letter } from '../../../../shared/mailbox/letter.ts';
 import { sizeOf } from '../../../../shared/mailbox/select-records.ts';
 import { isFormerMember, type PeerKey, type Seq } from '../../../../shared/model.ts';
 import { type Message, messageOf } from '../../../../shared/protocol/types.ts';
+import { recipientOf } from '../../../../shared/recipient.ts';
 import { compactionKeyOf, subjectOf } from '../../../../shared/record/context.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { MAILBOX, REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
-import { encodeCredentials } from '../../network/connection/credentials.ts';
-import type { GroupParts } from '../../group/parts.ts';
-import type { History } from '../../group/history.ts';
+import { must } from '../../../../shared/util/assert.ts';
 import type { GroupState } from '../../group/group-state.ts';
+import type { History } from '../../group/history.ts';
+import type { GroupParts } from '../../group/parts.ts';
+import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { LetterComposer, ReplicaSnapshot } from '../letter-composer.ts';
 import { byLogOrder, bytesOf, highlightRecords } from './welcome-highlights.ts';
 

@@ -1,6 +1,6 @@
+import { isAuthentic, randomSigner, signEvent } from './event.ts';
 import { schnorr } from '@noble/curves/secp256k1.js';
 import { expect, test, vi } from 'vitest';
-import { isAuthentic, randomSigner, signEvent } from './event.ts';
 
 vi.mock('@noble/curves/secp256k1.js', async (original) => {
   const real = (await original()).schnorr;

@@ -1,5 +1,4 @@
 /** Nostr events (NIP-01), and how the mailbox's content is written as one. */
-import { schnorr } from '@noble/curves/secp256k1.js';
 import { crypto } from '#platform/crypto';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
@@ -10,6 +9,7 @@ import {
   type OutgoingEvent,
   type RelayEvent,
 } from '../../network/nostr-relays.ts';
+import { schnorr } from '@noble/curves/secp256k1.js';
 
 export const STORED_KIND = 4_871;
 /** Relays forward ephemeral kinds (NIP-01, 20000–29999), and keep such events for minutes at most. */

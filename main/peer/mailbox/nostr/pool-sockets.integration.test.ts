@@ -1,10 +1,10 @@
 /** The pool on real sockets. */
-import { expect, onTestFinished, test } from 'vitest';
-import { independentRelay } from '../../../platform/test-relay/testing/independent-relay.mjs';
 import { startTestRelay } from '../../../platform/test-relay/test-relay.ts';
+import { independentRelay } from '../../../platform/test-relay/testing/independent-relay.mjs';
 import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
 import { createRelayPool } from './pool.ts';
 import { authorOf, listen, post, silentLogger, textEvent } from './testing/clients.ts';
+import { expect, onTestFinished, test } from 'vitest';
 
 function poolOf(allowed) {
   const pool = createRelayPool({ allowed, logger: silentLogger });

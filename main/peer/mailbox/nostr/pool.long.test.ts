@@ -1,14 +1,14 @@
 /** The pool with fake timers and sockets. Signatures are hashes here, for speed; pool-sockets.integration.test.ts has real ones. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { chooseWorkingRelays } from '../choose-relays.ts';
 import { EVENT_BYTES_MAX } from '../../network/nostr-relays.ts';
+import { chooseWorkingRelays } from '../choose-relays.ts';
 import { EPHEMERAL_KIND, eventOf, signEvent, STORED_KIND } from './event.ts';
 import { createRelayPool } from './pool.ts';
 import { ada, authorOf, listen, post, silentLogger, textEvent } from './testing/clients.ts';
 import { fakeRelays } from './testing/fake-relays.ts';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 
 const checks = vi.hoisted(() => ({ count: 0 }));
 vi.mock('@noble/curves/secp256k1.js', async () => {

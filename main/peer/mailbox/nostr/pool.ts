@@ -3,9 +3,9 @@
  * `RelayReader`; one `PostQueue` writes to all of them.
  */
 import { type WebSockets, webSockets as platformWebSockets } from '#platform/websocket';
-import type { RelayProbe, RelayStatus } from '../../../../shared/mailbox/status.ts';
 import { isRelayUrl } from '../../../../shared/record/mailbox.ts';
-import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import type { RelayProbe, RelayStatus } from '../../../../shared/status/mailbox.ts';
+import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
 import type {
@@ -19,11 +19,11 @@ import type {
 import { distinctBy, normalised, serverOf, withoutFinalSlash } from './address.ts';
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';
+import { RateLimitedServers } from './rate-limited-servers.ts';
 import { ReadBudget } from './read-budget.ts';
 import { RelayConnection } from './relay-connection.ts';
 import { RelayReader } from './relay-reader.ts';
 import { FRAME_LIMITS } from './request-queue.ts';
-import { RateLimitedServers } from './rate-limited-servers.ts';
 import { Subscriber } from './subscriber.ts';
 import { WriteLimiter } from './write-limiter.ts';
 

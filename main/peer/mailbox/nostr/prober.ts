@@ -3,7 +3,7 @@
  * only to its writer.
  */
 import { crypto } from '#platform/crypto';
-import type { RelayProbe } from '../../../../shared/mailbox/status.ts';
+import type { RelayProbe } from '../../../../shared/status/mailbox.ts';
 import { eventOf, randomSigner, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import { RelaySession } from './relay-session.ts';

@@ -1,9 +1,9 @@
 /** Persists which relay servers have rate-limited this client within the last day. Losing the file costs one more rejected event. */
 import { files } from '#platform/files';
-import * as v from 'valibot';
-import { DAY_MS } from '../../../../shared/durations.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { wallNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
+import * as v from 'valibot';
 
 const FILE = 'relay-limits.json';
 const STRICT_MS = DAY_MS;

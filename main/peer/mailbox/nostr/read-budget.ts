@@ -2,7 +2,7 @@
  * Bounds what one relay may make this process read, across reconnects. The bursts fit a backlog of 5,000 full envelopes twice;
  * the rates are far above what groups can post.
  */
-import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 
 const MESSAGES = { capacity: 20_000, rate: 10 };

@@ -1,8 +1,8 @@
 /** The app's connection to one relay: open while it is retained, and reconnected with jittered exponential backoff. */
 import { crypto } from '#platform/crypto';
 import { runtime } from '#platform/runtime';
-import { backoffMs } from '../../../../shared/backoff.ts';
-import type { RelayState, RelayStatus } from '../../../../shared/mailbox/status.ts';
+import type { RelayState, RelayStatus } from '../../../../shared/status/mailbox.ts';
+import { backoffMs } from '../../../../shared/util/backoff.ts';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
 import { RelaySession, type SessionEnd } from './relay-session.ts';

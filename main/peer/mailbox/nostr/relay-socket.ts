@@ -1,7 +1,7 @@
 /** One WebSocket to a relay. It parses replies within the relay's budget, a few per turn of the event loop. */
 import { runtime } from '#platform/runtime';
 import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websocket';
-import type { TokenBucket } from '../../../../shared/token-bucket.ts';
+import type { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import type { ReadBudget } from './read-budget.ts';
 import { parseReply, type Reply } from './reply.ts';

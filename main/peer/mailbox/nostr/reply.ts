@@ -1,6 +1,6 @@
 /** Parses a relay's messages (NIP-01, NIP-42). */
-import type { RelayRefusal } from '../../../../shared/mailbox/status.ts';
-import { parseJson } from '../../../../shared/parse-json.ts';
+import type { RelayRefusal } from '../../../../shared/status/mailbox.ts';
+import { parseJson } from '../../../../shared/util/parse-json.ts';
 import { isMailEvent, type NostrEvent } from './event.ts';
 
 const TEXT_CHARS_MAX = 512;

@@ -1,5 +1,5 @@
 /** Admits a session's REQs: a few at a time, and within the relay's limit on frames. */
-import type { BucketLimits, TokenBucket } from '../../../../shared/token-bucket.ts';
+import type { BucketLimits, TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { Alarm, monotonicNow } from '../../../util/clock.ts';
 
 /**

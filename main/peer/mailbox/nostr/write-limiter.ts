@@ -1,7 +1,7 @@
 /** The rate limit on events to one relay, for the whole app: relays count per IP address, and some ban it after a burst. */
-import { backoffMs } from '../../../../shared/backoff.ts';
-import type { RelayRefusal } from '../../../../shared/mailbox/status.ts';
-import { type BucketLimits, TokenBucket } from '../../../../shared/token-bucket.ts';
+import type { RelayRefusal } from '../../../../shared/status/mailbox.ts';
+import { backoffMs } from '../../../../shared/util/backoff.ts';
+import { type BucketLimits, TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import type { RateLimitedServers } from './rate-limited-servers.ts';
 

@@ -1,5 +1,4 @@
 /** An admin's ban on browsers holds for mail as it does for connections. */
-import { expect, test } from 'vitest';
 import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import {
   finalTexts,
@@ -10,6 +9,7 @@ import {
   requestToJoin,
   World,
 } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 const BROWSER = { learner: true };
 

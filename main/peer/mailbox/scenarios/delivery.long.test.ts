@@ -1,10 +1,9 @@
 /** What travels by mail, what is posted again, and what bad relays change about it. */
-import { expect, test } from 'vitest';
 import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
-import type { Peer } from '../../assembly/peer.ts';
 import { PresenceTracker } from '../../../groups/presence/presence.ts';
 import { fakeSession } from '../../../groups/testing/fake-session.ts';
+import type { Peer } from '../../assembly/peer.ts';
 import { until, valueOf } from '../../testing/peers.ts';
 import {
   DAY_MS,
@@ -15,6 +14,7 @@ import {
   quit,
   World,
 } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 /** A lossless WebP picture of one pixel. */
 const THUMBNAIL = Uint8Array.from(

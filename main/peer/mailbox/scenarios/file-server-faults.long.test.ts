@@ -1,10 +1,9 @@
 /** File servers with short visits, bad servers, wrong clocks and deletions. */
-import { randomBytes } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { checkpointSignedBytes } from '../../../../shared/mailbox/letter.ts';
+import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { createIdentity } from '../../keys/identity.ts';
 import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
-import { DAY_MS, letPass, type Person, quit, requestToJoin, World } from './testing/world.ts';
 import {
   admit,
   countOf,
@@ -16,10 +15,11 @@ import {
   sendFile,
   writeMuch,
 } from './testing/blobs.ts';
-import { checkpointSignedBytes } from '../../../../shared/mailbox/letter.ts';
-import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
-import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
-import { createIdentity } from '../../keys/identity.ts';
+import { DAY_MS, letPass, type Person, quit, requestToJoin, World } from './testing/world.ts';
+import { randomBytes } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 
 const FORM = randomBytes(90_000);
 

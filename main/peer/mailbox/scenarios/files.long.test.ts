@@ -1,12 +1,12 @@
 /** Files between members who are never online together. */
-import { randomBytes } from 'node:crypto';
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { files } from '#platform/files';
 import { FILE_CHUNK_BYTES, SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { finalAt, until, valueOf } from '../../testing/peers.ts';
-import { DAY_MS, letPass, quit, World } from './testing/world.ts';
 import { countOf, expectFile, expectMail, postFile, sendFile } from './testing/blobs.ts';
+import { DAY_MS, letPass, quit, World } from './testing/world.ts';
+import { randomBytes } from 'node:crypto';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 const FORM = randomBytes(90_000);
 const VIDEO = randomBytes(5 * FILE_CHUNK_BYTES + 7);

@@ -1,5 +1,4 @@
 /** What a joining peer writes before its admission travels with its request. */
-import { expect, test } from 'vitest';
 import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import { TestApp } from '../../../groups/devices/testing/apps.ts';
 import { RelayProvider } from '../../../groups/mailbox/relay-provider.ts';
@@ -14,6 +13,7 @@ import {
   requestToJoin,
   World,
 } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 function earlyStore(...texts: string[]) {
   let messages: readonly EarlyMessage[] = texts.map((text) => ({ kind: 'queued', text }));
@@ -152,7 +152,7 @@ test('a second invite for a waiting join admits one person, with one greeting', 
       expect(session.view().groups).toMatchObject([{ early: [{ isPosted: true }] }]);
     });
   valueOf(await session.startScreen.joinGroup({ ...form, invite: first }));
-  session.composer.queueEarlyMessage({ group: session.selected ?? '', text: 'hi' });
+  session.drafts.queueEarlyMessage({ group: session.selected ?? '', text: 'hi' });
   await untilPosted();
   const posted = world.watch();
   valueOf(await session.startScreen.joinGroup({ ...form, invite: second }));

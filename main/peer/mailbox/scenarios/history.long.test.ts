@@ -1,9 +1,9 @@
 /** Histories that are too long for letters. */
-import { expect, test } from 'vitest';
 import type { Peer } from '../../assembly/peer.ts';
 import { linkOf, until } from '../../testing/peers.ts';
-import { DAY_MS, letPass, namesAt, quit, World } from './testing/world.ts';
 import { admit, oldGroup, PHONE, writeMuch } from './testing/blobs.ts';
+import { DAY_MS, letPass, namesAt, quit, World } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 async function expectUpTo(peer: Peer, { hash, seq }) {
   await until(() => expect(peer.status().commit).toBeGreaterThanOrEqual(seq));

@@ -1,9 +1,9 @@
 /** What a guest sees of a group while no member is online to admit her. */
-import { expect, test } from 'vitest';
 import { parseInvite } from '../../keys/invite.ts';
 import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import { invitePreviewTagOf } from '../invite-preview/sealed-preview.ts';
 import { DAY_MS, letPass, quit, World } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 async function choir() {
   const world = await World.create();

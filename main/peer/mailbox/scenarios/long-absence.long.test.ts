@@ -1,7 +1,6 @@
 /** A member who returns after the relays have dropped their mail. */
-import { expect, test } from 'vitest';
-import { finalAt, linkOf, until } from '../../testing/peers.ts';
 import { openLocalStore } from '../../storage/testing/local-store.ts';
+import { finalAt, linkOf, until } from '../../testing/peers.ts';
 import {
   DAY_MS,
   finalTexts,
@@ -12,6 +11,7 @@ import {
   requestToJoin,
   World,
 } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 test('is warned, across restarts, until a member has posted again', async () => {
   const world = await World.withFileServers();

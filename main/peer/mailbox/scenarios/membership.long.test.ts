@@ -1,5 +1,4 @@
 /** Who gets into a group by mail, and whose mail counts. */
-import { expect, onTestFinished, test, vi } from 'vitest';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { Outbox } from '../../runtime/outbox.ts';
@@ -16,6 +15,7 @@ import {
   requestToJoin,
   World,
 } from './testing/world.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 test('an invite admits by mail once and during its grace, and the others learn that it has ended', async () => {
   const world = await World.create();
@@ -173,7 +173,7 @@ test('a fork is announced by mail, and those who stay ignore its entries', async
   const peer = await ben.start();
   await until(() =>
     expect(ben.events).toContainEqual(
-      expect.objectContaining({ kind: 'fork-offered', by: key, followsAutomatically: false }),
+      expect.objectContaining({ kind: 'fork-announced', by: key, followsAutomatically: false }),
     ),
   );
   expect([await finalTexts(peer), pendingTexts(peer)]).toEqual([[], []]);

@@ -1,7 +1,4 @@
 /** What a newcomer by mail sees of a history that is too long for a welcome. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { foldPending } from '../../../../shared/view/changes.ts';
 import { orderPending, pendingOrderOf } from '../../../../shared/view/pending-order.ts';
@@ -16,6 +13,9 @@ import {
   requestToJoin,
   World,
 } from './testing/world.ts';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 
 const FILLER = '.'.repeat(500);
 

@@ -1,7 +1,4 @@
 /** Reduced pictures between peers that are never online together. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { expect, test } from 'vitest';
 import { webpOfSize } from '../../../../shared/files/testing/samples.ts';
 import { linkOf, until, valueOf } from '../../testing/peers.ts';
 import { sendPhoto } from './testing/photos.ts';
@@ -14,6 +11,9 @@ import {
   requestToJoin,
   World,
 } from './testing/world.ts';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 
 function hasReduced({ data }: Person, text: string): boolean {
   const files = readdirSync(data, { withFileTypes: true }).filter((one) => one.isFile());

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { until, valueOf } from '../../testing/peers.ts';
 import { openedWith, pendingTexts, quit, World } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 test('a removed member opens nothing that was posted after its sender knew of the removal', async () => {
   const world = await World.create();

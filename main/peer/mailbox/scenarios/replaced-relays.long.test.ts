@@ -1,5 +1,4 @@
 /** An admin replaces all relays while others are away. */
-import { expect, test } from 'vitest';
 import type { Peer } from '../../assembly/peer.ts';
 import { linkOf, until, valueOf } from '../../testing/peers.ts';
 import {
@@ -13,6 +12,7 @@ import {
   urlsOf,
   World,
 } from './testing/world.ts';
+import { expect, test } from 'vitest';
 
 const relaysAt = (peer: Peer): string[] => urlsOf(peer.status().mailbox?.relays);
 

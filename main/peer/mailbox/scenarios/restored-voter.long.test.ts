@@ -1,8 +1,8 @@
 /** A sole voter whose data folder is replaced with an old copy that nothing marks as one (M6, M7). */
-import { cpSync, rmSync } from 'node:fs';
-import { expect, test } from 'vitest';
 import { temporaryFolder, until, valueOf } from '../../testing/peers.ts';
 import { finalTexts, letPass, numberedTexts, pendingTexts, quit, World } from './testing/world.ts';
+import { cpSync, rmSync } from 'node:fs';
+import { expect, test } from 'vitest';
 
 /** Ada's folder lacks the final text "lost", which Ben has. */
 async function rolledBack() {

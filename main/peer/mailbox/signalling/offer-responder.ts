@@ -2,12 +2,9 @@
  * A computer's side of WebRTC signalling: validates the SDP offers on the relays, waits for its turn, and answers unless another computer
  * already has.
  */
-import { TokenBucket } from '../../../../shared/token-bucket.ts';
+import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
-import type { Answerer } from '../../network/webrtc/signalling.ts';
-import { openWithKey, type Sealer } from '../envelope.ts';
-import type { MailIdentity } from '../mail-identity.ts';
 import type {
   OutgoingEvent,
   RelayEvent,
@@ -15,6 +12,9 @@ import type {
   Relays,
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
+import type { Answerer } from '../../network/webrtc/signalling.ts';
+import { openWithKey, type Sealer } from '../envelope.ts';
+import type { MailIdentity } from '../mail-identity.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
 import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
 

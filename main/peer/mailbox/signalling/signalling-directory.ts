@@ -3,9 +3,9 @@ import type { MailDevice } from '../../../../shared/mailbox/directory.ts';
 import { isInviteUsable } from '../../../../shared/model.ts';
 import { wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
+import type { ServiceParts } from '../../services/parts.ts';
 import { type Rendezvous, rendezvousOf } from '../joining/join-request.ts';
 import type { MailTopology } from '../mail-topology.ts';
-import type { ServiceParts } from '../../services/parts.ts';
 import { memberTagOf } from './signals.ts';
 
 /** Only this many invites are watched: the newest ones. */

@@ -1,12 +1,12 @@
 /** Signalling over relays in memory, on a fake clock. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { identityFromPrivateKey } from '../../keys/identity.ts';
+import type { RelayEvent, RelayListener, Relays } from '../../network/nostr-relays.ts';
 import { Sealer } from '../envelope.ts';
 import { rendezvousOf } from '../joining/join-request.ts';
 import { mailIdentityOf } from '../mail-identity.ts';
-import type { RelayEvent, RelayListener, Relays } from '../../network/nostr-relays.ts';
 import { MailSignalling } from './mail-signalling.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -5,16 +5,27 @@
  * pair. An error here closes only this connection.
  */
 import { runtime, type Timer } from '#platform/runtime';
-import type { ByteStream } from '../byte-stream.ts';
 import { FEATURE, hasFeature } from '../../../../shared/features.ts';
-import { CONNECTION_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
-import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
 import {
   decodeEphemeral,
   type EphemeralFrame,
   EPHEMERAL_KINDS_FROM,
 } from '../../../../shared/protocol/ephemeral.ts';
+import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../../shared/protocol/ready.ts';
+import { CONNECTION_KINDS_FROM, decodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import type { Identity } from '../../keys/identity.ts';
+import type { ByteStream } from '../byte-stream.ts';
+import type { Refusal } from '../connections.ts';
+import {
+  CLOSE_MS,
+  CREDENTIALS_BYTES_MAX,
+  HANDSHAKE_MS,
+  EPHEMERAL_FRAMES_A_SECOND,
+  SEND_BUFFER_BYTES_MAX,
+  UNAUTHENTICATED_FRAME_BYTES_MAX,
+} from '../limits.ts';
+import type { ReadTraffic } from '../read-budget.ts';
 import type { Channel } from '../transport.ts';
 import { type Credentials, decodeCredentials } from './credentials.ts';
 import { HEADER_BYTES } from './frame-codec.ts';
@@ -40,17 +51,6 @@ import {
   verifyProof,
   CONFIRM_FRAME,
 } from './handshake.ts';
-import type { Identity } from '../../keys/identity.ts';
-import {
-  CLOSE_MS,
-  CREDENTIALS_BYTES_MAX,
-  HANDSHAKE_MS,
-  EPHEMERAL_FRAMES_A_SECOND,
-  SEND_BUFFER_BYTES_MAX,
-  UNAUTHENTICATED_FRAME_BYTES_MAX,
-} from '../limits.ts';
-import type { Refusal } from '../connections.ts';
-import type { ReadTraffic } from '../read-budget.ts';
 import { paddedFrame } from './padding.ts';
 import { PingTracker } from './pings.ts';
 

@@ -4,10 +4,10 @@
  * member that was offline when the other one joined.
  */
 import type { PeerKey, PersonKey, Seq } from '../../../../shared/model.ts';
+import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
-import { bytesEqual, type Message } from '../../../../shared/protocol/types.ts';
 import {
   type Admission,
   readAdmission,
@@ -15,8 +15,8 @@ import {
   verifyAdmission,
   writeAdmission,
 } from '../../../../shared/record/membership.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
+import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import { encodeRoots, groupOf, readRoots, type GroupRoots } from '../../keys/group-id.ts';
 
 export type Credentials =

@@ -1,8 +1,8 @@
 /** Any split of a stream yields the same frames, and a bad header ends it. */
+import { FRAME_BYTES_MAX } from '../limits.ts';
+import { FrameDecoder, HEADER_BYTES, sealFrame } from './frame-codec.ts';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { FrameDecoder, HEADER_BYTES, sealFrame } from './frame-codec.ts';
-import { FRAME_BYTES_MAX } from '../limits.ts';
 
 function frameOf(payload: Uint8Array): Uint8Array {
   const frame = new Uint8Array(HEADER_BYTES + payload.length);

@@ -2,7 +2,7 @@
  * Length-prefixed framing: a four-byte big-endian length, then the payload. It finds frame boundaries however the
  * stream is split into chunks, and does no I/O.
  */
-import { assert } from '../../../../shared/assert.ts';
+import { assert } from '../../../../shared/util/assert.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
 
 export const HEADER_BYTES = 4;

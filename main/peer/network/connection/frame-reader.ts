@@ -3,9 +3,8 @@
  * backpressure keeps its further frames at the sender.
  */
 import { runtime } from '#platform/runtime';
-import type { ByteStream } from '../byte-stream.ts';
 import { BufferBudget } from '../buffer-budget.ts';
-import { FrameDecoder } from './frame-codec.ts';
+import type { ByteStream } from '../byte-stream.ts';
 import {
   ACTIVITY_REPORT_MS,
   FRAME_BYTES_MAX,
@@ -20,6 +19,7 @@ import {
   WORK_PER_TURN_MAX,
 } from '../limits.ts';
 import type { ReadTraffic } from '../read-budget.ts';
+import { FrameDecoder } from './frame-codec.ts';
 
 /** Shared by all groups of this process. */
 const partialFrames = new BufferBudget(PARTIAL_FRAMES_BYTES_MAX);

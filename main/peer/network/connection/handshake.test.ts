@@ -1,6 +1,11 @@
 /** Encoding and verification of the handshake frames. */
-import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import {
+  createIdentity,
+  identityFromPrivateKey,
+  secureRandomBytes,
+  sha256,
+} from '../../keys/identity.ts';
+import { UNAUTHENTICATED_FRAME_BYTES_MAX } from '../limits.ts';
 import { HEADER_BYTES } from './frame-codec.ts';
 import {
   decodeHello,
@@ -17,13 +22,8 @@ import {
   verifyProof,
   versionRefusal,
 } from './handshake.ts';
-import {
-  createIdentity,
-  identityFromPrivateKey,
-  secureRandomBytes,
-  sha256,
-} from '../../keys/identity.ts';
-import { UNAUTHENTICATED_FRAME_BYTES_MAX } from '../limits.ts';
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
 
 const identity = createIdentity();
 const binding = secureRandomBytes(32);

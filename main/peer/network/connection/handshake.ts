@@ -12,19 +12,22 @@
  * it. KNOCK and PROOF cover the channel binding, so they can't be replayed, nor forwarded by a man in the middle.
  */
 import { runtime } from '#platform/runtime';
-import type { Features } from '../../../../shared/features.ts';
-import { NAME_BYTES_MAX, type PeerId, type PeerKey } from '../../../../shared/model.ts';
+import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
+import {
+  type Features,
+  NAME_BYTES_MAX,
+  type PeerId,
+  type PeerKey,
+} from '../../../../shared/model.ts';
+import type { Epoch } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { ADDRESS_BYTES_MAX } from '../../../../shared/protocol/wire/codec.ts';
 import { readEpoch, readText, writeEpoch } from '../../../../shared/protocol/wire/entry-codec.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { concatBytes } from '../../../util/bytes.ts';
-import type { Epoch } from '../../../../shared/protocol/types.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
-import { truncateToBytes } from '../../../../shared/markup/truncate.ts';
 import { SIGNATURE_BYTES } from '../../../../shared/record/record.ts';
-import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { err, ok, type Result } from '../../../../shared/util/result.ts';
+import { concatBytes } from '../../../util/bytes.ts';
 import {
   DIGEST_BYTES,
   GROUP_ID_BYTES,
@@ -33,8 +36,9 @@ import {
   secretsEqual,
   verifySignature,
 } from '../../keys/identity.ts';
-import { type Credentials, writeCredentials } from './credentials.ts';
 import type { Refusal, RefusalCode } from '../connections.ts';
+import { type Credentials, writeCredentials } from './credentials.ts';
+import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
 
 /** The frame header, the kind and the feature number. */
 export const FEATURE_HEADER_BYTES = HEADER_BYTES + 2;

@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
 import { FEATURE } from '../../../../shared/features.ts';
-import { FrameDecoder } from './frame-codec.ts';
 import { FRAME_BYTES_MAX } from '../limits.ts';
+import { FrameDecoder } from './frame-codec.ts';
 import { paddedFrame, paddingFor } from './padding.ts';
+import { expect, test } from 'vitest';
 
 const padded = (bytes: number): number => bytes + (paddingFor(bytes)?.length ?? 0);
 

@@ -1,20 +1,20 @@
 /** Fragmented or endless input costs bounded memory and CPU, and does not starve other connections. */
-import { PassThrough } from 'node:stream';
-import { setImmediate as nextTurn } from 'node:timers/promises';
-import { afterEach, expect, test } from 'vitest';
 import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
 import { createGroup } from '../../keys/group-id.ts';
 import { founder } from '../../keys/testing/groups.ts';
-import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { numbered, overTls, TestPeer } from '../connections.acceptance.ts';
 import {
   FRAME_BYTES_MAX,
   PARTIAL_FRAMES_BYTES_MAX,
   UNTHROTTLED_READS_MAX,
   WORK_PER_TURN_MAX,
 } from '../limits.ts';
-import { FrameReader } from './frame-reader.ts';
-import { numbered, overTls, TestPeer } from '../connections.acceptance.ts';
 import { RawPeer } from '../testing/raw-peer.ts';
+import { HEADER_BYTES, sealFrame } from './frame-codec.ts';
+import { FrameReader } from './frame-reader.ts';
+import { PassThrough } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { afterEach, expect, test } from 'vitest';
 
 const group = createGroup(founder.publicKey);
 const opened: { close: () => unknown }[] = [];

@@ -5,11 +5,11 @@
  *     -> e
  *     <- e, ee
  */
-import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { x25519 } from '@noble/curves/ed25519.js';
 import { crypto } from '#platform/crypto';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { concatBytes } from '../../../util/bytes.ts';
+import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
+import { x25519 } from '@noble/curves/ed25519.js';
 
 /** Exactly 32 bytes long, so Noise uses it unhashed as the initial `h`. */
 const PROTOCOL_NAME = encodeUtf8('Noise_NN_25519_ChaChaPoly_SHA256');

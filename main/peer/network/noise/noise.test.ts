@@ -1,4 +1,3 @@
-import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { describeStreamContract } from '../../platform/network.acceptance.ts';
 import { HandshakeState } from './handshake.ts';
@@ -7,6 +6,7 @@ import { NOISE_WINDOW_BYTES } from './noise-stream.ts';
 import { securePipe, type SecuredPipe } from './secure-pipe.ts';
 import { CACOPHONY_VECTOR } from './testing/cacophony-vector.ts';
 import { pipePair } from './testing/pipe-pair.ts';
+import { describe, expect, test } from 'vitest';
 
 const bytes = (text: string) => new Uint8Array(Buffer.from(text, 'hex'));
 const hex = (value: Uint8Array | null) => Buffer.from(value ?? []).toString('hex');

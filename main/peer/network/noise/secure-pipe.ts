@@ -1,6 +1,6 @@
 /** Runs the Noise handshake over a `MessagePipe`, which yields a `Channel`'s encrypted stream and binding. Import it dynamically. */
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
+import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import { CRYPTO_HANDSHAKE_MS } from '../limits.ts';
 import type { Channel, DialFailure } from '../transport.ts';
 import { HandshakeState, type NoiseRole } from './handshake.ts';

@@ -1,6 +1,6 @@
 /** The browser's side of the transport to a page server: Noise inside a WebSocket. It only dials. */
 import { runtime } from '#platform/runtime';
-import { err, ok, type Result } from '../../../../shared/result.ts';
+import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import { type Address, formatAddress } from '../../../util/addresses.ts';
 import { wallNow } from '../../../util/clock.ts';
 import type { ByteStream } from '../byte-stream.ts';

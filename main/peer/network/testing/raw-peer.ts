@@ -2,11 +2,12 @@
  * A frame-level test peer, for playing a silent, broken or hostile remote. It implements the handshake, and takes each
  * step only when the test asks.
  */
-import type { ByteStream } from '../byte-stream.ts';
-import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
-import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
-import type { Channel } from '../transport.ts';
+import type { ProtocolMessage } from '../../../../shared/protocol/messages.ts';
+import { encodeMessage } from '../../../../shared/protocol/wire/codec.ts';
+import { TlsTransport } from '../../../platform/network/tls-transport.ts';
+import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
+import type { ByteStream } from '../byte-stream.ts';
 import type { Credentials } from '../connection/credentials.ts';
 import { FrameDecoder, HEADER_BYTES, sealFrame } from '../connection/frame-codec.ts';
 import {
@@ -25,10 +26,9 @@ import {
   verifyProof,
   CONFIRM_FRAME,
 } from '../connection/handshake.ts';
-import { createIdentity, createNonce, type Identity } from '../../keys/identity.ts';
-import { FRAME_BYTES_MAX } from '../limits.ts';
 import type { Refusal } from '../connections.ts';
-import { TlsTransport } from '../../../platform/network/tls-transport.ts';
+import { FRAME_BYTES_MAX } from '../limits.ts';
+import type { Channel } from '../transport.ts';
 
 /** How a raw peer differs from an honest one. */
 export interface RawPeerOptions {

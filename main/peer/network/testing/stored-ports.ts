@@ -3,7 +3,7 @@
  * peer listens on a free port, which is mapped to its stored one. A dial reaches only the peers of this test.
  */
 import { network } from '#platform/network';
-import { err, ok } from '../../../../shared/result.ts';
+import { err, ok } from '../../../../shared/util/result.ts';
 import { formatAddress } from '../../../util/addresses.ts';
 import type { Transport } from '../transport.ts';
 

@@ -1,7 +1,7 @@
 /** The transport between a browser on the site and a member's computer: Noise inside a WebRTC data channel. */
-import { err, ok, type Result } from '../../../../shared/result.ts';
-import { monotonicNow } from '../../../util/clock.ts';
+import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import type { Address } from '../../../util/addresses.ts';
+import { monotonicNow } from '../../../util/clock.ts';
 import type { NoiseRole } from '../noise/handshake.ts';
 import type { Channel, DialFailure, Transport, TransportOwner } from '../transport.ts';
 import { trimCandidates } from './candidates.ts';

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
 import { trimCandidates } from './candidates.ts';
 import { OfferBackoff } from './offer-backoff.ts';
+import { expect, test } from 'vitest';
 
 /** The seconds at which a page that is asked every two seconds sends offers, none of which is answered. */
 function offersIn(seconds: number, countersAt: (second: number) => object = () => ({})) {

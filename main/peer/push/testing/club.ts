@@ -1,5 +1,4 @@
 /** Ada's laptop and phones that join by mail, as real peers, with relays, a forwarder and a push service. */
-import { expect } from 'vitest';
 import type { Subscription } from '../../../../shared/push/subscription.ts';
 import { startForwarder } from '../../../../web/forwarder/testing/start-forwarder.ts';
 import { forwardingTransport } from '../../../../web/peer/worker/forwarding-transport.ts';
@@ -8,6 +7,7 @@ import type { PeerOptions } from '../../assembly/peer.ts';
 import { namesAt, quit, World } from '../../mailbox/scenarios/testing/world.ts';
 import { until, valueOf } from '../../testing/peers.ts';
 import { ringsAt, subscriptionOf } from './phones.ts';
+import { expect } from 'vitest';
 
 export async function startClub() {
   const [world, service] = [await World.create(), await MockPushService.start()];

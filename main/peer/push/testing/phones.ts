@@ -1,9 +1,9 @@
 /** Subscriptions for peers that stand in for phones, and what a mock push service has shown on them. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { MailState } from '../../../../shared/mailbox/state.ts';
 import type { PushTarget, Subscription } from '../../../../shared/push/subscription.ts';
 import type { MockPushService } from '../../../platform/web-push/testing/mock-push-service.ts';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 export function subscriptionOf(
   target: PushTarget,

@@ -1,11 +1,11 @@
 /** Authors of signed records, and logs built from them, for tests of stored messages. */
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
-import { groupHash } from '../../../../shared/protocol/wire/codec.ts';
 import type { WriteOp } from '../../../../shared/protocol/ready.ts';
 import type { Entry, Message, UnhashedEntry } from '../../../../shared/protocol/types.ts';
+import { groupHash } from '../../../../shared/protocol/wire/codec.ts';
 import { type Identity, sha256 } from '../../keys/identity.ts';
-import { chainHash } from '../../record/verification.ts';
 import { RecordWriter } from '../../record/record-writer.ts';
+import { chainHash } from '../../record/verification.ts';
 import type { LogDatabase } from '../database.ts';
 import { packOps } from '../write-codec.ts';
 

@@ -1,10 +1,10 @@
 /** The SQLite log store with its server in the test's thread, which saves the start of a worker. */
-import { vi } from 'vitest';
 import { type WorkerPort, workers } from '#platform/workers';
 import type { StoreOpener } from '../log-store.ts';
 import { openSqliteLogStore } from '../sqlite-log-store.ts';
 import type { StorageReply, StorageRequest } from '../storage-messages.ts';
 import { serveStorage } from '../storage-server.ts';
+import { vi } from 'vitest';
 
 export const openLocalStore: StoreOpener = (options) => {
   vi.spyOn(workers, 'startStorage').mockImplementationOnce(async (folder, tail) => {

@@ -1,6 +1,6 @@
 /** Records a voice message from the microphone. The result is an ordinary file. */
 import { t } from '../../../../shared/i18n/texts.ts';
-import { err, ok, type Result } from '../../../../shared/result.ts';
+import { err, ok, type Result } from '../../../../shared/util/result.ts';
 import { type AttachmentMetadata, recordingMetadata } from '../../../store/files/file-metadata.ts';
 import { formatForName } from '../../../text/dates.ts';
 import { repairMp4 } from './repair-mp4.ts';

@@ -1,5 +1,5 @@
 /** Draws a voice message's waveform as a small image of bars, which is sent with the message. */
-import { THUMBNAIL_BYTES_MAX } from '../../../../shared/record/attachment.ts';
+import { THUMBNAIL_BYTES_MAX } from '../../../../shared/files/attachment.ts';
 import { encodeWebp } from '../../../store/files/encode-webp.ts';
 import { NO_THUMBNAIL } from '../../../store/files/thumbnail.ts';
 

@@ -2,7 +2,7 @@
  * Opens the browser's storage, which also shows whether it is usable. `#platform/files`, `sql` and `workers` work once `mount` has
  * resolved.
  */
-import { must } from '../../../../shared/assert.ts';
+import { must } from '../../../../shared/util/assert.ts';
 import type { Retention } from '../../../../shared/ipc/capabilities.ts';
 import type { Blobs } from './blobs.ts';
 import { Databases, openPool, startSqlite } from './databases.ts';

@@ -1,5 +1,4 @@
 /** Helpers for tests of the relay pool. */
-import { schnorr } from '@noble/curves/secp256k1.js';
 import { hexOf } from '../../../../util/bytes.ts';
 import type { Logger } from '../../../../util/logger.ts';
 import type {
@@ -8,6 +7,7 @@ import type {
   RelayEvent,
   Relays,
 } from '../../../network/nostr-relays.ts';
+import { schnorr } from '@noble/curves/secp256k1.js';
 
 const ignore = () => {};
 export const silentLogger: Logger = {

@@ -1,11 +1,11 @@
 /** The steps of the stories about files and histories on file servers. */
-import { expect } from 'vitest';
-import { must } from '../../../../../shared/assert.ts';
 import { FILE_CHUNK_BYTES } from '../../../../../shared/files/chunks.ts';
 import type { Entry } from '../../../../../shared/protocol/types.ts';
+import { must } from '../../../../../shared/util/assert.ts';
 import type { Peer, PeerOptions } from '../../../assembly/peer.ts';
 import { finalAt, until, valueOf } from '../../../testing/peers.ts';
 import { namesAt, type Person, quit, requestToJoin, World } from './world.ts';
+import { expect } from 'vitest';
 
 export const PHONE = { learner: true };
 

@@ -1,8 +1,8 @@
 /** Photos as a window sends them. */
-import { must } from '../../../../../shared/assert.ts';
+import { REDUCED_BYTES_MAX, THUMBNAIL_BYTES_MAX } from '../../../../../shared/files/attachment.ts';
 import { webpOfSize } from '../../../../../shared/files/testing/samples.ts';
 import type { MessageId } from '../../../../../shared/model.ts';
-import { REDUCED_BYTES_MAX, THUMBNAIL_BYTES_MAX } from '../../../../../shared/record/attachment.ts';
+import { must } from '../../../../../shared/util/assert.ts';
 import type { Peer } from '../../../assembly/peer.ts';
 import { valueOf } from '../../../testing/peers.ts';
 

@@ -1,16 +1,18 @@
 /** Real peers in the test's process that come and go, and the test relays through which they write to each other. */
-import { expect, onTestFinished, vi } from 'vitest';
-import { must } from '../../../../../shared/assert.ts';
-import type { PeerEvent } from '../../../peer-event.ts';
 import { payloadOf } from '../../../../../shared/record/payload.ts';
 import { MAILBOX_KEY } from '../../../../../shared/record/record-types.ts';
+import { must } from '../../../../../shared/util/assert.ts';
 import {
   startTestFileServer,
   type TestFileServer,
 } from '../../../../platform/test-relay/test-file-server.ts';
 import { startTestRelay, type TestRelay } from '../../../../platform/test-relay/test-relay.ts';
-import { identityFromPrivateKey } from '../../../keys/identity.ts';
 import type { Peer, PeerOptions } from '../../../assembly/peer.ts';
+import { identityFromPrivateKey } from '../../../keys/identity.ts';
+import type { RelayFilter, RelayListener } from '../../../network/nostr-relays.ts';
+import type { PeerEvent } from '../../../peer-event.ts';
+import type { FileServerOptions } from '../../../peer-options.ts';
+import { openLocalStore } from '../../../storage/testing/local-store.ts';
 import {
   linkOf,
   openTestPeer,
@@ -19,13 +21,11 @@ import {
   until,
   valueOf,
 } from '../../../testing/peers.ts';
-import { openLocalStore } from '../../../storage/testing/local-store.ts';
 import { Sealer } from '../../envelope.ts';
 import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
 import { createRelayPool } from '../../nostr/pool.ts';
-import type { RelayFilter, RelayListener } from '../../../network/nostr-relays.ts';
-import type { FileServerOptions } from '../../../peer-options.ts';
+import { expect, onTestFinished, vi } from 'vitest';
 
 export const DAY_MS = 86_400_000;
 

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { TokenBucket } from './token-bucket.ts';
+import { expect, test } from 'vitest';
 
 test('starts full, and refills at its rate up to its capacity', () => {
   const bucket = new TokenBucket({ rate: 2, capacity: 5 }, 1_000);

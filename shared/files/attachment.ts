@@ -3,13 +3,13 @@
  *
  * `size 8 · digest 32 · media 1 · width 2 · height 2 · name 1+n · thumbnail 2+n`
  */
-import { isFileName } from '../files/names.ts';
-import { FILE_BYTES_MAX } from '../files/chunks.ts';
-import { sizeOfWebp } from '../files/webp.ts';
 import type { MessageId } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import type { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { FILE_BYTES_MAX } from './chunks.ts';
+import { isFileName } from './names.ts';
+import { sizeOfWebp } from './webp.ts';
 
 /** Indexed by the media byte. This is only the sender's claim; the file's content decides how it is displayed. */
 export const MEDIA = ['file', 'picture', 'sound', 'video'] as const;

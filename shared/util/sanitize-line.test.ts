@@ -1,6 +1,6 @@
 /** Untrusted names and their sanitised forms. */
-import { expect, test } from 'vitest';
 import { sanitizeLine } from './sanitize-line.ts';
+import { expect, test } from 'vitest';
 
 test.each([
   ['Ann', 'Ann'],

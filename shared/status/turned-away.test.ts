@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
 import { TURNED_AWAY_PER_INVITE_MAX, withTurnedAway } from './turned-away.ts';
+import { expect, test } from 'vitest';
 
 const refusal = (invite: string, who: string) => ({ invite, who, name: who, why: 'used' }) as const;
 

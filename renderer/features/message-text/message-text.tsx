@@ -5,19 +5,19 @@
  */
 import { memo, useLayoutEffect, useRef } from 'react';
 import type { CSSProperties, MouseEvent, ReactNode } from 'react';
-import type { Mention, PersonKey, Seq } from '../../shared/model.ts';
-import { windowNamesOf } from '../../shared/names.ts';
-import { isSelf } from '../store/selectors.ts';
-import { useActions, useChat } from '../store/store-context.tsx';
-import { truncateToLength } from '../../shared/markup/truncate.ts';
-import { parseText } from '../../shared/markup/parse-text.ts';
-import { withReferences } from '../../shared/markup/references.ts';
-import type { TextNode, TextTag } from '../../shared/markup/text-node.ts';
-import { t } from '../../shared/i18n/texts.ts';
-import { Button } from '../ui/button.tsx';
+import type { Mention, PersonKey, Seq } from '../../../shared/model.ts';
+import { windowNamesOf } from '../../../shared/names.ts';
+import { isSelf } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { truncateToLength } from '../../../shared/markup/truncate.ts';
+import { parseText } from '../../../shared/markup/parse-text.ts';
+import { withReferences } from '../../../shared/markup/references.ts';
+import type { TextNode, TextTag } from '../../../shared/markup/text-node.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { Button } from '../../ui/button.tsx';
 import { Spoiler } from './spoiler.tsx';
 import { Code } from './code.tsx';
-import { lazy } from '../../shared/lazy.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
 
 /** Longer texts are collapsed: about half a window. Length in UTF-16 units. */
 const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;

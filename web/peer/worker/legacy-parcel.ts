@@ -38,8 +38,8 @@ export async function staysRetired(tree: FileTree, resumes: boolean): Promise<bo
   return false;
 }
 
-/** Imports the hand-over data at a Home Screen app's first start; later starts ignore it. False if the import fails. */
-export async function importHandOver(
+/** Imports a parcel at a Home Screen app's first start; later starts ignore it. False if the import fails. */
+export async function importParcel(
   tree: FileTree,
   { parcel, until }: OfferedParcel,
 ): Promise<boolean> {
@@ -59,7 +59,7 @@ export async function importHandOver(
   return true;
 }
 
-/** Decodes the hand-over data; null if malformed. */
+/** Decodes a parcel; null if malformed. */
 export async function unpackParcel(text: string): Promise<v.InferOutput<typeof PARCEL> | null> {
   let size = 0;
   const limit = new TransformStream<Uint8Array, Uint8Array>({

@@ -1,16 +1,16 @@
 /** Formats rows as text, for the screen and for exports. Pure. */
-import { describeInfoChange } from '../group-info/row-text.ts';
-import { t } from '../i18n/texts.ts';
+import { archiveTitleIn } from '../files/archive-name.ts';
+import { isVoice } from '../files/attachment.ts';
 import { plainText } from '../markup/plain-text.ts';
 import { truncateToLength } from '../markup/truncate.ts';
 import type { PersonKey } from '../model.ts';
-import { isVoice } from '../record/attachment.ts';
 import type { Text } from '../record/contents.ts';
 import type { List, ListOption } from '../record/list.ts';
-import { sanitizeLine } from '../sanitize-line.ts';
-import type { Row } from './row.ts';
-import { type SeatEvent, seatedIn, waitingListOf } from './seats.ts';
-import { archiveTitleIn } from '../archive/file-name.ts';
+import { sanitizeLine } from '../util/sanitize-line.ts';
+import type { Row } from '../view/row.ts';
+import { type SeatEvent, seatedIn, waitingListOf } from '../view/seats.ts';
+import { describeInfoChange } from './info-text.ts';
+import { t } from './texts.ts';
 
 /** A message's summary in overviews: its text, or else “Photo”, “Voice message” or the name of its file. */
 export function messageSummaryOf({ file, text }: Pick<Text, 'file' | 'text'>): string {

@@ -10,7 +10,7 @@ import type { MessageId, PersonKey } from '../model.ts';
 import { type ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
-import { DESCRIPTION_LENGTH_MAX, PICTURE_BYTES_MAX } from './limits.ts';
+import { DESCRIPTION_LENGTH_MAX, PICTURE_BYTES_MAX } from './group-info-limits.ts';
 
 /** The file of a member's or a group's picture. */
 export interface PictureFile {

@@ -1,7 +1,7 @@
 /** A code block, with syntax highlighting if its language is given and supported. */
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { useAsyncValue } from '../hooks/use-async-value.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import type { CodePart } from './grammars.ts';
 
 /** Longer code is not highlighted: it is untrusted input and must not block the UI. UTF-16 units. */

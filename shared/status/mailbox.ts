@@ -1,8 +1,28 @@
 /** The mailbox's status, as the peer reports it to the app and to programs. Members are named by their keys. */
-import { DAY_MS } from '../durations.ts';
 import { isInviteUsable } from '../model.ts';
-import type { GuestGreeting } from './early-message.ts';
-import type { InvitePreview } from './invite-preview.ts';
+import { DAY_MS } from '../util/durations.ts';
+
+export interface InvitePreviewPin {
+  /** The author's name. */
+  readonly author: string;
+  readonly text: string;
+}
+
+export interface InvitePreview {
+  /** Empty if the group has none. */
+  readonly description: string;
+  /** The latest pin first. */
+  readonly pins: readonly InvitePreviewPin[];
+}
+
+/** A greeting of another guest who waits with the same invite. Guests choose their own names. */
+export interface GuestGreeting {
+  /** The guest's key. */
+  readonly who: string;
+  readonly name: string;
+  readonly text: string;
+  readonly sentAt: number;
+}
 
 /**
  * - `connecting`: no answer yet.

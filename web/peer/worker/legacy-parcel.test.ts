@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { unpackParcel } from './hand-over.ts';
+import { unpackParcel } from './legacy-parcel.ts';
 
 const parcelOf = (documents) =>
   gzipSync(JSON.stringify({ documents, directories: {} })).toString('base64url');

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
 import { idOf, keyOf } from '../protocol/testing/entries.ts';
 import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
-import { answers, appoints, lets, removes, says } from '../view/testing/log-builder.ts';
 import { orderBacklog, orderDecodedBacklog } from './backlog-order.ts';
+import { answers, appoints, lets, removes, says } from './testing/log-builder.ts';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
 
 const CONTEXT = { self: keyOf(9), now: 1_000 };
 const TEXT = { kind: 'text', text: '' };

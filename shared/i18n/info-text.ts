@@ -1,6 +1,6 @@
 /** The text of a row about a change of the group info: “Ann pinned a message”. Pure. */
-import { t } from '../i18n/texts.ts';
-import type { InfoChange } from './records.ts';
+import type { InfoChange } from '../record/group-info.ts';
+import { t } from './texts.ts';
 
 export function describeInfoChange(change: InfoChange, who: string): string {
   const { rows } = t.groupInfo;

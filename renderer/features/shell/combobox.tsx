@@ -4,15 +4,15 @@
  */
 import { ChevronRight, Search } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
-import { t } from '../../shared/i18n/texts.ts';
-import { shortcutsOf } from '../../shared/ui-commands.ts';
-import { GroupAvatar, MemberAvatar } from '../features/group-info/avatars.tsx';
-import type { PaletteItem, PaletteSection } from '../features/shell/palette-items.ts';
-import { useChat } from '../store/store-context.tsx';
-import { ComboboxOption } from './combobox-option.tsx';
-import { Dialog } from './dialog.tsx';
-import { Keys } from './keys.tsx';
-import './combobox.css';
+import { t } from '../../../shared/i18n/texts.ts';
+import { shortcutsOf } from '../../../shared/ui-commands.ts';
+import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
+import type { PaletteItem, PaletteSection } from './palette-items.ts';
+import { useChat } from '../../store/store-context.tsx';
+import { ComboboxOption } from '../../ui/combobox-option.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { Keys } from '../../ui/keys.tsx';
+import '../../ui/combobox.css';
 
 export function Combobox(props: {
   readonly title: string;

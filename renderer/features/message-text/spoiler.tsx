@@ -1,7 +1,7 @@
 /** A spoiler. Until it is revealed, its words are not in the DOM: no screen reader, selection or search finds them. */
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { t } from '../../shared/i18n/texts.ts';
-import { splitAtSpoilers } from '../../shared/markup/spoilers.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { splitAtSpoilers } from '../../../shared/markup/spoilers.ts';
 import './spoiler.css';
 
 /** Widest cover, in characters. */

@@ -6,7 +6,7 @@ import type { MessageId, PeerKey, PersonKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
 import { type Payload, payloadOf } from '../record/payload.ts';
-import { MinHeap } from './min-heap.ts';
+import { MinHeap } from '../util/min-heap.ts';
 
 export interface BacklogContext {
   /** The user's device. */

@@ -1,8 +1,8 @@
-import { describe, expect, test } from 'vitest';
 import { chain, epoch, idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { REDUCED_PICTURE } from '../record/record-types.ts';
 import { ackRangesOf, selectMail, sizeOf, type Urgency } from './select-records.ts';
+import { describe, expect, test } from 'vitest';
 
 const SPACE = { bytes: 1_000, fillBytes: 600 };
 /** Records 1 to n of author 1. */

@@ -1,6 +1,6 @@
 /** File names of chat archives. An attachment is displayed as an archive if its name has the archive suffix. Pure. */
-import { sanitizeFileName } from '../files/names.ts';
 import { truncateToLength } from '../markup/truncate.ts';
+import { sanitizeFileName } from './names.ts';
 
 const FILE_ENDING = '.chat-archive.txt';
 

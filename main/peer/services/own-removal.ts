@@ -1,0 +1,57 @@
+/** This peer's own removal: verifies the evidence that a member sends, and stores the record. */
+import { payloadOf } from '../../../shared/record/payload.ts';
+import { RETIREMENT } from '../../../shared/record/record-types.ts';
+import { isAdmission, recordTypeOf } from '../../../shared/record/record.ts';
+import { decodeRemovalEvidence, type RemovalEvidence } from '../admission/removal-evidence.ts';
+import type { GroupParts } from '../group/parts.ts';
+
+type OwnRemovalDeps = Pick<GroupParts, 'directories' | 'group' | 'lifecycle' | 'runner'>;
+
+export class OwnRemoval {
+  readonly #deps: OwnRemovalDeps;
+
+  constructor(deps: OwnRemovalDeps) {
+    this.#deps = deps;
+  }
+
+  /** Applies the evidence in a REMOVED refusal. Returns false if it does not prove that this peer was removed. */
+  applyEvidence(bytes: Uint8Array): boolean {
+    const { directories, group } = this.#deps;
+    const { roster, self } = group;
+    const decoded = decodeRemovalEvidence(bytes);
+    if (decoded === null) return false;
+    const { isFinal, message, vouchers = [] } = decoded;
+    const newVouchers = vouchers.filter((voucher) => {
+      const payload = isAdmission(voucher.body) ? payloadOf(voucher.body) : null;
+      const isNew = payload?.kind === 'admission' && !roster.admittedDevices.has(payload.who);
+      return isNew && group.isIntact(voucher) && directories.applyEvidence(voucher, 'pending');
+    });
+    const evidence = { isFinal, message, vouchers: newVouchers };
+    if (roster.wouldRemove(message)) {
+      if (directories.applyEvidence(message, 'pending')) this.persist(evidence, 'back');
+    } else if (isFinal && !roster.removed.has(self)) {
+      // The removal is void in this roster if two admins have removed each other. Apply it anyway, because it was committed first.
+      if (directories.applyEvidence(message, 'final-elsewhere')) this.persist(evidence, 'front');
+    }
+    if (!roster.removed.has(self)) return false;
+    this.#deps.lifecycle.stopAsRemoved();
+    return true;
+  }
+
+  /**
+   * Stores the record that removes this peer, since at the next start no member may be online to send it again. A retirement that
+   * is not final is not stored: a competing retirement may still void it, so the next start learns the outcome from the members.
+   *
+   * The next start applies the pending records in their stored order. If two admins have removed each other, the first removal voids
+   * the second, so one that is already final goes to the 'front', ahead of this peer's own. 'back' keeps the order of arrival.
+   */
+  persist(evidence: RemovalEvidence, at: 'front' | 'back'): void {
+    const { isFinal, message, vouchers = [] } = evidence;
+    const { group, runner } = this.#deps;
+    if (group.roster.removed.get(group.self)?.id !== message.id) return;
+    if (recordTypeOf(message.body) === RETIREMENT && !isFinal) return;
+    const records = [...vouchers, message];
+    for (const record of at === 'front' ? records.toReversed() : records)
+      runner.persistPending(record, at);
+  }
+}

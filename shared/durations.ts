@@ -1,3 +1,0 @@
-/** Units of time, in milliseconds. */
-export const HOUR_MS = 3_600_000;
-export const DAY_MS = 24 * HOUR_MS;

@@ -1,0 +1,71 @@
+/** What a peer reports about its group, and about each file. */
+import type { PeerId, PeerKey, PersonKey, ReplicaStatus, TopicView } from '../model.ts';
+import type { GroupInfoView } from './group-info.ts';
+import type { FileMail, MailboxStatus } from './mailbox.ts';
+import type { TurnedAway } from './turned-away.ts';
+
+/** A connection that is not a direct one between two machines. */
+export interface IndirectConnection {
+  readonly to: PeerId;
+  /** The member that relays the encrypted bytes; null if no relay is needed. */
+  readonly through: PeerId | null;
+}
+
+/** Whether this peer is reachable from other networks. */
+export type Reachability =
+  /** NAT traversal is disabled. */
+  | 'off'
+  | 'seeking'
+  | 'on'
+  /** The DHT does not answer. */
+  | 'blocked';
+
+/** A peer's complete status, as the status panel needs it. Members carry their self-chosen names. */
+export interface PeerStatus extends ReplicaStatus, GroupInfoView {
+  /** The user, if this peer is a linked device. */
+  readonly person?: PersonKey;
+  /** The group id used in invites, hex. It changes when the group forks. Absent while unknown. */
+  readonly groupId?: string;
+  /** The group's name; empty until a member sets one. */
+  readonly groupName: string;
+  /** Oldest first; absent until a member creates a topic. */
+  readonly topics?: readonly TopicView[];
+  /** Present in a direct chat: its founder, and the addressee's name. */
+  readonly direct?: { readonly founder: PersonKey; readonly to: string };
+  /** An admin has forbidden learners. */
+  readonly browsersForbidden?: true;
+  /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
+  readonly turnedAway?: readonly TurnedAway[];
+  readonly anywhere: Reachability;
+  /** Absent while the group does not use the mailbox. */
+  readonly mailbox?: MailboxStatus;
+  /** The connections through the DHT or a relay. The JSON interface fixes the name of this field. */
+  readonly farLinks: readonly IndirectConnection[];
+}
+
+/** The local download state of a file. */
+export interface FileState {
+  /** The digest that identifies the file, hex. */
+  readonly digest: string;
+  readonly size: number;
+  /** Bytes stored locally. */
+  readonly here: number;
+  /** The file is being downloaded from any peer that has it. */
+  readonly isWanted: boolean;
+  /** Number of connected peers that have part of the file, among those asked; 1 while a file server delivers it. */
+  readonly sources: number;
+  /** The file is downloaded only on request, because the user deleted the local copy or the disk quota is full. */
+  readonly isHeldBack: boolean;
+  /** The local user sent the file, or has played it on this computer. */
+  readonly isPlayedOrOwn: boolean;
+  /** Other members, online or offline, known to have the complete file. */
+  readonly holders: readonly PeerKey[];
+  /** The browsers known to have had the complete file. They don't count as `holders`, since their storage can vanish. */
+  readonly browsers?: readonly PeerKey[];
+  /** The local user sent the file, and only their own devices have it: no other person has all of it, and no file server. */
+  readonly isUndelivered: boolean;
+  /** How often the file was found corrupt and repaired since the group was opened. */
+  readonly repairs: number;
+  /** Absent unless the group has file servers. */
+  readonly mail?: FileMail;
+}
