@@ -521,8 +521,10 @@ describe('the conversation', () => {
       textRow(3, { seq: 303, sentAt: now, protocol: protocolRun(3, 302) }),
       textRow(4, { seq: 304, sentAt: now }),
     ];
-    const end = protocolRun(305, 305, { away: [keyOf(2)] });
-    const fake = show({ snapshot: snapshot({ conversation: conversationOf(rows, { end }) }) });
+    const trailingProtocol = protocolRun(305, 305, { away: [keyOf(2)] });
+    const fake = show({
+      snapshot: snapshot({ conversation: conversationOf(rows, { trailingProtocol }) }),
+    });
     const log = within(await screen.findByRole('log', { name: 'Conversation' }));
     const notes = () => screen.getAllByRole('note').map((note) => note.getAttribute('aria-label'));
     expect(log.getAllByRole('article').map((row) => row.dataset['seq'])).toEqual([

@@ -386,7 +386,7 @@ export interface ConversationView {
   /** The position of the last row; 0 if there is none. */
   readonly rowCount: RowIndex;
   /** Protocol events since the last row. */
-  readonly end: ProtocolSummary | null;
+  readonly trailingProtocol: ProtocolSummary | null;
   /** Ordered by position. */
   readonly rows: readonly Row[];
 }

@@ -26,7 +26,7 @@ export interface ViewState {
   /** The row count, which is also the index of the last row. */
   readonly rowCount: RowIndex;
   /** Elections and voter-set changes since the last row. */
-  readonly end: ProtocolSummary | null;
+  readonly trailingProtocol: ProtocolSummary | null;
   readonly groupName: string;
   /** Absent until an admin has switched the mailbox on. */
   readonly hasMailbox?: boolean;
@@ -43,7 +43,7 @@ export interface ViewState {
 export interface KnownPerson {
   readonly name: string;
   /** `name` comes from a `member-name` record, which overrides the name in voter sets. */
-  readonly hasSaid: boolean;
+  readonly hasOwnName: boolean;
   /** The member has been in a voter set. */
   readonly hasJoined: boolean;
   /** The admission has produced a join row, so the member's first voter set produces none. */
@@ -52,12 +52,12 @@ export interface KnownPerson {
 
 const NEVER_SIGNED: SignatureCheck = () => false;
 
-const UNKNOWN_PERSON: KnownPerson = { name: '', hasSaid: false, hasJoined: false };
+const UNKNOWN_PERSON: KnownPerson = { name: '', hasOwnName: false, hasJoined: false };
 
 export const EMPTY_VIEW: ViewState = {
   seq: 0,
   rowCount: 0,
-  end: null,
+  trailingProtocol: null,
   groupName: '',
   people: {},
   voters: [],
@@ -138,7 +138,10 @@ function foldEntry(
         : step;
     }
     case 'leader':
-      return { state: { ...state, end: withElection(state.end, entry) }, change: null };
+      return {
+        state: { ...state, trailingProtocol: withElection(state.trailingProtocol, entry) },
+        change: null,
+      };
     default:
       return entry.kind;
   }
@@ -305,7 +308,7 @@ function foldName(
   const { author } = entry;
   const known = state.people[author] ?? UNKNOWN_PERSON;
   const was = known.name;
-  state.people[author] = { ...known, name: payload.name, hasSaid: true };
+  state.people[author] = { ...known, name: payload.name, hasOwnName: true };
   return payload.name === was
     ? { state, change: null }
     : withRow(state, entry, { ...payload, was });
@@ -320,8 +323,8 @@ function foldVoters(before: BatchState, signed: Entry, verdicts: Verdicts): Step
   const people = { ...before.people };
   for (const { key, name } of listed) {
     const known = people[key];
-    const hasSaid = known?.hasSaid === true;
-    people[key] = { name: hasSaid ? known.name : name, hasSaid, hasJoined: true };
+    const hasOwnName = known?.hasOwnName === true;
+    people[key] = { name: hasOwnName ? known.name : name, hasOwnName, hasJoined: true };
   }
   const state = { ...before, people, voters };
   if (entry.seq === 1) return withRow(state, entry, { kind: 'founded' });
@@ -332,20 +335,33 @@ function foldVoters(before: BatchState, signed: Entry, verdicts: Verdicts): Step
   const back = voters.filter((key) => !old.has(key) && !isNew(key));
   const away = before.voters.filter((key) => !now.has(key));
   const hasOnlyJoins = joined.length > 0 && back.length === 0 && away.length === 0;
-  const end = hasOnlyJoins ? state.end : withVoters(state.end, entry.seq, { back, away });
+  const trailingProtocol = hasOnlyJoins
+    ? state.trailingProtocol
+    : withVoters(state.trailingProtocol, entry.seq, { back, away });
   const needJoinRow = joined.filter(
     (key) => personAt(verdicts, key, entry.seq) === key && before.people[key]?.isAdmitted !== true,
   );
-  if (needJoinRow.length === 0) return { state: { ...state, end }, change: null };
-  return withRow({ ...state, end }, entry, { kind: 'joined', people: needJoinRow });
+  if (needJoinRow.length === 0) return { state: { ...state, trailingProtocol }, change: null };
+  return withRow({ ...state, trailingProtocol }, entry, { kind: 'joined', people: needJoinRow });
 }
 
 /** Appends a row, and attaches the protocol events since the previous one. */
 function withRow(state: BatchState, entry: Entry, content: RowContent & Pick<Row, 'topic'>): Step {
   const { author, id, sentAt, seq } = entry;
   const rowIndex = state.rowCount + 1;
-  const row: Row = { rowIndex, seq, id, author, sentAt, protocol: state.end, ...content };
-  return { state: { ...state, rowCount: rowIndex, end: null }, change: { kind: 'added', row } };
+  const row: Row = {
+    rowIndex,
+    seq,
+    id,
+    author,
+    sentAt,
+    protocol: state.trailingProtocol,
+    ...content,
+  };
+  return {
+    state: { ...state, rowCount: rowIndex, trailingProtocol: null },
+    change: { kind: 'added', row },
+  };
 }
 
 function withElection(summary: ProtocolSummary | null, { epoch, seq }: Entry): ProtocolSummary {

@@ -32,7 +32,7 @@ export const EMPTY_CONVERSATION_VIEW: ConversationView = {
   rowGeneration: 0,
   seq: 0,
   rowCount: 0,
-  end: null,
+  trailingProtocol: null,
   rows: [],
 };
 
@@ -270,7 +270,7 @@ export class Conversation {
   }
 
   #onChange({
-    end,
+    trailingProtocol,
     isFresh,
     newest,
     rowCount,
@@ -286,7 +286,13 @@ export class Conversation {
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
     const known = isFresh ? rows : [...this.#emitted, ...rows];
-    this.#allTopics = { rowGeneration, seq, rowCount, end, rows: lastRows(known, rowCount) };
+    this.#allTopics = {
+      rowGeneration,
+      seq,
+      rowCount,
+      trailingProtocol,
+      rows: lastRows(known, rowCount),
+    };
     const lacksLastRow = this.#allTopics.rows.length === 0;
     this.#emitted = lacksLastRow
       ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
@@ -314,7 +320,7 @@ export class Conversation {
       topic,
       seq,
       rowCount,
-      end: null,
+      trailingProtocol: null,
       rows: lastRows(known, rowCount),
     };
     return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };

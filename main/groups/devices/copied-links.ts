@@ -9,7 +9,7 @@ import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
-import type { Membership } from './memberships.ts';
+import type { SyncedGroup } from './memberships.ts';
 
 const VALID_MS = 3_600_000;
 /** The link's field for `GroupOffer.offeredBy`. */
@@ -19,7 +19,7 @@ const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
  * Makes a device link and revokes this device's earlier copied ones, so that no forgotten link stays valid. Null if the
  * group refuses.
  */
-export async function makeCopiedLink({ peer, state, status }: Membership): Promise<string | null> {
+export async function makeCopiedLink({ peer, state, status }: SyncedGroup): Promise<string | null> {
   for (const invite of peer.devices.invites()) {
     const isCopied = invite.device === 'link' && invite.until > 0;
     if (isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, wallNow()))

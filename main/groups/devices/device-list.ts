@@ -2,11 +2,11 @@
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import type { DeviceState } from './device-store.ts';
-import { isDeviceLive, type Membership } from './memberships.ts';
+import { isDeviceLive, type SyncedGroup } from './memberships.ts';
 
 export interface DeviceListSource {
   readonly state: DeviceState;
-  readonly all: readonly Membership[];
+  readonly all: readonly SyncedGroup[];
   readonly retired: ReadonlySet<DeviceId>;
   readonly now: number;
 }
@@ -47,7 +47,7 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
 
 /** The devices that this device has invited to the group, and that are not members yet. */
 export function invitedDevicesIn(
-  { own, peer, state }: Membership,
+  { own, peer, state }: SyncedGroup,
   now: number,
 ): readonly DeviceId[] {
   if (Object.keys(state.issued).length === 0) return [];
@@ -60,7 +60,7 @@ export function invitedDevicesIn(
  * This device, the device that linked it, the one that linked that, and so on. Empty unless the user has requested the group on this
  * device, with a link or a recovery file.
  */
-function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
+function ancestorsIn({ own, state, status }: SyncedGroup): readonly DeviceId[] {
   if (state.offeredBy.length > 0) return [];
   const line = new Set([status.key]);
   for (const at of line) line.add(own.find(({ key }) => key === at)?.linkedBy ?? at);
@@ -68,7 +68,7 @@ function ancestorsIn({ own, state, status }: Membership): readonly DeviceId[] {
 }
 
 /** The devices that a device has linked, transitively. The search stops at this device, whose links the user has confirmed. */
-function descendantsOf(id: DeviceId, all: readonly Membership[]): readonly DeviceId[] {
+function descendantsOf(id: DeviceId, all: readonly SyncedGroup[]): readonly DeviceId[] {
   const found = new Set([id]);
   for (const maker of found) {
     for (const { own, siblings } of all) {

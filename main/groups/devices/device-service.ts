@@ -15,7 +15,7 @@ import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { announceLeaving } from './group-offers.ts';
 import { Linking, newSelf } from './linking.ts';
-import { type DeviceDeps, joinObstacleFor, type Membership, Memberships } from './memberships.ts';
+import { type DeviceDeps, joinObstacleFor, type SyncedGroup, SyncedGroups } from './memberships.ts';
 import { addOffersAllowingReuse } from './offered-groups.ts';
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
@@ -32,7 +32,7 @@ export class DeviceService {
     const { defaultName, host = ALL_INTERFACES, logger, store } = options;
     this.#store = new DeviceStore(store, newSelf(options, defaultName), logger);
     const base = { ...options, host, deviceStore: this.#store };
-    this.#deps = { ...base, memberships: new Memberships(base) };
+    this.#deps = { ...base, memberships: new SyncedGroups(base) };
     this.#retirement = new Retirement(this.#deps);
     this.sync = new DeviceSync(this.#deps, this.#retirement);
     this.#pairing = new Pairing(this.#deps);
@@ -144,7 +144,7 @@ export class DeviceService {
 
   /** The groups that can't be shared: a device in `targets` is no member and can't join, or the group has failed to open on this device. */
   #leftOut(
-    all: readonly Membership[],
+    all: readonly SyncedGroup[],
     targets: readonly (Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>)[],
   ): readonly LeftOutGroup[] {
     if (targets.length === 0) return [];

@@ -5,7 +5,7 @@ import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
-import type { DeviceDeps, Membership } from './memberships.ts';
+import type { DeviceDeps, SyncedGroup } from './memberships.ts';
 import { addOffers, advanceOffers } from './offered-groups.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
@@ -133,7 +133,7 @@ export class DeviceSync {
   }
 
   /** Retires the keys of departed devices. Their last notes are read first, since a retired device's notes are ignored. */
-  async #retireAbandoned(all: readonly Membership[]): Promise<void> {
+  async #retireAbandoned(all: readonly SyncedGroup[]): Promise<void> {
     for (const membership of all) {
       const { peer, status } = membership;
       const keys = abandonedKeysIn(membership, all);

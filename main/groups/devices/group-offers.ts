@@ -19,7 +19,7 @@ import {
   type DeviceDeps,
   hasLeftAllGroups,
   joinObstacleFor,
-  type Membership,
+  type SyncedGroup,
 } from './memberships.ts';
 import { marksAndMutesIn, ownClaimIn } from './state-notes.ts';
 
@@ -33,7 +33,7 @@ const CARRIERS = 2;
 export async function makeOffers(
   deps: DeviceDeps,
   device: DeviceProfile,
-  groups: readonly Membership[],
+  groups: readonly SyncedGroup[],
 ): Promise<readonly GroupOffer[]> {
   const offers = await Promise.all(
     groups
@@ -59,7 +59,7 @@ export async function makeOffers(
  */
 export async function inviteMissingDevices(
   deps: DeviceDeps,
-  all: readonly Membership[],
+  all: readonly SyncedGroup[],
 ): Promise<void> {
   const { deviceStore, memberships } = deps;
   const { devices, isMoving, self } = deviceStore.state;
@@ -84,7 +84,7 @@ export async function inviteMissingDevices(
 /** Revokes the invites issued to devices that are no longer trusted, have joined with another invite, or have left all groups. */
 export async function revokeUnneededInvites(
   deps: DeviceDeps,
-  all: readonly Membership[],
+  all: readonly SyncedGroup[],
 ): Promise<void> {
   const { trusts } = deps.memberships.trust(all);
   for (const membership of all) {
@@ -114,7 +114,7 @@ export async function announceLeaving({ memberships }: DeviceDeps, ref: GroupRef
 }
 
 export async function revokeIssued(
-  { peer, state }: Membership,
+  { peer, state }: SyncedGroup,
   shouldRevoke: (device: DeviceId, invite: string) => boolean,
 ): Promise<void> {
   if (Object.keys(state.issued).length === 0) return;
@@ -133,14 +133,14 @@ export async function revokeIssued(
  * Whether this device is responsible for inviting `device`. True if this device is the user's oldest in the group. Also true if it has
  * invited `device` before, because the oldest device may not know that `device` exists.
  */
-function isInviter({ own, state, status }: Membership, device: DeviceId): boolean {
+function isInviter({ own, state, status }: SyncedGroup, device: DeviceId): boolean {
   return (
     own.find((member) => !isFormerMember(member))?.key === status.key ||
     Object.values(state.issued).includes(device)
   );
 }
 
-function carriersTo(id: DeviceId, all: readonly Membership[]): readonly Membership[] {
+function carriersTo(id: DeviceId, all: readonly SyncedGroup[]): readonly SyncedGroup[] {
   const shared = all.filter(({ siblings }) => siblings.some(({ device }) => device === id));
   return rankedForDelivery(shared).slice(0, CARRIERS);
 }
@@ -148,7 +148,7 @@ function carriersTo(id: DeviceId, all: readonly Membership[]): readonly Membersh
 async function send(
   note: DeviceNote,
   id: DeviceId,
-  carriers: readonly Membership[],
+  carriers: readonly SyncedGroup[],
 ): Promise<void> {
   for (const { peer, siblings } of carriers) {
     const to = siblings.flatMap(({ device, key }) => (device === id ? key : []));

@@ -19,7 +19,7 @@ import { type DeviceServiceDeps, PAIRING_REF } from './device-service-deps.ts';
 import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import { makeOffers } from './group-offers.ts';
-import { type DeviceDeps, joinObstacleFor, type Membership } from './memberships.ts';
+import { type DeviceDeps, joinObstacleFor, type SyncedGroup } from './memberships.ts';
 import { addOffers } from './offered-groups.ts';
 import { PairingInitiator, type PairingInitiatorDeps } from './pairing-initiator.ts';
 import { PairingResponder, readLinksOfDevice } from './pairing-responder.ts';
@@ -81,7 +81,7 @@ export class Linking {
   /** Creates one device link per group, to be pasted into the Home Screen app: see copied-links.ts. */
   async makeLinks(): Promise<DeviceLinks> {
     const { deviceStore, manager, memberships, sync } = this.#deps;
-    const linkTo = async (membership: Membership | null): Promise<string | null> =>
+    const linkTo = async (membership: SyncedGroup | null): Promise<string | null> =>
       membership === null || joinObstacleFor(deviceStore.state.self, membership) !== null
         ? null
         : makeCopiedLink(membership);

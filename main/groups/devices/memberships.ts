@@ -18,7 +18,7 @@ export interface OwnMember extends MemberDevice {
   readonly device: DeviceId;
 }
 
-export interface Membership extends OpenGroupSnapshot {
+export interface SyncedGroup extends OpenGroupSnapshot {
   readonly ref: GroupRef;
   readonly stored: GroupSettings;
   readonly state: SharedGroup;
@@ -32,10 +32,10 @@ export interface Membership extends OpenGroupSnapshot {
 export interface DeviceDeps extends DeviceServiceDeps {
   readonly host: string;
   readonly deviceStore: DeviceStore;
-  readonly memberships: Memberships;
+  readonly memberships: SyncedGroups;
 }
 
-export class Memberships {
+export class SyncedGroups {
   readonly #deps: Omit<DeviceDeps, 'memberships'>;
 
   constructor(deps: Omit<DeviceDeps, 'memberships'>) {
@@ -43,18 +43,18 @@ export class Memberships {
   }
 
   /** The open groups that the user shares with their other devices. */
-  all(): readonly Membership[] {
+  all(): readonly SyncedGroup[] {
     return this.#deps.manager.list().flatMap(({ ref }) => this.get(ref) ?? []);
   }
 
   /** Like {@link all}, plus the unshared groups that already have another of the user's devices, so that no device is hidden. */
-  allIncludingUnshared(): readonly Membership[] {
+  allIncludingUnshared(): readonly SyncedGroup[] {
     const open = this.#deps.manager.list().flatMap(({ ref }) => this.#of(ref) ?? []);
     return open.filter(({ ref, siblings }) => siblings.length > 0 || this.isShared(ref));
   }
 
   /** Null unless the group is open and shared, and this device is a member. */
-  get(ref: GroupRef): Membership | null {
+  get(ref: GroupRef): SyncedGroup | null {
     return this.isShared(ref) ? this.#of(ref) : null;
   }
 
@@ -62,7 +62,7 @@ export class Memberships {
     return !this.#deps.deviceStore.state.withheld.includes(ref);
   }
 
-  #of(ref: GroupRef): Membership | null {
+  #of(ref: GroupRef): SyncedGroup | null {
     const { deviceStore, manager, store } = this.#deps;
     const session = manager.get(ref);
     const [running, stored] = [openSnapshotOf(session, session?.status), store.group(ref)];
@@ -74,7 +74,7 @@ export class Memberships {
     return { ...running, ref, stored, state, own, siblings };
   }
 
-  trust(all: readonly Membership[] = this.all()): Trust {
+  trust(all: readonly SyncedGroup[] = this.all()): Trust {
     return trustOf(this.#deps.deviceStore.state, all);
   }
 }
@@ -99,7 +99,7 @@ function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): reado
 }
 
 /** Whether a device has left every group that it was in. */
-export function hasLeftAllGroups(id: DeviceId, all: readonly Membership[]): boolean {
+export function hasLeftAllGroups(id: DeviceId, all: readonly SyncedGroup[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(({ departed }) => departed === true);
 }
@@ -107,7 +107,7 @@ export function hasLeftAllGroups(id: DeviceId, all: readonly Membership[]): bool
 /** Why a device of this kind can't join this group now; null if it can. */
 export function joinObstacleFor(
   { kind, isOnSite }: Pick<DeviceProfile, 'kind' | 'isOnSite'>,
-  { session, status }: Membership,
+  { session, status }: SyncedGroup,
 ): LeftOutGroup | null {
   const { name } = session.card();
   const members = membersWithout(FEATURE.devices, status.members).map((member) => member.name);

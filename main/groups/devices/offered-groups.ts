@@ -7,7 +7,7 @@ import { joinParams } from '../attempt/open-params.ts';
 import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
-import type { DeviceDeps, Membership } from './memberships.ts';
+import type { DeviceDeps, SyncedGroup } from './memberships.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
 
 /** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
@@ -33,7 +33,7 @@ export function addOffersAllowingReuse(deps: DeviceDeps, offers: readonly GroupO
 }
 
 /** Advances each queued offer by one step, and removes the offers that need no further attempt. */
-export async function advanceOffers(deps: DeviceDeps, all: readonly Membership[]): Promise<void> {
+export async function advanceOffers(deps: DeviceDeps, all: readonly SyncedGroup[]): Promise<void> {
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.state.arrivals)) {
     const link = parseDeviceLink(offer.invite);
@@ -51,7 +51,7 @@ async function advance(
   deps: DeviceDeps,
   offer: GroupOffer,
   link: ParsedInviteLink,
-  here: readonly Membership[],
+  here: readonly SyncedGroup[],
 ): Promise<boolean> {
   const { deviceStore, manager, memberships, store } = deps;
   const person = link.person ?? '';
@@ -78,7 +78,7 @@ async function advance(
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
   if (here.length > 0 && !isTrusted) return true;
   // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
-  const isEarlier = ({ status }: Membership): boolean =>
+  const isEarlier = ({ status }: SyncedGroup): boolean =>
     joinedOf(personKeyOf(status), status.members) < joinedOf(person, status.members);
   if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key)) return true;
   await join(deps, offer, link);
@@ -110,7 +110,7 @@ function spend(deps: DeviceDeps, { ticket }: ParsedInviteLink): void {
 /** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */
 async function leaveReplaced(
   deps: DeviceDeps,
-  earlier: Membership,
+  earlier: SyncedGroup,
   person: PersonKey,
 ): Promise<void> {
   const { session, own, peer } = earlier;

@@ -10,7 +10,7 @@ import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import { unreplicatedMessagesOf } from '../session/unreplicated.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';
-import { type DeviceDeps, hasLeftAllGroups, type Membership } from './memberships.ts';
+import { type DeviceDeps, hasLeftAllGroups, type SyncedGroup } from './memberships.ts';
 import { sendStateIfDue } from './state-notes.ts';
 
 /** Threshold for forged read marks: an honest mark is at most this many entries ahead of the local log. */
@@ -31,7 +31,7 @@ export class Retirement {
    * Retires devices in all groups, and resolves with the groups that have refused. All open device links are revoked,
    * since only its maker knows which device a link is for; the remaining devices get new ones.
    */
-  async retire(ids: readonly DeviceId[]): Promise<readonly Membership[]> {
+  async retire(ids: readonly DeviceId[]): Promise<readonly SyncedGroup[]> {
     const { deviceStore, memberships } = this.#deps;
     const { devices, retired, self } = deviceStore.state;
     deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
@@ -48,7 +48,7 @@ export class Retirement {
    * Writes the missing retirements, also in groups that opened later or that lack the device on which the user gave the
    * command. Resolves with the groups that have refused.
    */
-  async enforce(all: readonly Membership[]): Promise<readonly Membership[]> {
+  async enforce(all: readonly SyncedGroup[]): Promise<readonly SyncedGroup[]> {
     const { retired } = this.#deps.memberships.trust(all);
     const areDone = await Promise.all(
       all.map((membership) => this.#enforceIn(membership, retired)),
@@ -56,7 +56,7 @@ export class Retirement {
     return all.filter((_, index) => areDone[index] !== true);
   }
 
-  async #enforceIn(membership: Membership, retired: ReadonlySet<DeviceId>): Promise<boolean> {
+  async #enforceIn(membership: SyncedGroup, retired: ReadonlySet<DeviceId>): Promise<boolean> {
     const { session, own, peer, ref, status } = membership;
     // Departed devices are retired too, since they could come back.
     const due = own.filter(
@@ -76,7 +76,7 @@ export class Retirement {
   }
 
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
-  async handOver(all: readonly Membership[]): Promise<void> {
+  async handOver(all: readonly SyncedGroup[]): Promise<void> {
     for (const membership of all) {
       const { session, peer, stored, ref, siblings } = membership;
       const { commit, peers } = peer.status();
@@ -110,8 +110,8 @@ export class Retirement {
  * copy of their data folder could rejoin, and the user can't retire them because *My devices* no longer lists them.
  */
 export function abandonedKeysIn(
-  { own, status }: Membership,
-  all: readonly Membership[],
+  { own, status }: SyncedGroup,
+  all: readonly SyncedGroup[],
 ): readonly PeerKey[] {
   const voters = status.lists.flat();
   return own
@@ -124,7 +124,7 @@ export function abandonedKeysIn(
 
 /** Revokes the recovery invites that the lost devices made or used. They survive a retirement, so a thief could rejoin with them. */
 async function revokeRecoveryOf(
-  { own, peer }: Membership,
+  { own, peer }: SyncedGroup,
   ids: readonly DeviceId[],
 ): Promise<void> {
   const lost = own.filter(({ device }) => ids.includes(device));
@@ -142,7 +142,7 @@ async function revokeRecoveryOf(
  * Resets forged read marks. Marks only increase, so one that a device's thief has set far beyond the end of the log would make all
  * future messages count as read.
  */
-function rewindFalseMarks({ session, own, stored, status }: Membership): void {
+function rewindFalseMarks({ session, own, stored, status }: SyncedGroup): void {
   if (
     !own.some(({ retired }) => retired === true) ||
     !status.established ||
@@ -153,7 +153,7 @@ function rewindFalseMarks({ session, own, stored, status }: Membership): void {
   if (highest > status.commit + MARK_AHEAD_MAX) session.readTracker.state.rewindTo(status.commit);
 }
 
-async function revokeLinks({ peer }: Membership): Promise<void> {
+async function revokeLinks({ peer }: SyncedGroup): Promise<void> {
   for (const invite of peer.devices.invites()) {
     if (invite.device === 'link' && isUsableWithinGrace(invite, wallNow()))
       await peer.membership.revokeInvite({ invite: invite.key });
@@ -164,7 +164,7 @@ async function revokeLinks({ peer }: Membership): Promise<void> {
  * Whether this device must fork the group: the group has lost its quorum because a voter was retired, and has no other person who could
  * decide to fork.
  */
-function mustFork(membership: Membership): boolean {
+function mustFork(membership: SyncedGroup): boolean {
   const { own, siblings, status } = membership;
   const voters = new Set(status.lists.flat());
   const isVoteLost = own.some(({ id, retired }) => retired === true && voters.has(id));

@@ -9,20 +9,20 @@ import type { ReadMarks } from '../reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../user/note-bus.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
-import { type DeviceDeps, isDeviceLive, type Membership } from './memberships.ts';
+import { type DeviceDeps, isDeviceLive, type SyncedGroup } from './memberships.ts';
 import { type SyncedMutes, mergeMutes, storedMuteOf, withLocalMutes } from './synced-mutes.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
 /** This device's claim to its key in a group. */
-export function ownClaimIn(deps: DeviceDeps, { stored, status }: Membership): DeviceClaim {
+export function ownClaimIn(deps: DeviceDeps, { stored, status }: SyncedGroup): DeviceClaim {
   return signClaim(deps.deviceStore.state.secret, stored.group, status.key);
 }
 
 /** The marks and mutes of this device, as they are now. */
 export function marksAndMutesIn(
   deps: DeviceDeps,
-  { stored, ref, state }: Membership,
+  { stored, ref, state }: SyncedGroup,
 ): { marks: ReadMarks; choices: SyncedMutes } {
   const now = deps.store.group(ref) ?? stored;
   const { readIn = {}, readPending } = now;
@@ -41,7 +41,7 @@ export function marksAndMutesIn(
  * Whether this device has read marks that another device may lack. Updates `state.told` if the others are known to be in sync. Ignores a
  * mark that has advanced only over entries without a chat message: a note is such an entry, so each note would trigger another.
  */
-export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): boolean {
+export function hasUnsentReadMarks(deps: DeviceDeps, membership: SyncedGroup): boolean {
   const { session, stored, siblings, state, status } = membership;
   if (siblings.length === 0 || stored.activeAt === state.told.activeAt) return false;
   const { marks } = marksAndMutesIn(deps, membership);
@@ -61,7 +61,7 @@ export function hasUnsentReadMarks(deps: DeviceDeps, membership: Membership): bo
  */
 export async function sendStateIfDue(
   deps: DeviceDeps,
-  membership: Membership,
+  membership: SyncedGroup,
   includesReadMarks: boolean,
 ): Promise<boolean> {
   const { session, peer, stored, siblings, state } = membership;
@@ -89,7 +89,7 @@ export async function sendStateIfDue(
 
 /** Records which device owns the key that wrote a note. The first claim to a key with a valid signature wins. */
 export function trackClaim(
-  { stored, state }: Membership,
+  { stored, state }: SyncedGroup,
   key: PeerKey,
   { device, proof }: StateNote,
 ): void {
@@ -100,7 +100,7 @@ export function trackClaim(
 /** Applies another device's note; `seq` is null while it is pending. */
 export function applyStateNote(
   deps: DeviceDeps,
-  membership: Membership,
+  membership: SyncedGroup,
   { author: key, content: note, seq }: ParsedNote<StateNote>,
 ): void {
   const { devices, self } = deps.deviceStore.state;
@@ -120,7 +120,7 @@ export function applyStateNote(
 
 export function adoptMarksAndMutes(
   deps: DeviceDeps,
-  membership: Membership,
+  membership: SyncedGroup,
   { choices, marks }: Pick<GroupOffer, 'choices' | 'marks'>,
 ): void {
   const { session, ref, state } = membership;

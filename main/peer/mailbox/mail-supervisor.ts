@@ -48,10 +48,6 @@ export class MailSupervisor {
     return this.#service;
   }
 
-  get isSwitching(): boolean {
-    return this.#isSwitching;
-  }
-
   get isClosed(): boolean {
     return this.#isClosed;
   }
@@ -101,6 +97,18 @@ export class MailSupervisor {
       chosenServers: [...(options?.fileServers?.choose ?? [])],
     });
     lifecycle.emit({ kind: 'error', error: damage });
+  }
+
+  /** Call when the group has changed. Wakes the service, or starts or stops it. */
+  wake(): void {
+    if (this.#service !== null && this.shouldRun) this.#service.wake();
+    else if (!this.#isSwitching) void this.startOrStop();
+  }
+
+  setHidden(isHidden: boolean): void {
+    this.#mailStore?.machine.setHidden(isHidden);
+    if (isHidden) this.#service?.onHidden();
+    this.#service?.wake();
   }
 
   /** Starts or stops the service. Calls are serialised. */
@@ -159,10 +167,12 @@ export class MailSupervisor {
     if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_MS);
   }
 
-  /** Flushes the service, after any start or stop that is under way. */
-  async flush(): Promise<void> {
+  /** Flushes the service, after any start or stop that is under way. Resolves with false if the mailbox is off. */
+  async flush(): Promise<boolean> {
+    if (this.#service === null && !this.#isSwitching) return false;
     const flushed = this.#switching.then(() => this.#service?.flush());
     await withTimeout(flushed, FLUSH_MS);
+    return true;
   }
 
   async close(): Promise<void> {

@@ -87,7 +87,7 @@ export class Mailbox implements StatusExtension {
 
   /** The user has written an early message. It goes out with the join request if it fits. */
   postGreetings(): void {
-    void this.#supervisor.service?.joiner?.requester.postIfDue();
+    this.#supervisor.service?.postGreetings();
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
@@ -118,9 +118,7 @@ export class Mailbox implements StatusExtension {
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
   setHidden(isHidden: boolean): void {
-    this.#supervisor.mailStore?.machine.setHidden(isHidden);
-    if (isHidden) this.#supervisor.service?.onHidden();
-    this.#supervisor.service?.wake();
+    this.#supervisor.setHidden(isHidden);
   }
 
   /** The members, their mail keys and the relays, as signed records. A peer that keeps them can reconnect after losing its log. */
@@ -153,9 +151,7 @@ export class Mailbox implements StatusExtension {
 
   /** Posts what the rate limit allows, for at most two seconds. */
   async flush(): Promise<void> {
-    if (this.#supervisor.service === null && !this.#supervisor.isSwitching) return;
-    await this.#supervisor.flush();
-    this.#report();
+    if (await this.#supervisor.flush()) this.#report();
   }
 
   /** Called after the log is replayed and before the replica starts. Resolves with whether the replica has to wait for its mail. */
@@ -210,7 +206,7 @@ export class Mailbox implements StatusExtension {
     // precede the early return below: applying a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
-    const { mailStore, service } = this.#supervisor;
+    const { mailStore } = this.#supervisor;
     const deliveries = mailStore?.machine.deliveries;
     for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
     for (const entry of committed) {
@@ -219,8 +215,7 @@ export class Mailbox implements StatusExtension {
     }
     if (status !== null) mailStore?.trackQuorum(status.established);
     if (status?.stale === true) this.#askForRefill();
-    if (service !== null && this.#supervisor.shouldRun) service.wake();
-    else if (!this.#supervisor.isSwitching) void this.#supervisor.startOrStop();
+    this.#supervisor.wake();
   }
 
   /**

@@ -248,7 +248,7 @@ export class Projector {
     changed: readonly RowIndex[],
     listNotices: readonly ListNotice[] = [],
   ): void {
-    const { end, rowCount, seq } = view;
+    const { trailingProtocol, rowCount, seq } = view;
     const isFresh = view !== this.#shown;
     this.#shown = view;
     const emitted = isFresh ? 0 : this.#emitted;
@@ -266,7 +266,7 @@ export class Projector {
       isFresh,
       seq,
       rowCount,
-      end,
+      trailingProtocol,
       rows,
       skipped,
       newest,

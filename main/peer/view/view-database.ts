@@ -134,8 +134,8 @@ export class ViewDatabase {
   }
 
   /** Elections and voter-set changes since the last row. */
-  get end(): ProtocolSummary | null {
-    return this.#state.view.end;
+  get trailingProtocol(): ProtocolSummary | null {
+    return this.#state.view.trailingProtocol;
   }
 
   /**

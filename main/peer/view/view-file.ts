@@ -138,12 +138,34 @@ function storedState(db: SqlDatabase): StoredViewState | null {
   const value = db.prepare('SELECT value FROM state').pluck().get() as string | undefined;
   if (value === undefined) return null;
   const state = JSON.parse(value) as ReturnType<typeof stateAsStored>;
-  const { filings: topicAssignments, places: rowCount, ...view } = state.view;
-  return { ...state, view: { ...view, rowCount, topicAssignments } };
+  const {
+    end: trailingProtocol,
+    filings: topicAssignments,
+    places: rowCount,
+    ...view
+  } = state.view;
+  const people = mapPeople(view.people, ({ hasSaid, ...one }) => ({ ...one, hasOwnName: hasSaid }));
+  return { ...state, view: { ...view, people, rowCount, topicAssignments, trailingProtocol } };
 }
 
 /** The state with the keys of the released file format. */
 export function stateAsStored(state: StoredViewState) {
-  const { rowCount: places, topicAssignments: filings, ...view } = state.view;
-  return { ...state, view: { ...view, filings, places } };
+  const {
+    rowCount: places,
+    topicAssignments: filings,
+    trailingProtocol: end,
+    ...view
+  } = state.view;
+  const people = mapPeople(view.people, ({ hasOwnName, ...one }) => ({
+    ...one,
+    hasSaid: hasOwnName,
+  }));
+  return { ...state, view: { ...view, end, filings, people, places } };
+}
+
+function mapPeople<From, To>(
+  people: Readonly<Record<string, From>>,
+  map: (one: From) => To,
+): Record<string, To> {
+  return Object.fromEntries(Object.entries(people).map(([key, one]) => [key, map(one)]));
 }

@@ -55,7 +55,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     above,
     joinedAbove,
     joinedBelow,
-    end,
+    trailingProtocol,
     hasUnreadDivider,
     newestAbove,
     protocol,
@@ -108,7 +108,9 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           onToggle={props.onToggle}
         />
       )}
-      {protocol && end !== null && <RunLine run={end} isFirst={row.kind === 'message'} />}
+      {protocol && trailingProtocol !== null && (
+        <RunLine run={trailingProtocol} isFirst={row.kind === 'message'} />
+      )}
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>
   );

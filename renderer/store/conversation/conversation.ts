@@ -43,7 +43,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
   rowGeneration: 0,
   seq: 0,
   rowCount: 0,
-  end: null,
+  trailingProtocol: null,
   pages: new Map(),
   newestIn: new Map(),
   pending: [],
@@ -94,13 +94,21 @@ export function isPageComplete({ pages, rowCount }: ConversationState, page: num
 /** Applies a change of the final rows, and drops the pending messages that it made final. */
 export function withChange(
   conversation: ConversationState,
-  { end, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsChange,
+  { trailingProtocol, isShifted, rowGeneration, rowCount, rows, seq, finalized }: RowsChange,
 ): ConversationState {
   const final = new Set(finalized);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
   const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
-  const changed = { ...conversation, rowGeneration, seq, rowCount, end, pages, newestIn };
+  const changed = {
+    ...conversation,
+    rowGeneration,
+    seq,
+    rowCount,
+    trailingProtocol,
+    pages,
+    newestIn,
+  };
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
 

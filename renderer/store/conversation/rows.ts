@@ -115,7 +115,7 @@ export interface RowWithContext {
   /** Earlier messages are missing. True for one row at most. */
   readonly isBelowHistoryGap: boolean;
   /** For the last final row: the protocol events after it. */
-  readonly end: ProtocolSummary | null;
+  readonly trailingProtocol: ProtocolSummary | null;
 }
 
 export function rowWithContext(
@@ -132,7 +132,7 @@ export function rowWithContext(
     foldedJoins: foldedJoinsAt(conversation, rowIndex),
     calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.belowGap,
-    end: rowIndex === conversation.rowCount ? conversation.end : null,
+    trailingProtocol: rowIndex === conversation.rowCount ? conversation.trailingProtocol : null,
   };
 }
 
