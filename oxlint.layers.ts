@@ -57,7 +57,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['devices/'],
     ['direct/', 'recovery/'],
     ['user-services.ts'],
-    ['window/'],
+    ['window/', 'assemble.ts'],
   ],
 };
 

@@ -77,7 +77,7 @@ import { serveControlSocket } from './platform/control-socket.ts';
 import { LINK_PREVIEW_NETWORK } from './link-preview/network.ts';
 import { DiskQuota, GIGABYTE } from './peer/files/disk-quota.ts';
 import { AppDiscovery } from './groups/discovery.ts';
-import { GroupManager } from './groups/group-manager.ts';
+import type { GroupManager } from './groups/group-manager.ts';
 import { Notifier } from './groups/notifier.ts';
 import { NewerSettingsError } from './groups/settings/settings-file.ts';
 import { openSettingsStore, type SettingsStore } from './groups/settings/settings-store.ts';
@@ -94,9 +94,9 @@ import { createLogger } from './platform/logger.ts';
 import { hasFirewallPrompt } from './platform/network/firewall.ts';
 import { PageHost } from './platform/pages/page-host.ts';
 import { endSpareWorkers } from './platform/workers/worker-thread.ts';
-import { UserServices } from './groups/user-services.ts';
 import { computerName } from './platform/computer-name.ts';
 import type { PeerStatus } from '../shared/status/peer.ts';
+import { assembleGroups } from './groups/assemble.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');
@@ -329,19 +329,22 @@ function openGroups(
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
-  const common = { openPeerHandle, store, logger, notifier, site };
-  const manager = new GroupManager({ ...common, views, forgetInvite, relayProvider });
-  manager.subscribe(pages);
-  const user = new UserServices({
-    ...common,
-    manager,
+  const { manager, user } = assembleGroups({
+    openPeerHandle,
+    store,
+    logger,
+    notifier,
+    site,
+    views,
+    forgetInvite,
+    relayProvider,
     pages,
     kind: 'computer',
     defaultName: computerName(),
     capabilities: DESKTOP_CAPABILITIES,
     window: () => controller,
   });
-  manager.subscribe(user);
+  manager.subscribe(pages);
   const sleeper = user.devices.withReadMarkFlush(suspendable);
   const suspend = suspendOnSleep(powerMonitor, sleeper, () => delaySleep(logger), logger);
   // Timers stand still during sleep, so a mute may have ended meanwhile.

@@ -45,7 +45,7 @@ export class UserServices implements GroupListener {
   readonly #summaries = new WeakMap<Peer, string>();
 
   constructor(options: UserServicesDeps) {
-    const { logger, manager, pages, store: settings, window } = options;
+    const { logger, manager, pages, store: settingsStore, window } = options;
     const devices = new LazyDeviceService({
       ...options,
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
@@ -53,14 +53,14 @@ export class UserServices implements GroupListener {
     });
     this.#logger = logger;
     this.#manager = manager;
-    this.#store = settings;
+    this.#store = settingsStore;
     this.#direct = new OnDemand(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
-      return new DirectService({ ...options, settings, devices });
+      return new DirectService({ ...options, settingsStore, devices });
     });
     this.#recovery = new OnDemand(async () => {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');
-      return new RecoveryService({ manager, settings, devices, logger });
+      return new RecoveryService({ manager, settingsStore, devices, logger });
     });
     this.devices = devices;
     this.direct = forward(DIRECT_REQUESTS, this.#direct);

@@ -139,11 +139,11 @@ export interface EarlyMessageStore {
 
 /** The peer's callbacks into the app's session, for state outside the log: read marks, ephemeral frames, and the times of letters. */
 export interface SessionHooks {
-  /** The user's read position, sent to each peer that connects; 0 to keep it private. */
-  readonly readTo: () => Seq;
-  /** The read receipt for pending messages, sent together with `readTo`; undefined if none are read, or receipts are private. */
+  /** The user's read mark, sent to each peer that connects; 0 to keep it private. */
+  readonly sharedReadMark: () => Seq;
+  /** The read receipt for pending messages, sent together with the read mark; undefined if none are read, or receipts are private. */
   readonly pendingReads?: () => PendingReads | undefined;
-  /** The user's read position, also if it is not shared. */
+  /** The user's read mark, also if it is not shared. */
   readonly localReadMark?: () => Seq;
   /** Receives another member's presence and trace frames. */
   readonly onEphemeral: (who: PeerKey, frame: EphemeralFrame) => void;

@@ -167,4 +167,4 @@ export function isUsableWithinGrace(
  * The timeout for fetching stored mail. After it, the mail is applied without the relays that have not answered. A peer that alone is a
  * quorum also waits at most this long for its mail before it assigns any seq (M7).
  */
-export const BACKLOG_MS = 3_000;
+export const MAIL_FETCH_TIMEOUT_MS = 3_000;

@@ -17,7 +17,7 @@ export type AttemptStage =
   /** The peer runs, and looks for its group. */
   | { readonly kind: 'joining'; readonly peer: PeerHandle }
   /** The peer knows its group. */
-  | { readonly kind: 'ready'; readonly peer: PeerHandle }
+  | { readonly kind: 'group-known'; readonly peer: PeerHandle }
   /** The conversation loads. Until it is `shown`, the renderer may show that of the previous attempt. */
   | {
       readonly kind: 'loading' | 'shown';

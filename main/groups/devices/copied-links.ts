@@ -9,7 +9,7 @@ import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
-import type { SyncedGroup } from './memberships.ts';
+import type { SyncedGroup } from './synced-groups.ts';
 
 const VALID_MS = 3_600_000;
 /** The link's field for `GroupOffer.offeredBy`. */

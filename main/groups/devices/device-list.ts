@@ -2,7 +2,7 @@
 import type { DeviceId, DeviceView } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import type { DeviceState } from './device-store.ts';
-import { isDeviceLive, type SyncedGroup } from './memberships.ts';
+import { isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 
 export interface DeviceListSource {
   readonly state: DeviceState;

@@ -15,7 +15,12 @@ import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { announceLeaving } from './group-offers.ts';
 import { Linking, newSelf } from './linking.ts';
-import { type DeviceDeps, joinObstacleFor, type SyncedGroup, SyncedGroups } from './memberships.ts';
+import {
+  type DeviceDeps,
+  joinObstacleFor,
+  type SyncedGroup,
+  SyncedGroups,
+} from './synced-groups.ts';
 import { addOffersAllowingReuse } from './offered-groups.ts';
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
@@ -32,7 +37,7 @@ export class DeviceService {
     const { defaultName, host = ALL_INTERFACES, logger, store } = options;
     this.#store = new DeviceStore(store, newSelf(options, defaultName), logger);
     const base = { ...options, host, deviceStore: this.#store };
-    this.#deps = { ...base, memberships: new SyncedGroups(base) };
+    this.#deps = { ...base, syncedGroups: new SyncedGroups(base) };
     this.#retirement = new Retirement(this.#deps);
     this.sync = new DeviceSync(this.#deps, this.#retirement);
     this.#pairing = new Pairing(this.#deps);
@@ -42,11 +47,11 @@ export class DeviceService {
   }
 
   view(): Omit<DevicesView, 'routes'> {
-    const { manager, memberships } = this.#deps;
+    const { manager, syncedGroups } = this.#deps;
     const { state } = this.#store;
-    const everywhere = memberships.allIncludingUnshared();
-    const all = everywhere.filter(({ ref }) => memberships.isShared(ref));
-    const { retired } = memberships.trust(all);
+    const everywhere = syncedGroups.allIncludingUnshared();
+    const all = everywhere.filter(({ ref }) => syncedGroups.isShared(ref));
+    const { retired } = syncedGroups.trust(all);
     const list = listDevices({ state, all: everywhere, retired, now: wallNow() });
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
@@ -69,7 +74,7 @@ export class DeviceService {
   }
 
   isUntrusted(ref: GroupRef): boolean {
-    return !this.offeredBy(ref).every(this.#deps.memberships.trust().trusts);
+    return !this.offeredBy(ref).every(this.#deps.syncedGroups.trust().trusts);
   }
 
   /** See `GroupOffer.offeredBy`. */
@@ -95,13 +100,13 @@ export class DeviceService {
     this.#commit();
   }
 
-  rename(name: string): void {
+  renameDevice(name: string): void {
     const { self } = this.#store.state;
     this.#store.state.self = { ...self, name, version: (self.version ?? 0) + 1 };
     this.#commit();
   }
 
-  async retire(ids: readonly DeviceId[]): Promise<Result<null, PeerError>> {
+  async retireDevices(ids: readonly DeviceId[]): Promise<Result<null, PeerError>> {
     const refused = await this.sync.run(() => this.#retirement.retire(ids));
     this.#commit();
     if (refused.length === 0) return ok(null);

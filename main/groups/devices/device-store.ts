@@ -96,13 +96,13 @@ export class DeviceStore extends JsonDocument<DeviceState> {
    * If the file is damaged, all groups are withheld, because the lost file may have withheld any of them.
    */
   constructor(
-    settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
+    settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
     self: LocalDevice,
     logger: Logger,
   ) {
-    const { damage, folder } = settings;
+    const { damage, folder } = settingsStore;
     const empty = freshDeviceState(self);
-    const cautious = (): DeviceState => ({ ...empty, withheld: settings.refs() });
+    const cautious = (): DeviceState => ({ ...empty, withheld: settingsStore.refs() });
     const file = { folder, name: DEVICES_FILE, schema: stateSchema, logger };
     super({ ...file, empty, savesEmpty: true, cautious, damage });
   }

@@ -5,7 +5,7 @@ import { type ParsedNote, NoteBus } from '../user/note-bus.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
-import type { DeviceDeps, SyncedGroup } from './memberships.ts';
+import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
 import { addOffers, advanceOffers } from './offered-groups.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
@@ -69,10 +69,10 @@ export class DeviceSync {
 
   /** Sends the read marks and mutes that the other devices lack. Resolves with whether a note was written. */
   async sendReadMarks(): Promise<boolean> {
-    const { deviceStore, memberships } = this.#deps;
+    const { deviceStore, syncedGroups } = this.#deps;
     this.#readMarksDue.clear();
     const sent = await Promise.all(
-      memberships.all().map((one) => sendStateIfDue(this.#deps, one, true)),
+      syncedGroups.all().map((one) => sendStateIfDue(this.#deps, one, true)),
     );
     deviceStore.save();
     return sent.includes(true);
@@ -86,39 +86,39 @@ export class DeviceSync {
 
   async #reconcile(): Promise<void> {
     const deps = this.#deps;
-    const { deviceStore, manager, memberships } = deps;
+    const { deviceStore, manager, syncedGroups } = deps;
     if (manager.hasEnded) return;
-    await this.#notes.listen(memberships.all().filter(({ own }) => own.length > 1));
-    await this.#retireAbandoned(memberships.all());
+    await this.#notes.listen(syncedGroups.all().filter(({ own }) => own.length > 1));
+    await this.#retireAbandoned(syncedGroups.all());
     await this.#followLeaving();
-    await this.#retirement.enforce(memberships.allIncludingUnshared());
-    await advanceOffers(deps, memberships.all());
+    await this.#retirement.enforce(syncedGroups.allIncludingUnshared());
+    await advanceOffers(deps, syncedGroups.all());
     await this.#servePhones();
-    await revokeUnneededInvites(deps, memberships.all());
-    await inviteMissingDevices(deps, memberships.all());
-    await Promise.all(memberships.all().map((one) => sendStateIfDue(deps, one, false)));
-    const unsent = memberships.all().filter((one) => hasUnsentReadMarks(deps, one));
+    await revokeUnneededInvites(deps, syncedGroups.all());
+    await inviteMissingDevices(deps, syncedGroups.all());
+    await Promise.all(syncedGroups.all().map((one) => sendStateIfDue(deps, one, false)));
+    const unsent = syncedGroups.all().filter((one) => hasUnsentReadMarks(deps, one));
     if (unsent.length > 0 && !manager.hasEnded) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.state.isMoving) return;
-    await this.#retirement.handOver(memberships.all());
-    const isAnyConnected = memberships.all().some(({ session }) => session.hasConnectedPeer);
+    await this.#retirement.handOver(syncedGroups.all());
+    const isAnyConnected = syncedGroups.all().some(({ session }) => session.hasConnectedPeer);
     if (isAnyConnected) this.scheduleReconcile(HAND_OVER_MS);
   }
 
   #onNote(ref: GroupRef, parsed: ParsedNote<DeviceNote>): 'done' | 'later' {
     const { author: key, content: note } = parsed;
-    const { deviceStore, manager, memberships } = this.#deps;
-    const membership = memberships.get(ref);
+    const { deviceStore, manager, syncedGroups } = this.#deps;
+    const membership = syncedGroups.get(ref);
     if (membership === null) return 'later';
     const { own, status } = membership;
     // Accept notes only from the user's devices, departed ones included, because any member can seal a note for this device.
     const author = own.find((one) => one.key === key && one.removed !== true);
     if (author === undefined)
       return status.members.some((one) => one.key === key) ? 'done' : 'later';
-    if (memberships.trust().retired.has(author.device)) return 'done';
+    if (syncedGroups.trust().retired.has(author.device)) return 'done';
     if (note.kind === 'state') trackClaim(membership, key, note);
     // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
-    if (!memberships.trust().trusts(key)) return 'later';
+    if (!syncedGroups.trust().trusts(key)) return 'later';
     if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });
     else if (note.kind === 'groups')
       addOffers(
@@ -147,8 +147,8 @@ export class DeviceSync {
   }
 
   async #followLeaving(): Promise<void> {
-    const { deviceStore, manager, memberships } = this.#deps;
-    for (const { session, status } of memberships.all()) {
+    const { deviceStore, manager, syncedGroups } = this.#deps;
+    for (const { session, status } of syncedGroups.all()) {
       if (!deviceStore.state.leaving.includes(status.key)) continue;
       await manager.leavePermanently(session);
       deviceStore.state.leaving = deviceStore.state.leaving.filter((key) => key !== status.key);
@@ -157,13 +157,13 @@ export class DeviceSync {
 
   /** Makes the groups reachable for the phones that load the web app from this app's page server. */
   async #servePhones(): Promise<void> {
-    const { deviceStore, memberships, servePage } = this.#deps;
+    const { deviceStore, syncedGroups, servePage } = this.#deps;
     const phones = Object.values(deviceStore.state.devices).filter(
       ({ isAtPage }) => isAtPage === true,
     );
     if (servePage === undefined || phones.length === 0) return;
-    const all = memberships.all();
-    const { retired } = memberships.trust(all);
+    const all = syncedGroups.all();
+    const { retired } = syncedGroups.trust(all);
     if (phones.every(({ id }) => retired.has(id))) return;
     for (const { ref } of all.filter(({ ref }) => !this.#served.has(ref))) {
       this.#served.add(ref);

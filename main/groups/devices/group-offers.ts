@@ -20,7 +20,7 @@ import {
   hasLeftAllGroups,
   joinObstacleFor,
   type SyncedGroup,
-} from './memberships.ts';
+} from './synced-groups.ts';
 import { marksAndMutesIn, ownClaimIn } from './state-notes.ts';
 
 /** How many other groups carry a note about one group. */
@@ -61,9 +61,9 @@ export async function inviteMissingDevices(
   deps: DeviceDeps,
   all: readonly SyncedGroup[],
 ): Promise<void> {
-  const { deviceStore, memberships } = deps;
+  const { deviceStore, syncedGroups } = deps;
   const { devices, isMoving, self } = deviceStore.state;
-  const { trusts, retired } = memberships.trust(all);
+  const { trusts, retired } = syncedGroups.trust(all);
   if (retired.has(self.id)) return;
   for (const device of Object.values(devices)) {
     const carriers = carriersTo(device.id, all);
@@ -86,7 +86,7 @@ export async function revokeUnneededInvites(
   deps: DeviceDeps,
   all: readonly SyncedGroup[],
 ): Promise<void> {
-  const { trusts } = deps.memberships.trust(all);
+  const { trusts } = deps.syncedGroups.trust(all);
   for (const membership of all) {
     const isIn = (id: DeviceId, invite: string): boolean =>
       membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
@@ -101,12 +101,12 @@ export async function revokeUnneededInvites(
  * Makes the user's other devices leave a group too. Skipped if the group has no other person, since nobody could then invite
  * the user again.
  */
-export async function announceLeaving({ memberships }: DeviceDeps, ref: GroupRef): Promise<void> {
-  const left = memberships.get(ref);
+export async function announceLeaving({ syncedGroups }: DeviceDeps, ref: GroupRef): Promise<void> {
+  const left = syncedGroups.get(ref);
   if (left === null) return;
   await revokeIssued(left, () => true);
   if (personCountOf(left) <= 1) return;
-  const others = memberships.all().filter((membership) => membership.ref !== ref);
+  const others = syncedGroups.all().filter((membership) => membership.ref !== ref);
   for (const { device, key } of left.siblings) {
     const note: DeviceNote = { kind: 'left', group: left.stored.group, keys: [key] };
     await send(note, device, [left, ...carriersTo(device, others)]);

@@ -123,12 +123,12 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async renameDevice({ name }: Args<'renameDevice'>): Promise<null> {
-    (await this.#load()).rename(this.#nameFrom(name));
+    (await this.#load()).renameDevice(this.#nameFrom(name));
     return null;
   }
 
   async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
-    return (await this.#load()).retire(ids);
+    return (await this.#load()).retireDevices(ids);
   }
 
   async retireSelf({ isOn }: Args<'retireSelf'>): Promise<null> {

@@ -19,7 +19,7 @@ import { type DeviceServiceDeps, PAIRING_REF } from './device-service-deps.ts';
 import { freshDeviceState, type LocalDevice } from './device-store.ts';
 import type { DeviceSync } from './device-sync.ts';
 import { makeOffers } from './group-offers.ts';
-import { type DeviceDeps, joinObstacleFor, type SyncedGroup } from './memberships.ts';
+import { type DeviceDeps, joinObstacleFor, type SyncedGroup } from './synced-groups.ts';
 import { addOffers } from './offered-groups.ts';
 import { PairingInitiator, type PairingInitiatorDeps } from './pairing-initiator.ts';
 import { PairingResponder, readLinksOfDevice } from './pairing-responder.ts';
@@ -80,14 +80,14 @@ export class Linking {
 
   /** Creates one device link per group, to be pasted into the Home Screen app: see copied-links.ts. */
   async makeLinks(): Promise<DeviceLinks> {
-    const { deviceStore, manager, memberships, sync } = this.#deps;
+    const { deviceStore, manager, syncedGroups, sync } = this.#deps;
     const linkTo = async (membership: SyncedGroup | null): Promise<string | null> =>
       membership === null || joinObstacleFor(deviceStore.state.self, membership) !== null
         ? null
         : makeCopiedLink(membership);
     const refs = this.#presentGroups();
     const links = await sync.run(() =>
-      Promise.all(refs.map((ref) => linkTo(memberships.get(ref)))),
+      Promise.all(refs.map((ref) => linkTo(syncedGroups.get(ref)))),
     );
     const left = refs.filter((_, index) => links[index] === null);
     return {
@@ -163,7 +163,7 @@ export class Linking {
   }
 
   get #isLinked(): boolean {
-    return this.#deps.memberships
+    return this.#deps.syncedGroups
       .allIncludingUnshared()
       .some(({ siblings }) => siblings.length > 0);
   }
@@ -184,7 +184,7 @@ export class Linking {
 
   /** The pairing contacts only the kinds of public servers that the user's groups use already. */
   #reachFor(route: LinkRoute): PairingInitiatorDeps['reach'] {
-    const statuses = this.#deps.memberships.all().map(({ status }) => status);
+    const statuses = this.#deps.syncedGroups.all().map(({ status }) => status);
     const mailbox = statuses.find((status) => status.mailbox?.state === 'on')?.mailbox;
     const relays = (mailbox?.relays ?? []).filter(({ isReplaced }) => isReplaced !== true);
     return {
@@ -205,14 +205,14 @@ export class Linking {
 
   /** Records the confirmed device and makes its invites. It is persisted before they are sent, so that it can always be retired. */
   #grant(device: DeviceProfile, route: LinkRoute): ReturnType<PairingInitiatorDeps['grant']> {
-    const { deviceStore, memberships, sync } = this.#deps;
+    const { deviceStore, syncedGroups, sync } = this.#deps;
     return sync.run(async () => {
       const { devices, self } = deviceStore.state;
-      const { trusts } = memberships.trust();
+      const { trusts } = syncedGroups.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = route === 'wifi';
       devices[device.id] = { ...device, linkedAt: wallNow(), isVouched: true, isAtPage };
-      const made = await makeOffers(this.#deps, device, memberships.all());
+      const made = await makeOffers(this.#deps, device, syncedGroups.all());
       deviceStore.save();
       // Parsing drops the fields that are local to this device, such as `isAtPage`.
       const known = [{ ...self, isVouched: true }, ...others];

@@ -7,7 +7,7 @@ import { joinParams } from '../attempt/open-params.ts';
 import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
-import type { DeviceDeps, SyncedGroup } from './memberships.ts';
+import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
 
 /** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
@@ -53,10 +53,10 @@ async function advance(
   link: ParsedInviteLink,
   here: readonly SyncedGroup[],
 ): Promise<boolean> {
-  const { deviceStore, manager, memberships, store } = deps;
+  const { deviceStore, manager, syncedGroups, store } = deps;
   const person = link.person ?? '';
   const membership = here.find(({ status }) => personKeyOf(status) === person);
-  const isTrusted = (offer.offeredBy ?? []).every(memberships.trust().trusts);
+  const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
   if (membership !== undefined) {
     for (const [key, claim] of Object.entries(offer.keys ?? {}))
       if (isValidClaim(claim, offer.group, key)) membership.state.keys[key] ??= claim;

@@ -15,7 +15,7 @@ import { writeNote } from '../user/note-bus.ts';
 import { decodeNote } from '../user/note-format.ts';
 import { deviceNote, type DeviceNote } from './device-note.ts';
 import { PAIRING_REF } from './device-service-deps.ts';
-import type { DeviceDeps } from './memberships.ts';
+import type { DeviceDeps } from './synced-groups.ts';
 
 /** How long a pairing link is valid. */
 export const PAIRING_MS = 10 * 60_000;

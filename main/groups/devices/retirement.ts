@@ -10,7 +10,7 @@ import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import { unreplicatedMessagesOf } from '../session/unreplicated.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';
-import { type DeviceDeps, hasLeftAllGroups, type SyncedGroup } from './memberships.ts';
+import { type DeviceDeps, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';
 import { sendStateIfDue } from './state-notes.ts';
 
 /** Threshold for forged read marks: an honest mark is at most this many entries ahead of the local log. */
@@ -32,10 +32,10 @@ export class Retirement {
    * since only its maker knows which device a link is for; the remaining devices get new ones.
    */
   async retire(ids: readonly DeviceId[]): Promise<readonly SyncedGroup[]> {
-    const { deviceStore, memberships } = this.#deps;
+    const { deviceStore, syncedGroups } = this.#deps;
     const { devices, retired, self } = deviceStore.state;
     deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
-    const all = memberships.allIncludingUnshared();
+    const all = syncedGroups.allIncludingUnshared();
     // The user was asked about each device that is not vouched for, and chose to keep the remaining ones, so they are vouched for now.
     for (const { device } of all.flatMap(({ siblings }) => siblings))
       if (devices[device] !== undefined && !ids.includes(device)) devices[device].isVouched = true;
@@ -49,7 +49,7 @@ export class Retirement {
    * command. Resolves with the groups that have refused.
    */
   async enforce(all: readonly SyncedGroup[]): Promise<readonly SyncedGroup[]> {
-    const { retired } = this.#deps.memberships.trust(all);
+    const { retired } = this.#deps.syncedGroups.trust(all);
     const areDone = await Promise.all(
       all.map((membership) => this.#enforceIn(membership, retired)),
     );

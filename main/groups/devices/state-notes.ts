@@ -9,7 +9,7 @@ import type { ReadMarks } from '../reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../user/note-bus.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
-import { type DeviceDeps, isDeviceLive, type SyncedGroup } from './memberships.ts';
+import { type DeviceDeps, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 import { type SyncedMutes, mergeMutes, storedMuteOf, withLocalMutes } from './synced-mutes.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;

@@ -44,7 +44,7 @@ const PREFERENCE: readonly DirectChatPhase[] = ['joined', 'offered', 'joining'];
 
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
-  readonly settings: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
+  readonly settingsStore: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
   readonly store: DirectStore;
   readonly devices: Pick<LazyDeviceService, 'isUntrusted'>;
 }
@@ -91,7 +91,7 @@ export class ChatFinder {
         found.set(chat.origin, { ...chat, state });
     }
     const joinedAt = ({ session }: FoundChat): number =>
-      this.#deps.settings.group(session.ref)?.joinedAt ?? 0;
+      this.#deps.settingsStore.group(session.ref)?.joinedAt ?? 0;
     const rank = ({ state }: FoundChat): number => PREFERENCE.indexOf(state);
     return [...found.values()].sort((a, b) => rank(a) - rank(b) || joinedAt(b) - joinedAt(a));
   }
@@ -127,10 +127,10 @@ export class ChatFinder {
 
   /** The user's group with this id, open or not, or the pending join to it. */
   listed(id: string): GroupSession | null {
-    const { manager, settings } = this.#deps;
+    const { manager, settingsStore } = this.#deps;
     const stored =
-      settings.groups().find(({ group }) => group === id) ??
-      settings.joins().find((join) => joinRouteOf(join).groupId === id);
+      settingsStore.groups().find(({ group }) => group === id) ??
+      settingsStore.joins().find((join) => joinRouteOf(join).groupId === id);
     return stored === undefined ? null : manager.get(stored.ref);
   }
 

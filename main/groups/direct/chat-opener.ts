@@ -20,7 +20,7 @@ import type { Contact, Received } from './chat-finder.ts';
 
 export interface ChatOpenerDeps {
   readonly manager: Pick<GroupManager, 'addAndOpen' | 'get' | 'leavePermanently'>;
-  readonly settings: SettingsStore;
+  readonly settingsStore: SettingsStore;
 }
 
 export function nameOf(person: PersonKey, status: PeerStatus): string {
@@ -28,12 +28,12 @@ export function nameOf(person: PersonKey, status: PeerStatus): string {
 }
 
 export async function createDirectChat(
-  { manager, settings }: ChatOpenerDeps,
+  { manager, settingsStore }: ChatOpenerDeps,
   contact: Contact,
 ): Promise<Result<OpenGroupSnapshot, PeerError>> {
   const { via } = contact;
-  const ref = settings.newRef();
-  const opening = startParams({ ...identityIn(via, settings), groupName: '' });
+  const ref = settingsStore.newRef();
+  const opening = startParams({ ...identityIn(via, settingsStore), groupName: '' });
   const anywhere = via.status.anywhere !== 'off';
   const entered = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!entered.ok) return notReady(entered.error.message);
@@ -44,10 +44,10 @@ export async function createDirectChat(
     await manager.leavePermanently(chat.session);
     return notReady(t.errors.notOpen);
   }
-  const inviteReach = settings.group(via.session.ref)?.inviteReach;
-  if (inviteReach !== undefined) settings.updateGroupNow(ref, { inviteReach });
+  const inviteReach = settingsStore.group(via.session.ref)?.inviteReach;
+  if (inviteReach !== undefined) settingsStore.updateGroupNow(ref, { inviteReach });
   // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
-  settings.updateGroupLater(ref, { isMailboxDecided: true });
+  settingsStore.updateGroupLater(ref, { isMailboxDecided: true });
   return ok(chat);
 }
 
@@ -75,7 +75,7 @@ async function begin(
 
 /** Resolves once the join is stored; it continues in the background, also after a restart. */
 export async function joinChat(
-  { manager, settings }: ChatOpenerDeps,
+  { manager, settingsStore }: ChatOpenerDeps,
   { invitation, person, via }: Received,
 ): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(invitation.link);
@@ -84,20 +84,23 @@ export async function joinChat(
   // The names in a link are not authenticated.
   const name = nameOf(person, via.status);
   const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
-  const [ref, requested] = [settings.newRef(), identityIn(via, settings)];
+  const [ref, requested] = [settingsStore.newRef(), identityIn(via, settingsStore)];
   const route = joinRouteOf({ invite });
   const opening = joinParams(requested, route);
   const entered = await manager.addAndOpen(ref, opening, true);
   if (!entered.ok) return notReady(entered.error.message);
-  if (settings.group(ref) === null) {
+  if (settingsStore.group(ref) === null) {
     const pickedId = opening.profile.id;
-    settings.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId });
+    settingsStore.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId });
   }
   if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
   return ok(ref);
 }
 
-function identityIn({ session, status }: OpenGroupSnapshot, settings: SettingsStore): NewIdentity {
-  const host = must(settings.group(session.ref), 'an open group is stored').host;
+function identityIn(
+  { session, status }: OpenGroupSnapshot,
+  settingsStore: SettingsStore,
+): NewIdentity {
+  const host = must(settingsStore.group(session.ref), 'an open group is stored').host;
   return { id: null, name: nameOf(personKeyOf(status), status), host, port: 0 };
 }

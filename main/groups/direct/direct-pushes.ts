@@ -12,12 +12,12 @@ import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 export const NOTIFY_MS = 3_600_000;
 
 export class DirectPushes {
-  readonly #settings: Pick<SettingsStore, 'early'>;
+  readonly #settingsStore: Pick<SettingsStore, 'early'>;
   /** When each device was last sent an invitation push. Pushes are throttled, because a sender is not told about being blocked. */
   readonly #invitedAt = new Map<PeerKey, number>();
 
-  constructor(settings: Pick<SettingsStore, 'early'>) {
-    this.#settings = settings;
+  constructor(settingsStore: Pick<SettingsStore, 'early'>) {
+    this.#settingsStore = settingsStore;
   }
 
   notifyInvited(
@@ -50,7 +50,8 @@ export class DirectPushes {
       const { author, chat, isAccepted, pushed } = invitation;
       const session = isAccepted === true && pushed !== 'answered' ? finder.listed(chat) : null;
       if (session === null) continue;
-      const texts = (): readonly string[] => this.#settings.early(chat).map(({ text }) => text);
+      const texts = (): readonly string[] =>
+        this.#settingsStore.early(chat).map(({ text }) => text);
       const [text] = texts();
       const isDue = (): boolean =>
         isUnopened(session) &&

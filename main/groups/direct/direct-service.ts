@@ -52,7 +52,7 @@ interface ChatComposer {
 
 export interface DirectServiceDeps {
   readonly manager: GroupManager;
-  readonly settings: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly devices: ChatFinderDeps['devices'];
   readonly window: () => {
     readonly drafts: ChatComposer;
@@ -86,14 +86,14 @@ export class DirectService {
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
-    this.#store = new DirectStore(deps.settings, deps.logger);
+    this.#store = new DirectStore(deps.settingsStore, deps.logger);
     this.#inbox = new DirectInbox(
       this.#store,
       () => this.#finder(),
       () => this.reconcile(),
       deps.logger,
     );
-    this.#pushes = new DirectPushes(deps.settings);
+    this.#pushes = new DirectPushes(deps.settingsStore);
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
       save: () => this.#store.save(),
@@ -157,13 +157,13 @@ export class DirectService {
 
   /** Call when a group's messages change. Reconciles if the group is a chat whose addressee has not joined, to update its first texts. */
   onMessages(ref: GroupRef): void {
-    const id = this.#deps.settings.group(ref)?.group;
+    const id = this.#deps.settingsStore.group(ref)?.group;
     if (id !== undefined && id in this.#store.data.offers) this.reconcile();
   }
 
   /** Call when a group's deliveries or connections change. Reconciles if a first-texts note in that group awaits its handoff. */
   onProgress(ref: GroupRef): void {
-    const id = this.#deps.settings.group(ref)?.group;
+    const id = this.#deps.settingsStore.group(ref)?.group;
     const offers = Object.values(this.#store.data.offers);
     if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.reconcile();
   }
@@ -297,7 +297,7 @@ export class DirectService {
     }
     await sendFirstTexts(chat, via, offer);
     if (offer.unsent === undefined || !isHandedOff(via, offer)) return;
-    this.#deps.settings.updateGroupNow(chat.session.ref, { sentAhead: offer.unsent });
+    this.#deps.settingsStore.updateGroupNow(chat.session.ref, { sentAhead: offer.unsent });
     this.#deps.manager.changed();
     delete offer.unsent;
   }
@@ -355,23 +355,23 @@ export class DirectService {
    * such chat, a join that has early messages is kept.
    */
   async #dropWithdrawn(finder: ChatFinder): Promise<void> {
-    const { manager, settings, window } = this.#deps;
+    const { manager, settingsStore, window } = this.#deps;
     for (const received of finder.received) {
       const { chat, isWithdrawn } = received.invitation;
       const joining = isWithdrawn === true ? finder.listed(chat) : null;
       if (joining?.phase.kind !== 'joining') continue;
       const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
-      const early = settings.early(chat);
+      const early = settingsStore.early(chat);
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
         window().drafts.queueEarlyMessage({ group: other?.session.ref ?? '', text });
-      settings.saveEarly(chat, []);
+      settingsStore.saveEarly(chat, []);
       await manager.removeAndStop(joining);
     }
   }
 
   #forgetLeftGroups(): void {
-    const ids = new Set(this.#deps.settings.groups().map(({ group }) => group));
+    const ids = new Set(this.#deps.settingsStore.groups().map(({ group }) => group));
     const { inboxes, moved, offers } = this.#store.data;
     for (const byId of [inboxes, moved]) {
       for (const id of Object.keys(byId)) if (!ids.has(id)) delete byId[id];

@@ -67,11 +67,11 @@ type DirectState = v.InferOutput<typeof schema>;
 
 /** If the file is lost, the invitations are read from the groups' logs again. */
 export class DirectStore extends JsonDocument<DirectState> {
-  constructor(settings: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, logger: Logger) {
-    const { damage, folder } = settings;
+  constructor(settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'groups'>, logger: Logger) {
+    const { damage, folder } = settingsStore;
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const cautious = (): DirectState => {
-      const lost = settings
+      const lost = settingsStore
         .groups()
         .map(({ group }): [string, Inbox] => [group, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };

@@ -181,7 +181,7 @@ export class GroupOpener {
     if (!opened.ok) return this.#fail(attempt, opened.error);
     const peer = opened.value;
     const ready = attempt.stage.kind === 'starting' ? attempt.stage.ready : null;
-    attempt.stage = { kind: ready === null ? 'joining' : 'ready', peer };
+    attempt.stage = { kind: ready === null ? 'joining' : 'group-known', peer };
     this.#listener.onStarted(peer);
     if (!this.#isCurrent(attempt)) await this.#discard(attempt, this.#awaitsWelcome());
     else if (attempt.fatalError !== null) return this.#retryOrFail(attempt, attempt.fatalError);
@@ -220,7 +220,7 @@ export class GroupOpener {
 
   #onReady(attempt: OpeningAttempt, ready: PeerReadyEvent): void {
     const { peer } = attempt;
-    attempt.stage = peer === null ? { kind: 'starting', ready } : { kind: 'ready', peer };
+    attempt.stage = peer === null ? { kind: 'starting', ready } : { kind: 'group-known', peer };
     if (peer !== null) void this.#load(attempt, peer, ready);
   }
 

@@ -11,17 +11,17 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 
 export async function rekeyCopy(
   session: GroupSession,
-  settings: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
+  settingsStore: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
 ): Promise<Result<null, PeerError>> {
   const { lastStatus: last, phase, ref } = session.context;
-  const stored = settings.group(ref);
+  const stored = settingsStore.group(ref);
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
   if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);
   const older = membersWithout(FEATURE.devices, last.members).map(({ name }) => name);
   if (older.length > 0) return notReady(t.recovery.copy.tooOld(older));
   await session.opener.stopPeer();
-  const id = await rekeyFolder(settings.folderOf(ref), personKeyOf(last));
+  const id = await rekeyFolder(settingsStore.folderOf(ref), personKeyOf(last));
   if (!id.ok) return notReady(rejectionText(id.error));
-  settings.rememberGroup({ ...stored, id: id.value });
+  settingsStore.rememberGroup({ ...stored, id: id.value });
   return ok(null);
 }

@@ -27,7 +27,7 @@ import type { Restorer } from './restorer.ts';
 
 export interface RecoveryDeps {
   readonly manager: GroupManager;
-  readonly settings: SettingsStore;
+  readonly settingsStore: SettingsStore;
   readonly devices: Pick<LazyDeviceService, 'joinGroups' | 'loaded' | 'withholdGroups'>;
   readonly logger: Logger;
 }
@@ -44,7 +44,7 @@ export class RecoveryService {
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
-    const store = openRecoveryStore(deps.settings, deps.logger);
+    const store = openRecoveryStore(deps.settingsStore, deps.logger);
     this.#deps = deps;
     this.#store = store;
     this.#reconciler = new Reconciler({
@@ -163,7 +163,7 @@ export class RecoveryService {
       if (session === null) return notReady(t.errors.notOpen);
       const adopted = await (
         await import('./copied-folder.ts')
-      ).rekeyCopy(session, this.#deps.settings);
+      ).rekeyCopy(session, this.#deps.settingsStore);
       if (!adopted.ok) return adopted;
       // The device id is renewed only once, not for each group.
       if (this.#store.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
@@ -180,10 +180,10 @@ export class RecoveryService {
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
   #reach(all: readonly OpenGroupSnapshot[]): ReadonlySet<string> {
-    const { manager, settings } = this.#deps;
+    const { manager, settingsStore } = this.#deps;
     const { file } = this.#store.data;
     if (file === null) return new Set();
-    const kept = settings
+    const kept = settingsStore
       .groups()
       .filter(({ ref }) => manager.get(ref)?.hasMembershipEnded === false);
     return restorableGroups(

@@ -51,10 +51,10 @@ export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
 export function openRecoveryStore(
-  settings: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
+  settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
   logger: Logger,
 ): RecoveryStore {
-  const { damage, folder } = settings;
+  const { damage, folder } = settingsStore;
   const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
   return new JsonDocument<v.InferOutput<typeof schema>>({
     folder,
@@ -63,6 +63,6 @@ export function openRecoveryStore(
     empty,
     damage,
     logger,
-    cautious: () => ({ ...empty, withheld: settings.refs() }),
+    cautious: () => ({ ...empty, withheld: settingsStore.refs() }),
   });
 }

@@ -51,7 +51,7 @@ export class PeerEventHandler implements GroupOpenerListener {
   sessionHooks(): SessionHooks {
     const { clockOffsets, presence, readTracker, traceSharing } = this.#parts;
     return {
-      readTo: () => presence.readTo,
+      sharedReadMark: () => presence.readTo,
       pendingReads: () => presence.pendingReads,
       localReadMark: () => this.#context.settings?.readTo ?? 0,
       onEphemeral: (who, frame) => {

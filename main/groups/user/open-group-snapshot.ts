@@ -11,7 +11,7 @@ export interface OpenGroupSnapshot {
   readonly session: GroupSession;
   /** The group's id before any fork, hex. */
   readonly origin: string;
-  /** Replaced after each suspension and each reopening. */
+  /** Closed during a suspension, and replaced afterwards. A command that fails for this reason is repeated by the next reconciliation. */
   readonly peer: Peer;
   readonly status: PeerStatus;
 }

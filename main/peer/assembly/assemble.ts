@@ -56,7 +56,7 @@ import { RefusalHandler } from '../services/refusal-handler.ts';
 import type { FolderMetadata, LogStore } from '../storage/log-store.ts';
 import { routeIncoming } from './incoming.ts';
 import type { FeatureParts } from './parts.ts';
-import { ReadyDispatcher } from './ready-dispatcher.ts';
+import { RecordApplier } from './record-applier.ts';
 import { Shutdown } from './shutdown.ts';
 import { Startup } from './startup.ts';
 
@@ -94,7 +94,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const runner: CoreRunner = new CoreRunner(store, metadata, {
     beforeTurn: () => outbox.flush(),
     send: (ready) => network.send(ready),
-    apply: (ready) => dispatcher.apply(ready),
+    apply: (ready) => applier.apply(ready),
     accepted: (message) => outbox.onStored(message),
     dropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
@@ -103,7 +103,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     onQueued: () => runner.schedule(),
     personOf: (device) => group.personOf(device),
     submit: (submission) => {
-      dispatcher.applySubmitted(submission);
+      applier.applySubmitted(submission);
       runner.queue(submission);
     },
     onAccepted: (message) => lifecycle.emit({ kind: 'accepted', message }),
@@ -134,7 +134,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...runtimeParts,
     folder,
     group,
-    onAdded: (message) => dispatcher.applyDetached(message),
+    onAdded: (message) => applier.applyDetached(message),
   });
   const history = new History({ ...runtimeParts, detached, group });
   const network: PeerNetwork = new PeerNetwork({
@@ -250,8 +250,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
 
   // assembly/
   const shutdown = new Shutdown(parts);
-  const dispatcher = new ReadyDispatcher({ ...parts, shutdown });
-  const startup = new Startup({ ...parts, dispatcher });
+  const applier = new RecordApplier({ ...parts, shutdown });
+  const startup = new Startup({ ...parts, applier });
   const incoming = routeIncoming({ ...parts, startup });
   return { ...parts, shutdown, startup };
 }

@@ -23,7 +23,7 @@ import { DEFAULT_HOST } from '../peer-options.ts';
 import { RecordWriter } from '../record/record-writer.ts';
 import { chainHash } from '../record/verification.ts';
 import type { FeatureParts } from './parts.ts';
-import type { ReadyDispatcher } from './ready-dispatcher.ts';
+import type { RecordApplier } from './record-applier.ts';
 
 /** The error for starting a peer that has left its group. Without it, a service that restarts automatically would rejoin the group. */
 const LEFT_PERMANENTLY: PeerError = {
@@ -34,7 +34,7 @@ const LEFT_PERMANENTLY: PeerError = {
 };
 
 export interface StartupDeps extends FeatureParts {
-  readonly dispatcher: Pick<ReadyDispatcher, 'replay'>;
+  readonly applier: Pick<RecordApplier, 'replay'>;
 }
 
 export class Startup {
@@ -49,7 +49,7 @@ export class Startup {
     const {
       checkedOptions,
       directories,
-      dispatcher,
+      applier,
       files,
       group,
       lifecycle,
@@ -67,7 +67,7 @@ export class Startup {
     const isFounder = this.#isFounder();
     if (isFounder) await group.create(this.#deps.options.isDirect === true);
     // The log is replayed before the peer listens, because admission control needs the roster.
-    const first = durable === null ? undefined : await dispatcher.replay(durable);
+    const first = durable === null ? undefined : await applier.replay(durable);
     if (lifecycle.isClosingOrFailed) return ok(null);
     if (directories.profile.departed.has(group.self) && options.staysReadable !== true)
       return err(LEFT_PERMANENTLY);

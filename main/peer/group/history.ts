@@ -29,6 +29,17 @@ export interface HistoryDeps extends Pick<RuntimeParts, 'runner' | 'store'> {
   readonly group: GroupState;
 }
 
+/** The replica's state at one moment. */
+export interface LogSnapshot {
+  readonly commit: Seq;
+  /** The chain hash at `commit`; undefined for an empty log. */
+  readonly hash: Uint8Array | undefined;
+  /** The promise that is on disk. */
+  readonly promised: Inspection['durablePromised'];
+  /** The log's uncommitted tail, then the pending messages; no detached ones. */
+  readonly uncommitted: readonly Message[];
+}
+
 export class History {
   readonly #deps: HistoryDeps;
 
@@ -126,6 +137,19 @@ export class History {
     return readAllEntries(this.#deps.store, range);
   }
 
+  /** Null before the replica runs. */
+  snapshot(): LogSnapshot | null {
+    const log = this.#deps.runner.replica?.inspect();
+    if (log === undefined) return null;
+    const { commitIndex: commit, durablePromised: promised } = log;
+    return {
+      commit,
+      hash: log.entryAt(commit)?.hash,
+      promised,
+      uncommitted: uncommittedInReplica(log),
+    };
+  }
+
   /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. `isWanted` filters them. */
   pending(isWanted: (body: Uint8Array) => boolean = () => true): PendingMessage[] {
     const inspection = this.#deps.runner.replica?.inspect();
@@ -161,7 +185,7 @@ export function uncommittedOnDisk({
 }
 
 /** A running replica's messages that are not final: the log's uncommitted tail, then the pending ones. */
-export function uncommittedInReplica(log: Inspection): readonly Message[] {
+function uncommittedInReplica(log: Inspection): readonly Message[] {
   const found: Message[] = [];
   for (let seq = log.commitIndex + 1; seq <= log.last.seq; seq++) {
     const entry = log.entryAt(seq);

@@ -12,15 +12,9 @@ const verifier = new RecordVerifier(GROUP);
 
 /** For a peer that has joined without the history. */
 function composerOf({ detached, flush = () => Promise.resolve(), pending = [] }) {
-  const log = {
-    commitIndex: 0,
-    last: { seq: 0 },
-    entryAt: () => undefined,
-    pending: pending.map(({ id }) => id),
-    pendingMessage: (id) => pending.find((one) => one.id === id),
-  };
   return new LetterComposer({
-    runner: { replica: { inspect: () => log }, whenDurable: () => Promise.resolve() },
+    history: { snapshot: () => ({ commit: 0, uncommitted: pending }) },
+    runner: { whenDurable: () => Promise.resolve() },
     detached: { all: () => detached, flush },
     group: {
       devicesErasedBy: () => [],

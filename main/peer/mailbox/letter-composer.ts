@@ -22,7 +22,6 @@ import { deletedIdIn } from '../../../shared/record/record.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupState } from '../group/group-state.ts';
-import { uncommittedInReplica } from '../group/history.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
@@ -39,7 +38,7 @@ const READ_BYTES = 256 * 1024;
 
 export interface LetterComposerDeps extends Pick<
   ServiceParts,
-  'detached' | 'group' | 'identity' | 'network' | 'runner' | 'store'
+  'detached' | 'group' | 'history' | 'identity' | 'network' | 'runner' | 'store'
 > {
   readonly readReceipts: Pick<ReadReceipts, 'own'>;
   readonly topology: MailTopology;
@@ -64,11 +63,12 @@ export class LetterComposer {
 
   /** Resolves once everything in the snapshot is durable: no peer may learn of a message that a crash could undo (V2). */
   async snapshot(): Promise<ReplicaSnapshot | null> {
-    const { detached, group, mailStore, network, readReceipts, runner, topology } = this.#deps;
-    const [log, current] = [runner.replica?.inspect(), group.known];
-    if (log === undefined || current === null) return null;
-    const { commitIndex: commit, durablePromised: promised } = log;
-    const pending = withoutDeletedContent(uncommittedInReplica(log), detached.all(), group);
+    const { detached, group, history, mailStore, network, readReceipts, runner, topology } =
+      this.#deps;
+    const [log, current] = [history.snapshot(), group.known];
+    if (log === null || current === null) return null;
+    const { commit, hash, promised, uncommitted } = log;
+    const pending = withoutDeletedContent(uncommitted, detached.all(), group);
     const seen = Math.max(commit, mailStore.data.seen);
     const heads = ackRangesOf(pending, detached.all(), seen > commit);
     const receipt = {
@@ -79,7 +79,6 @@ export class LetterComposer {
       wantsRefill: false,
       readTo: readReceipts.own.seq,
     };
-    const hash = log.entryAt(commit)?.hash;
     const pendingReads = readReceipts.own.pending;
     const blank: Letter = {
       groupId: current.id,

@@ -26,6 +26,7 @@ import type { Ringing } from './ringing.ts';
 import { MailSignalling } from './signalling/mail-signalling.ts';
 import { directoryOf } from './signalling/signalling-directory.ts';
 import { PushSubscriptionStore } from './subscription-store.ts';
+import { MailGroupSync } from './mail-group-sync.ts';
 
 export interface MailServiceDeps
   extends
@@ -58,7 +59,8 @@ export interface MailServiceDeps
   readonly join: (group: GroupIdentity) => Promise<void>;
 }
 
-export interface MailServiceOwner {
+/** What `Mailbox` and its supervisor provide to a running service. */
+export interface MailContext {
   readonly relays: Relays;
   readonly topology: MailTopology;
   readonly mailStore: MailStore;
@@ -80,12 +82,12 @@ interface Scheduler {
 }
 
 interface CommonDeps
-  extends MailServiceDeps, Pick<MailServiceOwner, 'relays' | 'mailStore' | 'topology'> {
+  extends MailServiceDeps, Pick<MailContext, 'relays' | 'mailStore' | 'topology'> {
   readonly keys: MailIdentity;
   readonly sealer: Sealer;
 }
 
-/** The parts that answer those who want to join. */
+/** The parts that answer joining peers. */
 interface AdmissionParts {
   readonly admitter: MailAdmitter;
   readonly previewPoster: InvitePreviewPoster;
@@ -97,6 +99,7 @@ interface AdmissionParts {
 export interface MailParts extends AdmissionParts {
   readonly keys: MailIdentity;
   readonly feed: MailFeed;
+  readonly groupSync: MailGroupSync;
   readonly inbox: MailInbox;
   readonly reader: MailReader;
   readonly poster: MailPoster;
@@ -108,11 +111,11 @@ export interface MailParts extends AdmissionParts {
 
 export function assembleMail(
   deps: MailServiceDeps,
-  owner: MailServiceOwner,
+  context: MailContext,
   { joiner, onInboxFull, wake }: Scheduler,
 ): MailParts {
   const { identity, network, readReceipts } = deps;
-  const { onChange, relays, ringing, mailStore, topology } = owner;
+  const { onChange, relays, ringing, mailStore, topology } = context;
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
   const common: CommonDeps = { ...deps, keys, relays, sealer, mailStore, topology };
@@ -178,6 +181,7 @@ export function assembleMail(
     ...admission,
     keys,
     feed,
+    groupSync: new MailGroupSync(common),
     inbox,
     reader,
     poster,
@@ -220,12 +224,12 @@ function assembleAdmission(
 /** Null for a member, and for a peer that has nothing to put into a join request, such as one that came with a join code. */
 export function joinerOf(
   deps: MailServiceDeps,
-  owner: MailServiceOwner,
+  context: MailContext,
   keys: MailIdentity,
 ): MailJoiner | null {
-  const stage = owner.topology.relays.length === 0 ? joinStageOf(deps) : null;
-  const { joinPushes } = owner.ringing;
-  return stage && new MailJoiner({ ...deps, ...owner, joinPushes, keys, stage });
+  const stage = context.topology.relays.length === 0 ? joinStageOf(deps) : null;
+  const { joinPushes } = context.ringing;
+  return stage && new MailJoiner({ ...deps, ...context, joinPushes, keys, stage });
 }
 
 function joinStageOf({ group, invite }: MailServiceDeps): JoinStage | null {

@@ -2,57 +2,46 @@
  * The running mailbox of one group. It decides when the parts (mail-parts.ts) act: every change leads to one refresh, which applies the
  * mail that has arrived before anything is posted. It is loaded, with its cryptography, only once a group uses the mailbox.
  */
-import type { PeerKey, Seq } from '../../../shared/model.ts';
-import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
-import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
-import { BACKLOG_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
+import { MAIL_FETCH_TIMEOUT_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { BlobService } from './file-servers/blob-service.ts';
 import type { MailJoiner } from './joining/mail-joiner.ts';
-import { signedMailKeys } from './mail-identity.ts';
 import {
   assembleMail,
   joinerOf,
   type MailParts,
   type MailServiceDeps,
-  type MailServiceOwner,
+  type MailContext,
 } from './mail-parts.ts';
-import { now } from './now.ts';
 
 /** Changes of the group, and envelopes that arrive live, are batched for this long. */
 const REFRESH_MS = 50;
 
 export class MailService {
   readonly #deps: MailServiceDeps;
-  readonly #owner: MailServiceOwner;
+  readonly #context: MailContext;
   readonly #parts: MailParts;
   readonly #alarm = new Alarm(() => void this.#refresh());
   #joiner: MailJoiner | null = null;
   /** Until when the current backlog is collected; null while none is. */
-  #collectUntil: number | null = monotonicNow() + BACKLOG_MS;
+  #collectUntil: number | null = monotonicNow() + MAIL_FETCH_TIMEOUT_MS;
   #refreshing: Promise<void> = Promise.resolve();
   /** The user's read marks of pending messages at the start, or when they last changed, as JSON. */
   #pendingReads: string | undefined;
-  #hasPublishedKeys = false;
-  #hasRecoveredSeqs = false;
   #isClosed = false;
-  /** The members that the replica has been told of. */
-  readonly #introduced = new Set<PeerKey>();
-  /** The commit index in each peer's last heartbeat, as last applied. */
-  readonly #heartbeats = new Map<PeerKey, Seq>();
 
-  constructor(deps: MailServiceDeps, owner: MailServiceOwner) {
+  constructor(deps: MailServiceDeps, context: MailContext) {
     this.#deps = deps;
-    this.#owner = owner;
+    this.#context = context;
     this.#pendingReads = JSON.stringify(deps.readReceipts.own.pending);
-    this.#parts = assembleMail(deps, owner, {
+    this.#parts = assembleMail(deps, context, {
       wake: () => this.wake(),
       onInboxFull: () => void this.#refresh(true),
       joiner: () => this.#joiner,
     });
-    this.#joiner = joinerOf(deps, owner, this.#parts.keys);
-    const { fork } = owner.mailStore.data;
+    this.#joiner = joinerOf(deps, context, this.#parts.keys);
+    const { fork } = context.mailStore.data;
     if (fork !== '') deps.forkAnnouncements.receive(bytesOfHex(fork));
     this.#subscribe();
     this.renewSubscription();
@@ -64,7 +53,7 @@ export class MailService {
   }
 
   get relays(): readonly RelayStatus[] {
-    return this.#parts.feed.relays.map((relay) => this.#owner.relays.statusOf(relay));
+    return this.#parts.feed.relays.map((relay) => this.#context.relays.statusOf(relay));
   }
 
   /** Null unless this peer is joining. */
@@ -82,7 +71,7 @@ export class MailService {
    * quorum, the message soon gets a seq, and the state machine makes the receipt due.
    */
   trackReadMark(): void {
-    const { topology, mailStore } = this.#owner;
+    const { topology, mailStore } = this.#context;
     const reads = JSON.stringify(this.#deps.readReceipts.own.pending);
     if (reads !== this.#pendingReads && !topology.hasQuorum) mailStore.requireReceipt('due');
     this.#pendingReads = reads;
@@ -97,12 +86,12 @@ export class MailService {
   /** Sends the delayed join request and pushes now, because the browser may freeze a hidden tab before their timers fire. */
   onHidden(): void {
     void this.#joiner?.flush();
-    this.#owner.ringing.onHidden();
+    this.#context.ringing.onHidden();
   }
 
   /** Signs this device's push subscription if it has changed, so that a letter or the join request carries it. */
   renewSubscription(): void {
-    const subscription = this.#owner.subscription();
+    const subscription = this.#context.subscription();
     if (subscription === undefined || !this.#parts.pushSubscriptions.setOwn(subscription)) return;
     void this.#joiner?.requester.post();
     this.wake();
@@ -116,7 +105,7 @@ export class MailService {
 
   async #flushLetters(): Promise<void> {
     const { outbox, runner } = this.#deps;
-    const { ringing } = this.#owner;
+    const { ringing } = this.#context;
     const { notices, poster, previewPoster } = this.#parts;
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
@@ -142,11 +131,11 @@ export class MailService {
     this.#parts.signalling?.close();
     this.#deps.network.webRtc?.slot.plug(null);
     this.#parts.feed.close();
-    await this.#owner.mailStore.save();
+    await this.#context.mailStore.save();
   }
 
   #subscribe(): void {
-    const { topology, mailStore } = this.#owner;
+    const { topology, mailStore } = this.#context;
     const { admitter, bans, inbox, feed, signalling } = this.#parts;
     const { welcomeTag } = inbox;
     const wasSynced = feed.isSynced;
@@ -164,7 +153,7 @@ export class MailService {
       welcome: welcomeTag,
     });
     signalling?.refresh();
-    if (wasSynced && !feed.isSynced) this.#collectUntil ??= monotonicNow() + BACKLOG_MS;
+    if (wasSynced && !feed.isSynced) this.#collectUntil ??= monotonicNow() + MAIL_FETCH_TIMEOUT_MS;
   }
 
   #refresh(isForced = false): Promise<void> {
@@ -177,7 +166,7 @@ export class MailService {
   /** One pass: waits for the backlog, applies the mail, and then has each part post what is due. */
   async #refreshNow(isForced: boolean): Promise<void> {
     this.#subscribe();
-    this.#owner.onChange();
+    this.#context.onChange();
     const until = this.#collectUntil;
     const isCollecting = until !== null && !this.#parts.feed.isSynced && monotonicNow() < until;
     if (isCollecting && !isForced) {
@@ -185,7 +174,7 @@ export class MailService {
       return;
     }
     this.#collectUntil = null;
-    await this.#recoverSeqs();
+    await this.#parts.groupSync.recoverSeqs(() => this.#isClosed);
     await this.#parts.inbox.applyBatch();
     if (this.#isClosed) return;
     this.#afterBatch();
@@ -201,7 +190,7 @@ export class MailService {
     this.#subscribe();
     inbox.endBatch(feed.isSynced);
     if (!inbox.hasUnapplied) bans.report();
-    if (this.#owner.topology.relays.length > 0) {
+    if (this.#context.topology.relays.length > 0) {
       this.#joiner?.close();
       this.#joiner = null;
     }
@@ -209,11 +198,18 @@ export class MailService {
   }
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {
-    const { onBacklogApplied, onChange, mailStore } = this.#owner;
+    const { onBacklogApplied, onChange, mailStore, topology } = this.#context;
     const { admitter, bans, blobs, poster, previewPoster, reader, refusals } = this.#parts;
+    const { groupSync, pushSubscriptions } = this.#parts;
     onBacklogApplied();
     reader.adopt();
-    this.#syncWithGroup();
+    if (topology.relays.length > 0) {
+      pushSubscriptions.prune();
+      // Sign the push subscription again if needed: a letter may have restored a version that this device had lost, and the current
+      // subscription must supersede it.
+      this.renewSubscription();
+      groupSync.update();
+    }
     bans.trackBan();
     const admitAt = await admitter.admit(isForced || mailStore.machine.pacing.isPageHidden);
     if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
@@ -222,64 +218,5 @@ export class MailService {
     poster.wake();
     previewPoster.wake();
     onChange();
-  }
-
-  /** Once per run, looks up the seqs of the user's records that became final after the state was last saved. */
-  async #recoverSeqs(): Promise<void> {
-    const { history, runner } = this.#deps;
-    const { replica } = runner;
-    if (this.#hasRecoveredSeqs || replica === null) return;
-    this.#hasRecoveredSeqs = true;
-    const { data, machine } = this.#owner.mailStore;
-    const { commitIndex } = replica.inspect();
-    // The log has no index on ids. An author's records are in order, so each search begins at the previous one.
-    let from = 1;
-    for (const record of data.own.slice()) {
-      if (this.#isClosed || replica.pendingMessage(record.id) !== undefined) return;
-      if (record.seq === null)
-        for await (const entries of history.all({ message: record.id }, commitIndex, from))
-          for (const entry of entries) machine.deliveries.committed(entry);
-      // If this record is not final, no later one is.
-      if (record.seq === null) return;
-      from = record.seq;
-    }
-  }
-
-  /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
-  #syncWithGroup(): void {
-    const { directories, group, network, outbox, runner, status } = this.#deps;
-    const { topology, mailStore } = this.#owner;
-    const { peers, progress } = status.current();
-    const own = directories.mail.deviceOf(group.self);
-    if (topology.relays.length === 0) return;
-    this.#parts.pushSubscriptions.prune();
-    // Sign the push subscription again if needed: a letter may have restored a version that this device had lost, and the current
-    // subscription must supersede it.
-    this.renewSubscription();
-    if (own !== null) mailStore.endJoin();
-    else if (!this.#hasPublishedKeys && progress === null && !mailStore.data.isOut) {
-      this.#hasPublishedKeys = true;
-      void outbox.trySendAutomatic(
-        MAILBOX_KEY,
-        encodeMailKeys(signedMailKeys(this.#parts.keys, network.member)),
-      );
-    }
-    if (group.known?.roots.fork?.by === group.self) mailStore.announceForkOnce();
-    const unknownMembers = topology.others
-      .map(({ member }) => member)
-      .filter(({ key }) => !runner.knownPeers.has(key) && !this.#introduced.has(key));
-    for (const { key } of unknownMembers) this.#introduced.add(key);
-    if (unknownMembers.length > 0)
-      runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
-    for (const { commit, key } of peers) {
-      if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
-      this.#heartbeats.set(key, commit);
-      mailStore.machine.onHeartbeat(key, commit, now());
-    }
-    // Receipts are applied again, because one may cover records whose seqs this peer has learned only after reading it.
-    for (const [key, { commit }] of Object.entries(mailStore.data.members)) {
-      mailStore.machine.deliveries.received(key, commit, null);
-    }
-    mailStore.scheduleSave();
   }
 }

@@ -4,7 +4,7 @@ import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
-import type { MailServiceDeps, MailServiceOwner } from './mail-parts.ts';
+import type { MailServiceDeps, MailContext } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
 import type { OpenRinging } from './ringing.ts';
@@ -18,14 +18,14 @@ export interface MailboxDeps extends MailServiceDeps {
   readonly openRinging: OpenRinging;
 }
 
-interface MailSupervisorOwner extends Omit<MailServiceOwner, 'mailStore' | 'relays' | 'ringing'> {
+interface MailSupervisorContext extends Omit<MailContext, 'mailStore' | 'relays' | 'ringing'> {
   readonly checkpoints: VoterCheckpoints;
   readonly servers: ServerCommands;
 }
 
 export class MailSupervisor {
   readonly #deps: MailboxDeps;
-  readonly #owner: MailSupervisorOwner;
+  readonly #context: MailSupervisorContext;
   #mailStore: MailStore | null = null;
   #service: MailService | null = null;
   #isSwitching = false;
@@ -33,9 +33,9 @@ export class MailSupervisor {
   #switching: Promise<void> = Promise.resolve();
   #hasWithdrawn = false;
 
-  constructor(deps: MailboxDeps, owner: MailSupervisorOwner) {
+  constructor(deps: MailboxDeps, context: MailSupervisorContext) {
     this.#deps = deps;
-    this.#owner = owner;
+    this.#context = context;
   }
 
   /** Null until it is first needed. */
@@ -54,7 +54,7 @@ export class MailSupervisor {
 
   /** Whether the group has chosen at least one relay. */
   get isOn(): boolean {
-    return !this.#deps.directories.mail.isEmpty && this.#owner.topology.relays.length > 0;
+    return !this.#deps.directories.mail.isEmpty && this.#context.topology.relays.length > 0;
   }
 
   /** False if this app uses no mailbox, the user has opted out, or the peer can't write. */
@@ -78,7 +78,7 @@ export class MailSupervisor {
     if (this.#mailStore !== null || id === null) return this.#mailStore;
     const { MailStore } = await import('./mail-store.ts');
     const mailStore = await MailStore.load(folder, id, logger);
-    this.#owner.checkpoints.trackStoredVoters();
+    this.#context.checkpoints.trackStoredVoters();
     if (this.#mailStore === null && mailStore.damage !== null)
       this.#recover(mailStore, mailStore.damage);
     this.#mailStore ??= mailStore;
@@ -125,12 +125,12 @@ export class MailSupervisor {
   async #switchNow(): Promise<void> {
     const mailStore = this.isOn ? await this.loadMailStore() : this.#mailStore;
     if (mailStore === null || this.#isClosed) return;
-    this.#owner.servers.applyOptions(mailStore);
+    this.#context.servers.applyOptions(mailStore);
     if (!this.takesPart) await this.#withdrawKeys();
     // The group may switch again while the service starts or stops.
     while (!this.#isClosed && (this.#service !== null) !== this.shouldRun)
       await (this.#service === null ? this.#start(mailStore) : this.#stop(this.#service));
-    this.#owner.onChange();
+    this.#context.onChange();
   }
 
   async #stop(service: MailService): Promise<void> {
@@ -140,15 +140,15 @@ export class MailSupervisor {
   }
 
   async #start(mailStore: MailStore): Promise<void> {
-    const { onBacklogApplied, onChange, subscription, topology } = this.#owner;
+    const { onBacklogApplied, onChange, subscription, topology } = this.#context;
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
       this.#deps.openRinging({ topology, mailStore, wake: () => this.#service?.wake() }),
     ]);
     if (this.#isClosed) return;
-    const owner = { onBacklogApplied, onChange, subscription, topology };
-    this.#service = new MailService(this.#deps, { ...owner, mailStore, relays, ringing });
+    const context = { onBacklogApplied, onChange, subscription, topology };
+    this.#service = new MailService(this.#deps, { ...context, mailStore, relays, ringing });
     this.#hasWithdrawn = false;
   }
 

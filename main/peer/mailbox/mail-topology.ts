@@ -6,13 +6,12 @@ import type { MailGroup } from '../../../shared/mailbox/state.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
-import { uncommittedInReplica } from '../group/history.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { addressOf } from './nostr/address.ts';
 
 export type MailTopologyDeps = Pick<
   GroupParts,
-  'directories' | 'group' | 'memberDescriber' | 'runner' | 'status'
+  'directories' | 'group' | 'history' | 'memberDescriber' | 'runner' | 'status'
 >;
 
 export class MailTopology {
@@ -86,10 +85,9 @@ export class MailTopology {
   }
 
   get #overlap(): Pick<MailGroup, 'invitedAt' | 'oldestInviteAt' | 'replaced'> {
-    const { directories, group, runner } = this.#deps;
+    const { directories, group, history } = this.#deps;
     const { roster } = group;
-    const pending = () =>
-      runner.replica === null ? [] : uncommittedInReplica(runner.replica.inspect());
+    const pending = () => history.snapshot()?.uncommitted ?? [];
     const wall = wallNow();
     const open = [...roster.invites.values()].filter(
       (one) => isUsableWithinGrace(one, wall) && roster.isMakerEntitled(one),

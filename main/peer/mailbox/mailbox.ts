@@ -9,7 +9,7 @@ import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import {
-  BACKLOG_MS,
+  MAIL_FETCH_TIMEOUT_MS,
   type MailboxStatus,
   type MailDelivery,
   type RelayProbe,
@@ -18,7 +18,6 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { uncommittedInReplica } from '../group/history.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import { type MailboxDeps, MailSupervisor } from './mail-supervisor.ts';
 import { MailTopology } from './mail-topology.ts';
@@ -124,11 +123,11 @@ export class Mailbox implements StatusExtension {
   /** The members, their mail keys and the relays, as signed records. A peer that keeps them can reconnect after losing its log. */
   async bootstrapRecords(): Promise<readonly Message[]> {
     const { bootstrapRecordsOf } = await import('./joining/welcome.ts');
-    const { detached, runner } = this.#deps;
-    const log = runner.replica?.inspect();
-    if (log === undefined) return [];
-    const pending = [...detached.all(), ...uncommittedInReplica(log)];
-    return bootstrapRecordsOf(this.#deps, { commit: log.commitIndex, pending });
+    const { detached, history } = this.#deps;
+    const log = history.snapshot();
+    if (log === null) return [];
+    const pending = [...detached.all(), ...log.uncommitted];
+    return bootstrapRecordsOf(this.#deps, { commit: log.commit, pending });
   }
 
   /** Whether a device's mail shows that its app takes push subscriptions from letters. */
@@ -176,7 +175,7 @@ export class Mailbox implements StatusExtension {
     this.#report();
     void this.#supervisor.startOrStop();
     if (!this.#isFetching) return false;
-    this.#backlogTimer = setTimeout(() => this.#releaseReplica(), BACKLOG_MS);
+    this.#backlogTimer = setTimeout(() => this.#releaseReplica(), MAIL_FETCH_TIMEOUT_MS);
     return true;
   }
 

@@ -8,7 +8,6 @@ import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { badCommand } from '../command-errors.ts';
-import { uncommittedInReplica } from '../group/history.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { NoteSealer } from './note-sealer.ts';
@@ -148,13 +147,13 @@ export class Notes implements MessageListener {
   }
 
   async *#stored<Opened>(open: Opener<Opened>, { from = 1 }: NoteQuery): AsyncGenerator<Opened> {
-    const { detached, history, runner } = this.#deps;
-    const log = runner.replica?.inspect();
-    if (log === undefined) return;
+    const { detached, history } = this.#deps;
+    const log = history.snapshot();
+    if (log === null) return;
     const pending = new Map(
-      [...uncommittedInReplica(log), ...detached.all()].map((message) => [message.id, message]),
+      [...log.uncommitted, ...detached.all()].map((message) => [message.id, message]),
     );
-    for await (const entries of history.all('notes', log.commitIndex, from)) {
+    for await (const entries of history.all('notes', log.commit, from)) {
       for (const entry of entries) {
         const note = await open(entry, entry.seq);
         if (note !== null) yield note;

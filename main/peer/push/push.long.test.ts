@@ -130,7 +130,7 @@ test('a restarted computer without a quorum still notifies', async () => {
 test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
   let localReadMark = 0;
   const sessionHooks = {
-    readTo: () => 0,
+    sharedReadMark: () => 0,
     localReadMark: () => localReadMark,
     onEphemeral: () => {},
   };

@@ -1,4 +1,4 @@
-/** The interface of all state that is derived from the log's messages. `ReadyDispatcher` has the list of listeners. */
+/** The interface of all state that is derived from the log's messages. `RecordApplier` has the list of listeners. */
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 
 /** The stage that a message has reached: detached, pending or final. A listener may see a message in each stage, or only in some. */

@@ -16,7 +16,7 @@ export class ReadReceipts {
 
   /** The user's receipt. It is empty if receipts are private, and on a headless peer. */
   get own(): ReadReceipt {
-    return readReceiptOf(this.#hooks?.readTo() ?? 0, this.#hooks?.pendingReads?.());
+    return readReceiptOf(this.#hooks?.sharedReadMark() ?? 0, this.#hooks?.pendingReads?.());
   }
 
   /** How far a device's user has read, as far as this peer knows. For this device, also if receipts are private. */

@@ -60,18 +60,15 @@ test('a message is left for members only once the peer says so, and delivered on
   const sent = waitingMessage('Anybody?');
   const fake = show({ status: alone({ mailbox: mailbox({ unposted: 1 }) }), pending: [sent] });
   const line = (await screen.findAllByRole('article')).at(-1);
-  const { delivered, sent: onlySent } = t.delivery;
   expect(tickOf(line)).toBe('sending');
   const report = (leftFor, deliveredTo) =>
     act(() => fake.emit('deliveries-changed', [{ message: sent.id, leftFor, deliveredTo }]));
   report([ben.key], []);
-  within(line).getByText(onlySent);
+  expect(tickOf(line)).toBe('sent');
   report([ben.key, chiara.key], []);
   expect(tickOf(line)).toBe('sent');
-  within(line).getByText(onlySent);
   report([chiara.key], [ben.key]);
   expect(tickOf(line)).toBe('delivered');
-  within(line).getByText(delivered);
 });
 
 test('a message in the mailbox whose file is only here has one status', async () => {

@@ -13,7 +13,11 @@ afterEach(() => {
 test('a lost network is reported while the sockets still look open, and until it is back', async () => {
   const relays = [{ url: 'wss://a.example', state: 'ok' }];
   const mailbox = { state: 'on', relays, unreachable: [], unposted: 0 };
-  renderApp(createFakeBridge({ snapshot: snapshot({ status: status({ peers: [], mailbox }) }) }));
+  renderApp(
+    createFakeBridge({
+      snapshot: snapshot({ status: status({ leader: null, peers: [], mailbox }) }),
+    }),
+  );
   await screen.findByRole('textbox', { name: t.composer.field });
   vi.useFakeTimers();
   const isShownAfter = async (event) => {

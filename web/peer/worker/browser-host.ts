@@ -1,6 +1,6 @@
 /** Hosts the user's groups in the worker, as main/index.ts does in the app: wiring only. */
 import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
-import { GroupManager } from '../../../main/groups/group-manager.ts';
+import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import { RelayProvider } from '../../../main/groups/mailbox/relay-provider.ts';
 import { Notifier } from '../../../main/groups/notifier.ts';
 import {
@@ -40,8 +40,9 @@ import { isMetered } from './metered.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
-import { UserServices } from '../../../main/groups/user-services.ts';
+import type { UserServices } from '../../../main/groups/user-services.ts';
 import { describeBrowser } from './browser-name.ts';
+import { assembleGroups } from '../../../main/groups/assemble.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
@@ -319,7 +320,7 @@ export class BrowserHost {
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
     const views = new ViewClient(logger);
-    const manager = new GroupManager({
+    const { manager, user } = assembleGroups({
       openPeerHandle,
       views,
       store,
@@ -328,20 +329,11 @@ export class BrowserHost {
       site: () => site,
       forgetInvite,
       relayProvider,
-    });
-    const user = new UserServices({
-      manager,
-      store,
-      openPeerHandle,
-      logger,
-      site: () => site,
-      notifier,
       pages: null,
       ...describeBrowser(navigator.userAgent),
       capabilities: { listens: false, retention },
       window: () => this.#window,
     });
-    manager.subscribe(user);
     return { manager, peers, user };
   }
 

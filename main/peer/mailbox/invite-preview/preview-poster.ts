@@ -7,7 +7,6 @@ import type { InvitePreview } from '../../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
-import { uncommittedInReplica } from '../../group/history.ts';
 import { hmac } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
@@ -26,7 +25,7 @@ const REPOST_MS = 2 * DAY_MS;
 const CHECK_MS = 60_000;
 
 export interface InvitePreviewPosterDeps
-  extends HighlightDeps, Pick<ServiceParts, 'detached' | 'identity' | 'runner'> {
+  extends HighlightDeps, Pick<ServiceParts, 'detached' | 'identity'> {
   readonly joinPushes: Omit<JoinPushes, 'ring'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
@@ -126,11 +125,11 @@ export class InvitePreviewPoster {
 
   /** Null before the replica runs. */
   async #compose(): Promise<InvitePreview | null> {
-    const { detached, runner, status } = this.#deps;
-    const log = runner.replica?.inspect();
-    if (log === undefined) return null;
-    const uncommitted = [...detached.all(), ...uncommittedInReplica(log)];
-    const pins = await pinnedMessages(this.#deps, { commit: log.commitIndex, uncommitted });
+    const { detached, history, status } = this.#deps;
+    const log = history.snapshot();
+    if (log === null) return null;
+    const uncommitted = [...detached.all(), ...log.uncommitted];
+    const pins = await pinnedMessages(this.#deps, { commit: log.commit, uncommitted });
     return { description: status.current().description?.text ?? '', pins };
   }
 

@@ -182,7 +182,7 @@ test.each([true, false])(
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
       const sessionHooks = {
-        readTo: () => 0,
+        sharedReadMark: () => 0,
         pendingReads: () => tracker.pendingReads,
         onEphemeral: (who, frame) => tracker.receive(who, frame),
       };

@@ -28,17 +28,17 @@ export interface SyncedGroup extends OpenGroupSnapshot {
   readonly siblings: readonly OwnMember[];
 }
 
-/** What every part of the multi-device code works with. */
+/** The dependencies that the multi-device classes share. */
 export interface DeviceDeps extends DeviceServiceDeps {
   readonly host: string;
   readonly deviceStore: DeviceStore;
-  readonly memberships: SyncedGroups;
+  readonly syncedGroups: SyncedGroups;
 }
 
 export class SyncedGroups {
-  readonly #deps: Omit<DeviceDeps, 'memberships'>;
+  readonly #deps: Omit<DeviceDeps, 'syncedGroups'>;
 
-  constructor(deps: Omit<DeviceDeps, 'memberships'>) {
+  constructor(deps: Omit<DeviceDeps, 'syncedGroups'>) {
     this.#deps = deps;
   }
 

@@ -11,12 +11,12 @@ import { fatalError } from '../services/refusal-handler.ts';
 import type { FeatureParts } from './parts.ts';
 import type { Shutdown } from './shutdown.ts';
 
-export interface ReadyDispatcherDeps extends FeatureParts {
+export interface RecordApplierDeps extends FeatureParts {
   readonly shutdown: Pick<Shutdown, 'onLeft'>;
 }
 
-export class ReadyDispatcher {
-  readonly #deps: ReadyDispatcherDeps;
+export class RecordApplier {
+  readonly #deps: RecordApplierDeps;
   /**
    * The listeners are called in this order for each message. `deviceDeletions` and `detached` queue erasures in the store, so they must
    * precede `additions`, which asks the store whether a message is erased.
@@ -26,7 +26,7 @@ export class ReadyDispatcher {
   /** Called in this order once a turn's records are applied, and before the `final` and `status` events are emitted. */
   readonly #afterTurnListeners: readonly { readonly afterTurn: (ready: Ready) => void }[];
 
-  constructor(deps: ReadyDispatcherDeps) {
+  constructor(deps: RecordApplierDeps) {
     this.#deps = deps;
     // Skip the replay for file sharing: it loads its stored records in the background, after the startup.
     const files: MessageListener = {

@@ -1,0 +1,86 @@
+/** Keeps the mailbox's state and the group in step, apart from letters: this device's mail keys, known members, and who holds what. */
+import type { PeerKey, Seq } from '../../../shared/model.ts';
+import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
+import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
+import type { MailStore } from './mail-store.ts';
+import type { MailTopology } from './mail-topology.ts';
+import { now } from './now.ts';
+
+export interface MailGroupSyncDeps extends Pick<
+  GroupParts,
+  'directories' | 'group' | 'history' | 'network' | 'outbox' | 'runner' | 'status'
+> {
+  readonly keys: MailIdentity;
+  readonly mailStore: MailStore;
+  readonly topology: MailTopology;
+}
+
+export class MailGroupSync {
+  readonly #deps: MailGroupSyncDeps;
+  /** The members that the replica has been told of. */
+  readonly #introduced = new Set<PeerKey>();
+  /** The commit index in each peer's last heartbeat, as last applied. */
+  readonly #heartbeats = new Map<PeerKey, Seq>();
+  #hasPublishedKeys = false;
+  #hasRecoveredSeqs = false;
+
+  constructor(deps: MailGroupSyncDeps) {
+    this.#deps = deps;
+  }
+
+  /** Once after each start, looks up the seqs of the user's records that became final after the state was last saved. */
+  async recoverSeqs(isCancelled: () => boolean): Promise<void> {
+    const { history, runner } = this.#deps;
+    const { replica } = runner;
+    if (this.#hasRecoveredSeqs || replica === null) return;
+    this.#hasRecoveredSeqs = true;
+    const { data, machine } = this.#deps.mailStore;
+    const { commitIndex } = replica.inspect();
+    // The log has no index on ids. An author's records are in order, so each search begins at the previous one.
+    let from = 1;
+    for (const record of data.own.slice()) {
+      if (isCancelled() || replica.pendingMessage(record.id) !== undefined) return;
+      if (record.seq === null)
+        for await (const entries of history.all({ message: record.id }, commitIndex, from))
+          for (const entry of entries) machine.deliveries.committed(entry);
+      // If this record is not final, no later one is.
+      if (record.seq === null) return;
+      from = record.seq;
+    }
+  }
+
+  /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
+  update(): void {
+    const { directories, group, network, outbox, runner, status } = this.#deps;
+    const { topology, mailStore } = this.#deps;
+    const { peers, progress } = status.current();
+    const own = directories.mail.deviceOf(group.self);
+    if (own !== null) mailStore.endJoin();
+    else if (!this.#hasPublishedKeys && progress === null && !mailStore.data.isOut) {
+      this.#hasPublishedKeys = true;
+      void outbox.trySendAutomatic(
+        MAILBOX_KEY,
+        encodeMailKeys(signedMailKeys(this.#deps.keys, network.member)),
+      );
+    }
+    if (group.known?.roots.fork?.by === group.self) mailStore.announceForkOnce();
+    const unknownMembers = topology.others
+      .map(({ member }) => member)
+      .filter(({ key }) => !runner.knownPeers.has(key) && !this.#introduced.has(key));
+    for (const { key } of unknownMembers) this.#introduced.add(key);
+    if (unknownMembers.length > 0)
+      runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: unknownMembers } });
+    for (const { commit, key } of peers) {
+      if (this.#heartbeats.get(key) === commit || directories.mail.deviceOf(key) === null) continue;
+      this.#heartbeats.set(key, commit);
+      mailStore.machine.onHeartbeat(key, commit, now());
+    }
+    // Receipts are applied again, because one may cover records whose seqs this peer has learned only after reading it.
+    for (const [key, { commit }] of Object.entries(mailStore.data.members)) {
+      mailStore.machine.deliveries.received(key, commit, null);
+    }
+    mailStore.scheduleSave();
+  }
+}
