@@ -16,7 +16,7 @@ import type { LogStore } from '../main/peer/storage/log-store.ts';
 import type { ExportSource } from '../main/peer/view/export-source.ts';
 import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
 import type { ViewChange } from '../main/peer/view/view-messages.ts';
-import { type View, ViewClient } from '../main/peer/view/views.ts';
+import { type View, ViewClient } from '../main/peer/view/view-client.ts';
 import { NO_VERDICTS } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';

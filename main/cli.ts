@@ -118,7 +118,7 @@ function controlHandlersOf(
     invite: () => makeSingleUseLink(peer, pages?.url ?? null),
     log: (from) => logBatchOf(peer, from),
     probe: async () =>
-      (await Promise.all([peer.mailbox.probe(), peer.mailbox.probeFileServers()])).flat(),
+      (await Promise.all([peer.mailbox.probeRelays(), peer.mailbox.probeFileServers()])).flat(),
   };
 }
 

@@ -86,7 +86,7 @@ import { WindowController } from './groups/window/window-controller.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
-import { ViewClient } from './peer/view/views.ts';
+import { ViewClient } from './peer/view/view-client.ts';
 import { withTimeout } from './util/with-timeout.ts';
 import { accountName } from './platform/account-name.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';

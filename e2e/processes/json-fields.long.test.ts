@@ -38,9 +38,11 @@ function fieldsUnder(heading: string): readonly string[] {
 
 /** `status` publishes these types whole, so their optional fields count as emitted. */
 function optionalFieldsOf(...types: readonly string[]): readonly string[] {
-  const source = read('shared/model.ts') + read('shared/status/group-info.ts');
+  const source = ['model', 'status/group-info', 'status/peer']
+    .map((name) => read(`shared/${name}.ts`))
+    .join('');
   return types.flatMap((type) => {
-    const body = new RegExp(`^export interface ${type} .*?^}`, 'ms').exec(source)?.[0] ?? '';
+    const body = new RegExp(`^export interface ${type} .*?^}`, 'ms').exec(source)[0];
     return body.match(/(?<=^ {2}readonly )\w+(?=\?:)/gm) ?? [];
   });
 }

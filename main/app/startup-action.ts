@@ -89,5 +89,5 @@ async function enter(
   if (line.startGroup)
     return controller.startScreen.startGroup({ ...proposed, groupName: line.groupName ?? '' });
   const route = joinRouteOf({ seeds: line.seeds, invite: line.invite });
-  return controller.startScreen.join(proposed, route);
+  return controller.startScreen.joinFromCommandLine(proposed, route);
 }

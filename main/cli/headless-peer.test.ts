@@ -142,7 +142,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Starts a headless and waits until the peer is open. `exit` resolves with the exit code. */
+/** Starts a headless peer and waits until the peer is open. `exit` resolves with the exit code. */
 async function open(): Promise<{ readonly exit: Promise<number> }> {
   const exit = headless.run(shows);
   await vi.waitFor(() => expect(headless.peer()).not.toBeNull());
@@ -193,7 +193,7 @@ test('quitting during start-up leaves once the peer is open, and reads no input'
   expect([peer.stopped, input]).toEqual([1, null]);
 });
 
-test('a killed headless does not leave the group', async () => {
+test('a killed headless peer does not leave the group', async () => {
   await open();
   await headless.abandon();
   expect([peer.abandoned, peer.stopped]).toEqual([1, 0]);
@@ -297,7 +297,7 @@ describe('input', () => {
   });
 });
 
-/** Quits with a stalled reader under fake timers. The returned function reports whether the headless has ended. */
+/** Quits with a stalled reader under fake timers. The returned function reports whether the headless peer has ended. */
 function quitUnread(exit: Promise<number>): () => boolean {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   let over = false;
@@ -407,7 +407,7 @@ describe('a slow reader', () => {
     await exit;
     expect(taken).toBe(much.length + 1);
     await turn();
-    // Only the batch that was due when the headless quit, not the whole backlog.
+    // Only the batch that was due when the headless peer quit, not the whole backlog.
     expect(shown).toHaveLength(500);
   });
 });

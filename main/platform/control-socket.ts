@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { RelayProbe } from '../../shared/status/mailbox.ts';
+import type { ServerProbe } from '../../shared/status/mailbox.ts';
 import type { Seq } from '../../shared/model.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import type { Logger } from '../util/logger.ts';
@@ -26,7 +26,7 @@ export interface ControlResponses {
   /** Null while the group is not known. */
   readonly log: ControlLogBatch | null;
   /** Empty unless the peer uses the mailbox. */
-  readonly probe: readonly RelayProbe[];
+  readonly probe: readonly ServerProbe[];
 }
 
 /** A batch of final entries, starting at the requested sequence number. Bytes are in base64. */

@@ -22,7 +22,7 @@ import {
   type Requests,
   REQUESTS,
 } from '../../shared/ipc/requests.ts';
-import type { RelayProbe } from '../../shared/status/mailbox.ts';
+import type { ServerProbe } from '../../shared/status/mailbox.ts';
 import type { SafetyNumber, InviteView, MessageId, PeerError } from '../../shared/model.ts';
 import { ok } from '../../shared/util/result.ts';
 import type { Result } from '../../shared/util/result.ts';
@@ -51,7 +51,7 @@ export interface FakeAnswers {
   invites: readonly InviteView[];
   code: SafetyNumber;
   findings: readonly Finding[];
-  probes: readonly RelayProbe[];
+  probes: readonly ServerProbe[];
   /** The answer to `chooseRelays` and `chooseFileServers`. */
   relayChoice: Result<null, PeerError>;
   hasTray: boolean;

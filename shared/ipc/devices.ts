@@ -81,5 +81,5 @@ export interface DevicesView {
   readonly offer: LinkOfferView | null;
   readonly request: LinkRequestView | null;
   /** While this device retires: the names of the groups that no other device has caught up with. */
-  readonly handingOver: readonly string[] | null;
+  readonly retiringFrom: readonly string[] | null;
 }

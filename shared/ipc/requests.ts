@@ -21,7 +21,7 @@ import {
 } from '../model.ts';
 import { PICTURE_BYTES_MAX } from '../record/group-info-limits.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
-import type { RelayProbe } from '../status/mailbox.ts';
+import type { ServerProbe } from '../status/mailbox.ts';
 import type { FileState } from '../status/peer.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import type { RowIndex, Row } from '../view/row.ts';
@@ -158,6 +158,8 @@ export const READ_STATE_REQUESTS = {
     { seq: integer(0, Number.MAX_SAFE_INTEGER), pending: v.optional(message) },
     orNull<number>,
   ),
+  /** While joining: the user has read the other guests' greetings up to the time `until`. */
+  markGreetingsRead: inGroup({ until: integer(0, Number.MAX_SAFE_INTEGER) }, done),
   /** Restricts the conversation to one topic; null shows all. */
   showTopic: inGroup({ topic: v.nullable(topic) }, done),
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
@@ -266,7 +268,7 @@ export const MAILBOX_REQUESTS = {
   stayOutOfMailbox: inGroup({ isOut: v.boolean() }, outcome<null>),
   dismissMailboxOffer: inGroup({}, done),
   /** Tests whether the group's relays store and return an event. Also works while joining. */
-  probeRelays: inGroup({}, orNone<RelayProbe>),
+  probeRelays: inGroup({}, orNone<ServerProbe>),
 };
 
 /** Message commands in an open group; handled by main/peer/commands/message-commands.ts. */

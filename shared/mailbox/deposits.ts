@@ -82,25 +82,27 @@ export class Deposits {
       this.#add({ ...letter.contents, relay, event: first.id, createdAt: first.createdAt });
   }
 
-  #add(added: Deposit): void {
-    const { deposits, members } = this.#state;
-    // Deposits are not merged across a device's `missedUpTo`: the letters before a refill request must stay apart from those that answer
-    // it.
-    const marks = Object.values(members).map(({ missedUpTo }) => missedUpTo);
-    const isAlike = (one: Deposit): boolean =>
+  #mayMerge(one: Deposit, added: Deposit): boolean {
+    const hasSameRoute =
       one.relay === added.relay &&
       one.from === added.from &&
       one.isWelcome === added.isWelcome &&
-      one.to.join() === added.to.join() &&
-      (added.relay === null ||
-        (Math.floor(one.createdAt / DAY_MS) === Math.floor(added.createdAt / DAY_MS) &&
-          (!added.isWelcome || one.event === added.event) &&
-          // A merged deposit is checked through its oldest event (`toCheck`). Switch to an older event only if the relay is known to have
-          // served the current event since startup; otherwise the current event's loss would go unnoticed.
-          (one.createdAt <= added.createdAt ||
-            this.#events.get(one.event)?.relays.has(added.relay) === true) &&
-          marks.every((mark) => one.sentAt > mark === added.sentAt > mark)));
-    const alike = deposits.findLast(isAlike);
+      one.to.join() === added.to.join();
+    if (!hasSameRoute || added.relay === null) return hasSameRoute;
+    if (Math.floor(one.createdAt / DAY_MS) !== Math.floor(added.createdAt / DAY_MS)) return false;
+    if (added.isWelcome && one.event !== added.event) return false;
+    // A merged deposit is checked through its oldest event (`toCheck`). Switch to an older event only if the relay is known to have
+    // served the current event since startup; otherwise the current event's loss would go unnoticed.
+    const isServed = this.#events.get(one.event)?.relays.has(added.relay) === true;
+    if (added.createdAt < one.createdAt && !isServed) return false;
+    // The letters before a device's refill request must stay apart from the letters that answer it.
+    const isBetween = (mark: number): boolean => one.sentAt > mark !== added.sentAt > mark;
+    return !Object.values(this.#state.members).some(({ missedUpTo }) => isBetween(missedUpTo));
+  }
+
+  #add(added: Deposit): void {
+    const { deposits } = this.#state;
+    const alike = deposits.findLast((one) => this.#mayMerge(one, added));
     if (alike === undefined) {
       if (deposits.push(added) > DEPOSITS_MAX) deposits.shift();
       return;

@@ -1,6 +1,6 @@
 /** Localised words for a relay's state, or for the result of probing it. */
 import { t } from '../i18n/texts.ts';
-import type { RelayProbe, RelayRefusal, RelayState } from '../status/mailbox.ts';
+import type { ServerProbe, RelayRefusal, RelayState } from '../status/mailbox.ts';
 
 /** A relay's display name, such as “relay.example”: its URL without `wss://`. */
 export function relayName(url: string): string {
@@ -9,7 +9,7 @@ export function relayName(url: string): string {
 
 /** The phrase that follows the relay's name, such as “does not answer”. */
 export function describeRelay(
-  state: RelayState | RelayProbe['result'],
+  state: RelayState | ServerProbe['result'],
   detail: RelayRefusal = 'other',
 ): string {
   return state === 'refusing' && detail !== 'other'
@@ -18,6 +18,6 @@ export function describeRelay(
 }
 
 /** “relay.example does not answer.” */
-export function describeProbe({ detail, result, url }: RelayProbe): string {
+export function describeProbe({ detail, result, url }: ServerProbe): string {
   return `${relayName(url)} ${describeRelay(result, detail)}.`;
 }

@@ -110,9 +110,7 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
     }
     case 'coordinator': {
       const { lead } = message;
-      return lead.kind === 'established'
-        ? describeEpoch(lead.epoch)
-        : describeProtocolSummary(lead.run);
+      return lead.kind === 'established' ? describeEpoch(lead.epoch) : describeRun(lead.run);
     }
     case 'submit':
       return names(
@@ -137,7 +135,7 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
         messages.map(({ id }) => id),
         nameOf,
       );
-      return `${describeProtocolSummary(run)} from ${from}: ${what}`;
+      return `${describeRun(run)} from ${from}: ${what}`;
     }
     case 'fetch': {
       const { after, epoch } = message;
@@ -163,7 +161,7 @@ function describeDetails(message: ProtocolMessage, nameOf: NameOf): string {
 }
 
 /** `3#1`: the first provisional run of peer 3's process. */
-export function describeProtocolSummary(run: ProvisionalRun): string {
+export function describeRun(run: ProvisionalRun): string {
   return `run ${run.leader}#${run.counter}`;
 }
 

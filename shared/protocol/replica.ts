@@ -149,17 +149,17 @@ export class Replica {
     if (isLate && last !== null && now - last > pause) resetAfterPause(s);
     if (isGroupActivity(input)) trackGroupActivity(s);
     dispatch(s, input);
-    drainAfter(s);
+    runAfterWrites(s);
     if (affectsRole(input)) reevaluateRole(s);
   }
 
   /** Returns the output that the host must process now. */
   takeReady(): Ready {
     const s = this.#state;
-    drainAfter(s);
+    runAfterWrites(s);
     if (s.out.statusChanged) trackGroupActivity(s);
     flush(s);
-    drainAfter(s);
+    runAfterWrites(s);
     const out = takeOutput(s);
     this.#wakeAt = wakeAt(s);
     return {
@@ -510,7 +510,7 @@ function flush(s: ReplicaState): void {
 }
 
 /** Runs the actions that were waiting for the disk. */
-function drainAfter(s: ReplicaState): void {
+function runAfterWrites(s: ReplicaState): void {
   runDeferredActions(s, perform);
   continueCatchUp(s);
 }

@@ -57,7 +57,7 @@ export function isRelayUnavailable({ state }: RelayStatus): boolean {
 }
 
 /** The result of writing an event to a relay and reading it back on a new socket. Only `keeps` passes. */
-export interface RelayProbe {
+export interface ServerProbe {
   readonly url: string;
   readonly result: 'keeps' | Exclude<RelayState, 'connecting' | 'ok'>;
   readonly detail?: RelayRefusal;

@@ -1,5 +1,5 @@
 /** `lockstep check`: probes a peer's address, or relays and file servers, given by URL or taken from a running peer's group. */
-import type { RelayProbe } from '../../../shared/status/mailbox.ts';
+import type { ServerProbe } from '../../../shared/status/mailbox.ts';
 import { formatAddress, parseAddress } from '../../util/addresses.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { probePort } from '../../platform/network/port-probe.ts';
@@ -61,7 +61,7 @@ async function checkRunningPeer(args: readonly string[]): Promise<SubcommandResu
   return resultOf(probes.value);
 }
 
-function resultOf(probes: readonly RelayProbe[]): SubcommandResult {
+function resultOf(probes: readonly ServerProbe[]): SubcommandResult {
   const code = probes.every(({ result }) => result === 'keeps') ? 0 : 1;
   return { code, output: probes.map(probeLine).join('\n') };
 }

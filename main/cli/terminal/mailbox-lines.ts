@@ -1,11 +1,11 @@
 /** Formats the mailbox's status and the results of relay probes for the terminal. */
-import type { RelayProbe, RelayRefusal, RelayState } from '../../../shared/status/mailbox.ts';
+import type { ServerProbe, RelayRefusal, RelayState } from '../../../shared/status/mailbox.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { isFileServerUrl } from '../../../shared/record/file-servers.ts';
 import { namesAtTerminal, printable } from './status-lines.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
-const STATES: Readonly<Record<RelayState | RelayProbe['result'], string>> = {
+const STATES: Readonly<Record<RelayState | ServerProbe['result'], string>> = {
   connecting: 'connecting',
   ok: 'connected',
   keeps: 'keeps what it is given',
@@ -34,7 +34,7 @@ function relayLine(url: string, state: keyof typeof STATES, detail?: RelayRefusa
   return `${url}: ${STATES[state]}${detail === undefined ? '' : REFUSALS[detail]}`;
 }
 
-export function probeLine({ detail, result, url }: RelayProbe): string {
+export function probeLine({ detail, result, url }: ServerProbe): string {
   if (isFileServerUrl(url)) return `${url}: ${FILE_SERVER_STATES[result]}`;
   return relayLine(url, result, detail);
 }

@@ -180,7 +180,7 @@ export class SlashCommands {
     this.#print(`-- ${english.diagnostics.testing}`);
     const [findings, ...probes] = await Promise.all([
       peer.diagnose(),
-      peer.mailbox.probe(),
+      peer.mailbox.probeRelays(),
       peer.mailbox.probeFileServers(),
     ]);
     return asNotices([...findings.flatMap(findingLines), ...probes.flat().map(probeLine)]);

@@ -15,7 +15,7 @@ import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../../peer/view/view-messages.ts';
-import type { View, ViewClient, ViewOptions } from '../../peer/view/views.ts';
+import type { View, ViewClient, ViewOptions } from '../../peer/view/view-client.ts';
 import {
   IncomingMessages,
   type IncomingMessagesDeps,

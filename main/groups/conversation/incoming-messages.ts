@@ -31,7 +31,7 @@ export interface UnreadMessage extends MessageSummary {
 
 export interface IncomingMessagesDeps extends Pick<
   UnreadTrackerDeps,
-  'selfPerson' | 'topicReadState'
+  'readAsGuestUntil' | 'selfPerson' | 'topicReadState'
 > {
   /** Whether others may have final messages that this peer lacks. */
   readonly isBehind: () => boolean;
@@ -80,7 +80,8 @@ export class IncomingMessages {
       if (change.kind === 'deletion') this.#deleted.set(change.message, change.author);
       this.#deps.listener.onCorrection(change);
     }
-    for (const row of rows)
+    const { readAsGuestUntil = -Infinity } = this.#deps;
+    for (const row of rows.filter(({ sentAt }) => sentAt > readAsGuestUntil))
       if (row.kind === 'text' && !this.#conversation.unread.isAlreadySeen(row.id))
         void this.#reportText(row);
   }

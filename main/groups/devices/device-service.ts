@@ -69,7 +69,7 @@ export class DeviceService {
       request,
       leftOut: this.#leftOut(all, targets),
       withheld: state.withheld.flatMap((ref) => manager.get(ref)?.card().name ?? []),
-      handingOver: state.isMoving ? all.map(({ session }) => session.card().name) : null,
+      retiringFrom: state.isMoving ? all.map(({ session }) => session.card().name) : null,
     };
   }
 
@@ -115,7 +115,7 @@ export class DeviceService {
 
   retireSelf(isOn: boolean): void {
     this.#store.state.isMoving = isOn;
-    this.#retirement.stopHandingOver();
+    this.#retirement.stopRetiringSelf();
     this.#commit();
   }
 

@@ -69,7 +69,7 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
       descendants: [],
       openInvites: 0,
     };
-    const idle = { leftOut: [], withheld: [], offer: null, request: null, handingOver: null };
+    const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
     return { list: [self], routes, ...idle };
   }
 

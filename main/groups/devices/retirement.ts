@@ -100,7 +100,7 @@ export class Retirement {
     }
   }
 
-  stopHandingOver(): void {
+  stopRetiringSelf(): void {
     this.#targets.clear();
   }
 }

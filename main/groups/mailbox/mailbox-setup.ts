@@ -4,7 +4,7 @@ import type { Answer, GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PeerError } from '../../../shared/model.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
 import { RELAYS_MAX } from '../../../shared/record/mailbox.ts';
-import type { RelayProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
+import type { ServerProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
@@ -97,8 +97,8 @@ export class MailboxSetup {
     return null;
   }
 
-  async probeRelays(): Promise<readonly RelayProbe[]> {
-    return (await (await this.#context.peerHandle?.whenRunning())?.mailbox.probe()) ?? [];
+  async probeRelays(): Promise<readonly ServerProbe[]> {
+    return (await (await this.#context.peerHandle?.whenRunning())?.mailbox.probeRelays()) ?? [];
   }
 
   /** Posts what the rate limit allows now. Takes at most 2 s. */
@@ -197,7 +197,7 @@ export class MailboxSetup {
 
 /** Whether a failure justifies replacing the relay. Excludes rate limits, which are temporary, and this computer's wrong clock. */
 function isRelayAtFault(
-  state: RelayStatus['state'] | RelayProbe['result'],
+  state: RelayStatus['state'] | ServerProbe['result'],
   detail: RelayStatus['detail'],
 ): boolean {
   if (state === 'refusing') return detail !== 'rate-limit' && detail !== 'clock';

@@ -3,11 +3,11 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { describeProbe } from '../../../shared/mailbox/relay-text.ts';
 import { FILE_SERVERS_MAX, isFileServerUrl } from '../../../shared/record/file-servers.ts';
 import { isRelayUrl, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
-import type { RelayProbe } from '../../../shared/status/mailbox.ts';
+import type { ServerProbe } from '../../../shared/status/mailbox.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
 
-type FailedProbe = RelayProbe & { readonly result: Exclude<RelayProbe['result'], 'keeps'> };
+type FailedProbe = ServerProbe & { readonly result: Exclude<ServerProbe['result'], 'keeps'> };
 
 interface AddressRules {
   readonly defaultScheme: string;

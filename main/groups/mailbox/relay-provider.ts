@@ -1,5 +1,5 @@
 /** The process's one relay pool, created on first use, and the relays and file servers that an admin's app picks from. */
-import type { RelayProbe } from '../../../shared/status/mailbox.ts';
+import type { ServerProbe } from '../../../shared/status/mailbox.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
 import { chooseWorkingRelays } from '../../peer/mailbox/choose-relays.ts';
 import type { Relays } from '../../peer/network/nostr-relays.ts';
@@ -49,7 +49,7 @@ export class RelayProvider implements MailboxOptions {
     return this.#candidates.includes(url);
   }
 
-  async probe(url: string): Promise<RelayProbe> {
+  async probe(url: string): Promise<ServerProbe> {
     return (await this.relays()).probe(url);
   }
 
@@ -59,13 +59,13 @@ export class RelayProvider implements MailboxOptions {
     return chooseWorkingRelays(this, candidates);
   }
 
-  async probeFileServer(url: string): Promise<RelayProbe> {
+  async probeFileServer(url: string): Promise<ServerProbe> {
     const { probeFileServer } = await import('../../peer/mailbox/file-servers/blossom-client.ts');
     return probeFileServer(url, this.fileServers.allowed);
   }
 
   findFileServers(): Promise<readonly string[]> {
-    const probe = (url: string): Promise<RelayProbe> => this.probeFileServer(url);
+    const probe = (url: string): Promise<ServerProbe> => this.probeFileServer(url);
     return chooseWorkingRelays({ probe }, this.fileServers.candidates, FILE_SERVERS_KEPT);
   }
 }

@@ -30,7 +30,7 @@ import type { OpenGroup } from '../open-group/open-group.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
 import type { WritableContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
-import { rememberGreetings, rememberGroup } from './remember-group.ts';
+import { rememberGroup } from './remember-group.ts';
 
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
@@ -226,9 +226,7 @@ export class GroupOpener {
 
   #showJoinProgress({ joinProgress, stage }: OpeningAttempt, { mailbox }: PeerStatus): void {
     const isWaiting = stage.kind === 'joining' && this.#context.phase.kind === 'joining';
-    if (!isWaiting || !joinProgress.applyMailboxStatus(mailbox)) return;
-    rememberGreetings(this.#context, joinProgress.phase);
-    this.#setPhase(joinProgress.phase);
+    if (isWaiting && joinProgress.applyMailboxStatus(mailbox)) this.#setPhase(joinProgress.phase);
   }
 
   #onClosed(attempt: OpeningAttempt): void {
@@ -314,7 +312,7 @@ export class GroupOpener {
     return err(failure.error);
   }
 
-  /** Takes an attempt from `ready` to `shown`, unless it ends meanwhile. */
+  /** Takes an attempt from `group-known` to `shown`, unless it ends meanwhile. */
   async #load(attempt: OpeningAttempt, peer: PeerHandle, ready: PeerReadyEvent): Promise<void> {
     const hasEnded = (): boolean => !this.#isCurrent(attempt) || attempt.fatalError !== null;
     // Wait until this peer has stored its greetings (the messages in its join request). Otherwise a greeting that is already final would

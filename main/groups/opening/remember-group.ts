@@ -1,5 +1,5 @@
-/** Stores a group in the settings once it has opened, and what the user has seen of it before. */
-import type { JoiningPhase, PeerProfile } from '../../../shared/ipc/contract.ts';
+/** Stores a group in the settings once it has opened. */
+import type { PeerProfile } from '../../../shared/ipc/contract.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -30,15 +30,4 @@ export function rememberGroup(
   };
   store.rememberGroup({ ...known, ...profile, ref, group });
   return profile;
-}
-
-/** Stores that the joining screen has shown these greetings, so that they are not unread after the admission. */
-export function rememberGreetings(
-  { ref, store }: Pick<SessionContext, 'ref' | 'store'>,
-  { otherGreetings = [] }: JoiningPhase,
-): void {
-  const join = store.joins().find((one) => one.ref === ref);
-  const readAsGuestUntil = Math.max(0, ...otherGreetings.map(({ sentAt }) => sentAt));
-  if (join !== undefined && readAsGuestUntil > (join.readAsGuestUntil ?? 0))
-    store.rememberJoin({ ...join, readAsGuestUntil });
 }

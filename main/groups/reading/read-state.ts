@@ -68,6 +68,14 @@ export class ReadState {
     return unread && unread.count + (unread.pending?.length ?? 0);
   }
 
+  markGreetingsRead({ until }: GroupArgs<'markGreetingsRead'>): null {
+    const { readAsGuestUntil = 0, ref, store } = this.#context;
+    const join = store.joins().find((one) => one.ref === ref);
+    if (join !== undefined && until > readAsGuestUntil)
+      store.rememberJoin({ ...join, readAsGuestUntil: until });
+    return null;
+  }
+
   /** Merges read marks, such as those of another device; the higher mark wins. False if nothing has changed. */
   raise(marks: ReadMarks): boolean {
     const stored = this.#context.settings;

@@ -29,7 +29,7 @@ export interface CardSource {
   readonly colours?: ChatColours | undefined;
   readonly status: PeerStatus | null;
   readonly conversation: Pick<Conversation, 'newest' | 'unread'> | null;
-  /** Of the current attempt to open the group; null without one. */
+  /** The current attempt's join route; null without one. */
   readonly route: JoinRoute | null;
   /** Why a new group could not be opened. */
   readonly error: FormError | null;

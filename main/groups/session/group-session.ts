@@ -11,7 +11,7 @@ import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, type PeerError, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import type { ViewClient } from '../../peer/view/views.ts';
+import type { ViewClient } from '../../peer/view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { EMPTY_CONVERSATION_VIEW } from '../conversation/conversation.ts';

@@ -98,7 +98,10 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    * Joins a group from the command line. Unlike `joinGroup`, an unfinished join is not resumed at the next start,
    * unless it goes by mail: the next command line decides.
    */
-  async join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
+  async joinFromCommandLine(
+    requested: NewIdentity,
+    route: JoinRoute,
+  ): Promise<Result<null, FormError>> {
     if (this.#showMailJoin(route)) return ok(null);
     if (route.link?.relays) return this.#joinAndRemember(requested, route);
     return this.#enter(joinParams(requested, route));

@@ -111,7 +111,7 @@ interface PublicParts extends Pick<
     | 'flush'
     | 'isOn'
     | 'postGreetings'
-    | 'probe'
+    | 'probeRelays'
     | 'probeFileServers'
     | 'servers'
     | 'setHidden'

@@ -152,7 +152,7 @@ export class MembershipCommands {
     });
   }
 
-  /** For admins. `revokesInvites` also revokes all open invites. */
+  /** For admins. `revokesInvites` also revokes the other members' open invites for new people. */
   async removeMember({ revokesInvites = false, who: key }: Removal): Promise<SendOutcome> {
     const { group, outbox, runner } = this.#deps;
     const who = group.personOf(key);

@@ -92,7 +92,7 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
       peer,
     })),
   ];
-  await store.saveFork({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
+  await store.saveGroupWith({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
   // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
   if (how.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });

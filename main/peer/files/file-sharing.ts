@@ -50,7 +50,7 @@ const RECORDS_AT_ONCE = 256;
  * Until the stored records are loaded, incoming frames are queued. A frame is dropped if the queue has this length, or if it
  * is longer than a FIND; its sender retries.
  */
-const QUEUED_FRAMES_MAX = 10_000;
+const DEFERRED_MAX = 10_000;
 const FIND_BYTES = 33;
 
 export interface FileSharingDeps {
@@ -105,7 +105,7 @@ export class FileSharing implements QuotaTenant {
   readonly #quota: DiskQuota;
   #components: Components | null = null;
   /** Work deferred until the load ends, in order; null afterwards. */
-  #queuedFrames: (() => void)[] | null = [];
+  #deferred: (() => void)[] | null = [];
   #endLoad: () => void = () => undefined;
   #isClosed = false;
   #mailer: FileMailer | null = null;
@@ -154,9 +154,9 @@ export class FileSharing implements QuotaTenant {
     this.#components = this.#assemble(blobs, markers);
     this.#quota.add(this);
     this.#components.downloads.resume();
-    const queuedFrames = this.#queuedFrames ?? [];
-    this.#queuedFrames = null;
-    for (const work of queuedFrames) work();
+    const deferred = this.#deferred ?? [];
+    this.#deferred = null;
+    for (const work of deferred) work();
     if (this.#pictures.length > 0) this.#deps.onPicture();
     this.#endLoad();
   }
@@ -223,7 +223,7 @@ export class FileSharing implements QuotaTenant {
     const components = this.#components;
     this.#isClosed = true;
     this.#components = null;
-    this.#queuedFrames = null;
+    this.#deferred = null;
     this.#endLoad();
     this.#quota.remove(this);
     this.#changes.close();
@@ -234,7 +234,7 @@ export class FileSharing implements QuotaTenant {
 
   #afterLoad(work: (components: Components) => void): void {
     if (this.#components !== null) work(this.#components);
-    else this.#queuedFrames?.push(() => this.#afterLoad(work));
+    else this.#deferred?.push(() => this.#afterLoad(work));
   }
 
   /** Handles a new message, pending or final. */
@@ -538,7 +538,7 @@ export class FileSharing implements QuotaTenant {
   /** Handles a frame of the file protocol. False if it is malformed, or the peer floods. */
   readonly handleFrame = (from: PeerId, content: Uint8Array): boolean => {
     if (this.#components !== null) return this.#components.exchange.onFrame(from, content);
-    if (content.length <= FIND_BYTES && (this.#queuedFrames?.length ?? 0) < QUEUED_FRAMES_MAX) {
+    if (content.length <= FIND_BYTES && (this.#deferred?.length ?? 0) < DEFERRED_MAX) {
       const kept = Uint8Array.from(content);
       this.#afterLoad(({ exchange }) => exchange.onFrame(from, kept));
     }

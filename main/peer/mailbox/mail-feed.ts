@@ -37,8 +37,8 @@ export class MailFeed {
 
   viewOf(url: string): RelayView {
     const { machine, relays } = this.#deps;
-    const isOut = isRelayUnavailable(relays.statusOf(url));
-    const state = isOut ? 'out' : machine.cursors.isSynced(url) ? 'read' : 'unread';
+    const isUnavailable = isRelayUnavailable(relays.statusOf(url));
+    const state = isUnavailable ? 'out' : machine.cursors.isSynced(url) ? 'read' : 'unread';
     return { url, state, tokens: relays.tokensOf(url) };
   }
 

@@ -12,7 +12,7 @@ import {
   MAIL_FETCH_TIMEOUT_MS,
   type MailboxStatus,
   type MailDelivery,
-  type RelayProbe,
+  type ServerProbe,
 } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
@@ -90,14 +90,14 @@ export class Mailbox implements StatusExtension {
   }
 
   /** Tests whether each of the group's relays keeps what it is given. Empty unless this peer takes part. */
-  async probe(): Promise<readonly RelayProbe[]> {
+  async probeRelays(): Promise<readonly ServerProbe[]> {
     const urls = this.#supervisor.service?.relays.map(({ url }) => url) ?? [];
     const relays = urls.length === 0 ? undefined : await this.#deps.options?.relays();
     return relays === undefined ? [] : Promise.all(urls.map((url) => relays.probe(url)));
   }
 
-  /** Like {@link probe}, for the group's file servers. */
-  async probeFileServers(): Promise<readonly RelayProbe[]> {
+  /** Like {@link probeRelays}, for the group's file servers. */
+  async probeFileServers(): Promise<readonly ServerProbe[]> {
     const urls = this.#supervisor.service === null ? [] : this.#topology.fileServers;
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');

@@ -2,7 +2,7 @@
  * The mailbox's interface to Nostr relays. One implementation (main/peer/mailbox/nostr) serves all groups of an app, with one
  * socket and one rate limit per relay. It opens a socket only while a subscription or a post needs it.
  */
-import type { RelayProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
+import type { ServerProbe, RelayStatus } from '../../../shared/status/mailbox.ts';
 
 /** The largest content of one event, bytes. */
 export const EVENT_BYTES_MAX = 32 * 1024;
@@ -97,7 +97,7 @@ export interface Relays {
   readonly tokensOf: (relay: string) => number;
   readonly statusOf: (relay: string) => RelayStatus;
   /** Writes an event under a fresh key, within the rate limit, and reads it back on a new socket. Takes at most 10 s. */
-  readonly probe: (relay: string) => Promise<RelayProbe>;
+  readonly probe: (relay: string) => Promise<ServerProbe>;
   /** The network may have changed: replaces dead sockets, and dials unreachable relays now. */
   readonly recheck: () => void;
   readonly close: () => void;

@@ -13,7 +13,7 @@ import type { MetadataStore } from '../data-folder/folder-metadata.ts';
 import type { LogStore } from '../storage/log-store.ts';
 import type { Tracer } from './tracer.ts';
 
-export interface CoreRunnerDeps {
+export interface CoreRunnerOwner {
   /** Runs first in a turn; inputs that it queues are part of that turn. */
   readonly beforeTurn: () => void;
   /** Sends the frames of a `Ready` whose write has been queued. */
@@ -29,7 +29,7 @@ export interface CoreRunnerDeps {
 export class CoreRunner {
   readonly #store: LogStore;
   readonly #metadata: MetadataStore;
-  readonly #deps: CoreRunnerDeps;
+  readonly #deps: CoreRunnerOwner;
   readonly #alarm = new Alarm(() => this.queueAndSchedule({ kind: 'tick', wall: wallNow() }));
   readonly #knownPeers = new Map<PeerKey, KnownPeer>();
   #replica: Replica | null = null;
@@ -42,7 +42,7 @@ export class CoreRunner {
   #lastDurableWrite = 0;
   #waitingForDisk: { readonly write: number; readonly resolve: () => void }[] = [];
 
-  constructor(store: LogStore, metadata: MetadataStore, deps: CoreRunnerDeps) {
+  constructor(store: LogStore, metadata: MetadataStore, deps: CoreRunnerOwner) {
     this.#store = store;
     this.#metadata = metadata;
     this.#deps = deps;

@@ -25,7 +25,7 @@ export interface SendRequest {
   readonly isAutomatic?: true;
 }
 
-export interface OutboxDeps {
+export interface OutboxOwner {
   /** True once the peer is leaving or closed. */
   readonly rejectsCommands: () => boolean;
   /** Must schedule a call of {@link Outbox.flush}. */
@@ -36,14 +36,14 @@ export interface OutboxDeps {
 }
 
 export class Outbox {
-  readonly #deps: OutboxDeps;
+  readonly #deps: OutboxOwner;
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   #onDrained: (() => void)[] = [];
 
-  constructor(deps: OutboxDeps) {
+  constructor(deps: OutboxOwner) {
     this.#deps = deps;
   }
 

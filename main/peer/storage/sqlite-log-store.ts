@@ -96,10 +96,14 @@ class SqliteLogStore implements LogStore {
             { kind: 'promise', epoch: first.epoch },
             { kind: 'append', entries: [first] },
           ];
-    await this.saveFork(group, null, ops);
+    await this.saveGroupWith(group, null, ops);
   }
 
-  async saveFork(group: StoredGroup, keep: Seq | null, changes: readonly WriteOp[]): Promise<void> {
+  async saveGroupWith(
+    group: StoredGroup,
+    keep: Seq | null,
+    changes: readonly WriteOp[],
+  ): Promise<void> {
     const ops = packOps(changes);
     await this.#ask((token) => ({ kind: 'save-group', token, group, keep, ops }));
   }

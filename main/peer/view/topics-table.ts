@@ -29,7 +29,7 @@ CREATE TABLE moves (
 ) STRICT, WITHOUT ROWID;
 `;
 
-/** A row index counts in the whole conversation, and a position within a topic. */
+/** Maps each topic's positions to the row indexes of the whole conversation. */
 export class TopicsTable {
   readonly #run: ReturnType<typeof prepare>;
   /** Per topic, how often a move has added or removed a row. */

@@ -50,12 +50,12 @@ function Overview(props: {
   readonly onRetire: (id: DeviceId) => void;
 }) {
   const { retireSelf, shareGroups } = useActions();
-  const { handingOver, list, withheld } = props.devices;
+  const { retiringFrom, list, withheld } = props.devices;
   const [self, ...others] = list;
-  if (handingOver !== null) {
+  if (retiringFrom !== null) {
     return (
       <div className="dialog-note" role="status">
-        <p>{t.devices.move.waiting(handingOver.map(sanitizeLine))}</p>
+        <p>{t.devices.move.waiting(retiringFrom.map(sanitizeLine))}</p>
         <Button onClick={() => void retireSelf({ isOn: false })}>{t.devices.move.stop}</Button>
       </div>
     );

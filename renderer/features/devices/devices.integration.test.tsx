@@ -29,7 +29,7 @@ function device(id: string, part: Partial<DeviceView> = {}): DeviceView {
 }
 
 function devices(part: Partial<DevicesView> = {}): DevicesView {
-  const idle = { leftOut: [], withheld: [], offer: null, request: null, handingOver: null };
+  const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
   return { list: [device('Desktop', { isSelf: true })], routes: ['computer'], ...idle, ...part };
 }
 

@@ -48,7 +48,7 @@ test.each([
     isVouched: true,
     openInvites: 0,
   };
-  const idle = { leftOut: [], withheld: [], offer: null, request: null, handingOver: null };
+  const idle = { leftOut: [], withheld: [], offer: null, request: null, retiringFrom: null };
   const devices = { list: [phone], routes: [], ...idle };
   renderApp(createFakeBridge({ app: appView({ groups, devices }) }));
   await askToLeave(0);

@@ -20,6 +20,7 @@ import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { DayDivider } from '../conversation/conversation-row.tsx';
 import { EarlyRow, type EarlyRowProps } from './early-row.tsx';
+import { useIsVisible } from '../../hooks/use-is-visible.ts';
 
 export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[] | undefined {
   return selectedGroup(app)?.early;
@@ -30,7 +31,7 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
  * follow the other person's opening messages.
  */
 export function EarlyMessages() {
-  const { deleteEarlyMessage } = useActions();
+  const { deleteEarlyMessage, markGreetingsRead } = useActions();
   const chat = useChat(shownDirectChat);
   const name = useChat(({ app }) => selectedGroup(app)?.earlyAuthor ?? '');
   // True if the join request does not use the mailbox, or was refused. Greetings then show as “sending”, even if they were posted.
@@ -47,6 +48,11 @@ export function EarlyMessages() {
     // The parent's end, because an explanation may follow the messages.
     list.current?.parentElement?.scrollIntoView({ block: 'end' });
   }, [count]);
+  const until = Math.max(0, ...others.map(({ sentAt }) => sentAt));
+  const isShown = useIsVisible();
+  useEffect(() => {
+    if (isShown && until > 0) void markGreetingsRead({ until });
+  }, [isShown, markGreetingsRead, until]);
   if (count === 0) return null;
   const self = chat?.own ?? { name, colour: preferredColourOf(name) };
   const rows: EarlyRowProps[] = [

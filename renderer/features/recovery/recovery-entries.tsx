@@ -14,6 +14,7 @@ import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { Banner, NoticeBanner } from '../shell/banner.tsx';
 import { tryStorage } from '../../store/site-storage.ts';
+import { useIsVisible } from '../../hooks/use-is-visible.ts';
 
 const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
 const RestoreDialog = lazy(async () => ({
@@ -78,10 +79,11 @@ function wasPassedOver(): boolean {
 
 function RecoveryHint() {
   const { dismissRecoveryNotice, openDialog } = useActions();
+  const isVisible = useIsVisible();
   useEffect(() => {
-    if (Math.abs(msSinceShown()) > SHOWN_FOR_MS)
+    if (isVisible && Math.abs(msSinceShown()) > SHOWN_FOR_MS)
       tryStorage(() => localStorage.setItem(SHOWN_AT_KEY, String(Date.now())));
-  }, []);
+  }, [isVisible]);
   return (
     <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>
       {t.recovery.offer}{' '}

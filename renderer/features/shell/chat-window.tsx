@@ -29,7 +29,7 @@ import { AlwaysOnLine } from '../status/always-on-line.tsx';
 import { DayAndNightOffer } from '../status/day-and-night-offer.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from '../touch/touch-header.tsx';
-import { isOffline, useIsHostGone } from './connection-notice.tsx';
+import { useIsOffline, useIsHostGone } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
 import { Notices } from './notices.tsx';
@@ -118,6 +118,6 @@ export function ChatWindow(props: {
 /** The composer's hint. The hint about absent members is omitted while this device is offline: `ConnectionNotice` gives the real cause. */
 function useComposerHint(health: GroupHealth | null): string {
   const isHostGone = useIsHostGone();
-  const hasNoConnection = useChat(isOffline) || isHostGone;
+  const hasNoConnection = useIsOffline() || isHostGone;
   return hasNoConnection && health?.kind === 'alone' ? '' : (health?.composerHint ?? '');
 }

@@ -1,13 +1,12 @@
 /** Says that nothing can be sent, because the computer that serves this browser peer, or every mailbox relay, is unreachable. */
 import { WifiOff } from 'lucide-react';
-import { type ReactNode, useEffect, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { ChatState } from '../../store/chat-state.ts';
 import { isAlone, isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { NoticeBanner } from './banner.tsx';
-import { usesMailbox } from '../../../shared/mailbox/availability.ts';
+import { useIsVisible } from '../../hooks/use-is-visible.ts';
 
 /** Delays the notice, so that it does not flash during a reload or a wake-up; milliseconds. */
 const SHOWN_AFTER_MS = 3_000;
@@ -21,28 +20,26 @@ export function useIsHostGone(): boolean {
 }
 
 /** Whether this peer reaches neither a member nor a relay of the group's mailbox. */
-export function isOffline({ status }: ChatState): boolean {
-  if (status === null || !isAlone(status)) return false;
-  const relays = status.mailbox?.relays ?? [];
-  return relays.length > 0 && relays.every(({ state }) => state === 'unreachable');
+export function useIsOffline(): boolean {
+  const hasLostNetwork = useHasLostNetwork();
+  return useChat(({ status }) => {
+    if (status === null || !isAlone(status)) return false;
+    const relays = status.mailbox?.relays ?? [];
+    return (
+      relays.length > 0 && (hasLostNetwork || relays.every(({ state }) => state === 'unreachable'))
+    );
+  });
 }
 
 export function ConnectionNotice() {
   const isHostGone = useIsHostGone();
-  const hasLostNetwork = useHasLostNetwork();
-  const hasNoConnection = useChat(
-    (chat) => isOffline(chat) || (hasLostNetwork && needsNetwork(chat)),
-  );
+  const hasNoConnection = useIsOffline();
   // Show no notice in a hidden tab, because it closes its connections on purpose.
-  const isVisible = useSyncExternalStore(subscribeVisibility, () => !document.hidden);
+  const isVisible = useIsVisible();
   if (!isVisible || !(isHostGone || hasNoConnection)) return null;
   return (
     <DelayedNotice>{isHostGone ? <HostGone /> : <p>{t.situation.noConnection}</p>}</DelayedNotice>
   );
-}
-
-function needsNetwork({ status }: ChatState): boolean {
-  return status !== null && isAlone(status) && usesMailbox(status);
 }
 
 /**
@@ -57,11 +54,6 @@ function useHasLostNetwork(): boolean {
     return () => NETWORK_EVENTS.forEach((type) => removeEventListener(type, update));
   }, []);
   return isLost;
-}
-
-function subscribeVisibility(onChange: () => void): () => void {
-  document.addEventListener('visibilitychange', onChange);
-  return () => document.removeEventListener('visibilitychange', onChange);
 }
 
 function DelayedNotice({ children }: { readonly children: ReactNode }) {

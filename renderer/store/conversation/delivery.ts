@@ -53,7 +53,7 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
   const [by, of] = [readersOf(facts, row).length, recipientsOf(status).length];
   if (by > 0) return { kind: 'read', by, of };
   const isSentAhead = selectedGroup(facts.app)?.sentAhead?.includes(row.id) === true;
-  if (isSentAhead && hasPartnerAnswered(facts, status)) return { kind: 'read', by: 1, of };
+  if (isSentAhead && hasPartnerAnswered(facts, status, row)) return { kind: 'read', by: 1, of };
   const isOther = (key: string): boolean => !isSelf(status, key);
   const { lacking, leftFor, stored } = holdersOf(facts, row);
   if (stored.some(isOther)) return DELIVERED;
@@ -70,13 +70,19 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
 }
 
 /**
- * Whether the other person of a direct chat has written near its start. They have then read the messages in the invitation, although
- * they can send no read receipt until they are admitted.
+ * Whether the other person of a direct chat has written since this message, which came with the invitation. They have then read it,
+ * although they can send no read receipt until they are admitted.
  */
-function hasPartnerAnswered({ app, conversation }: Facts, status: PeerStatus): boolean {
+function hasPartnerAnswered(
+  { app, conversation }: Facts,
+  status: PeerStatus,
+  { sentAt }: MessageRow,
+): boolean {
   const count = Math.min(newestMessageIndex(conversation), OPENING_ROWS_MAX);
   const rows = Array.from({ length: count }, (_, at) => rowAt(conversation, at + 1));
-  const hasAnswer = rows.some((row) => row.kind === 'message' && !isSelf(status, row.author));
+  const hasAnswer = rows.some(
+    (row) => row.kind === 'message' && row.sentAt > sentAt && !isSelf(status, row.author),
+  );
   return hasAnswer && app.settings.showReading;
 }
 

@@ -17,7 +17,7 @@ import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
-import { ViewClient } from '../../../main/peer/view/views.ts';
+import { ViewClient } from '../../../main/peer/view/view-client.ts';
 import { withTimeout } from '../../../main/util/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';

@@ -78,7 +78,7 @@ async function openRestored(
   await empty.value.saveMetadata(kept.metadata);
   // Before admission only the key is stored. It is restored too, since the invite may already have been used up for it. The group and
   // its writes share one transaction, because a log with a group no longer counts as empty.
-  if (kept.group !== null) await empty.value.saveFork(kept.group, 0, restoringOps(kept));
+  if (kept.group !== null) await empty.value.saveGroupWith(kept.group, 0, restoringOps(kept));
   await empty.value.close();
   return failures[0] === undefined ? openLog(options) : err(failures[0]);
 }
@@ -131,10 +131,10 @@ function guarded(
       tracker.setGroup(group);
       return inTurn(() => log.saveGroup(group, first));
     },
-    saveFork(group, keep, ops) {
+    saveGroupWith(group, keep, ops) {
       tracker.setGroup(group);
       tracker.apply(ops);
-      return inTurn(() => log.saveFork(group, keep, ops));
+      return inTurn(() => log.saveGroupWith(group, keep, ops));
     },
     write(write) {
       tracker.apply(write.ops);

@@ -17,7 +17,7 @@ export function jsonLifecycleCommands(): Readonly<Record<string, JsonCommand>> {
     check: fieldlessCommand(async ({ events, peer, correlationId }) => {
       const [findings, relays, fileServers] = await Promise.all([
         peer.diagnose(),
-        peer.mailbox.probe(),
+        peer.mailbox.probeRelays(),
         peer.mailbox.probeFileServers(),
       ]);
       const probes = {

@@ -3,7 +3,7 @@ import { crypto } from '#platform/crypto';
 import { httpRequest, type HttpOutcome, type HttpRequest } from '#platform/http';
 import { CLOCK_ERROR_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import type { RelayProbe } from '../../../../shared/status/mailbox.ts';
+import type { ServerProbe } from '../../../../shared/status/mailbox.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { withTimeout } from '../../../util/with-timeout.ts';
@@ -24,7 +24,7 @@ export const HEDGE_MS = 2_000;
 const COOLDOWN_MS = 30_000;
 const PROBE_MS = 10_000;
 
-type Failure = Exclude<RelayProbe['result'], 'keeps'>;
+type Failure = Exclude<ServerProbe['result'], 'keeps'>;
 
 /** `missing`: every server has answered, and none with the part. `in-doubt`: only some have answered. */
 export type DownloadFailure = 'missing' | 'in-doubt' | 'unreachable';
@@ -90,7 +90,7 @@ export class BlossomClient {
     return null;
   }
 
-  async readBack(server: string, hash: string, part: Uint8Array): Promise<RelayProbe['result']> {
+  async readBack(server: string, hash: string, part: Uint8Array): Promise<ServerProbe['result']> {
     const served = await this.#get(server, hash);
     if (served === null) return 'unreachable';
     return crypto.timingSafeEqual(served, part) ? 'keeps' : 'dropping';
@@ -201,7 +201,7 @@ function isTransient(status: number): boolean {
 export async function probeFileServer(
   url: string,
   allowed: readonly string[] | RegExp,
-): Promise<RelayProbe> {
+): Promise<ServerProbe> {
   const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES));
   const part = sealPart(
     secureRandomBytes(BLOB_KEY_BYTES),

@@ -4,7 +4,7 @@
  */
 import { type WebSockets, webSockets as platformWebSockets } from '#platform/websocket';
 import { isRelayUrl } from '../../../../shared/record/mailbox.ts';
-import type { RelayProbe, RelayStatus } from '../../../../shared/status/mailbox.ts';
+import type { ServerProbe, RelayStatus } from '../../../../shared/status/mailbox.ts';
 import { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
 import type { Logger } from '../../../util/logger.ts';
@@ -61,7 +61,7 @@ class RelayPool implements Relays {
   readonly #posts = new PostQueue();
   readonly #probes = new Map<
     string,
-    { readonly prober: Prober; readonly result: Promise<RelayProbe> }
+    { readonly prober: Prober; readonly result: Promise<ServerProbe> }
   >();
   readonly #subscriptions = new Set<RelaySubscription>();
   #isClosed = false;
@@ -119,7 +119,7 @@ class RelayPool implements Relays {
   }
 
   /** Concurrent probes of one relay share an event. */
-  probe(url: string): Promise<RelayProbe> {
+  probe(url: string): Promise<ServerProbe> {
     const running = this.#probes.get(url);
     if (running !== undefined) return running.result;
     const prober = new Prober(this.#relay(url).connection);

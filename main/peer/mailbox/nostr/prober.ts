@@ -3,7 +3,7 @@
  * only to its writer.
  */
 import { crypto } from '#platform/crypto';
-import type { RelayProbe } from '../../../../shared/status/mailbox.ts';
+import type { ServerProbe } from '../../../../shared/status/mailbox.ts';
 import { eventOf, randomSigner, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import { RelaySession } from './relay-session.ts';
@@ -14,7 +14,7 @@ import type { WriteFault } from './write-limiter.ts';
 const PROBE_MS = 10_000;
 const CONTENT_BYTES = 1_024;
 
-type Outcome = Omit<RelayProbe, 'url'>;
+type Outcome = Omit<ServerProbe, 'url'>;
 
 export class Prober {
   readonly #relay: RelayConnection;
@@ -25,7 +25,7 @@ export class Prober {
     this.#relay = relay;
   }
 
-  async run(): Promise<RelayProbe> {
+  async run(): Promise<ServerProbe> {
     const { endpoint, url } = this.#relay;
     if (endpoint === null) return { url, result: 'forbidden' };
     const deadline = setTimeout(() => this.cancel(), PROBE_MS);
