@@ -212,7 +212,7 @@ export const RECOVERY_REQUESTS = {
   reopenAsNewDevice: inGroup({}, outcome<null>),
 };
 
-/** The user's own devices; handled by main/groups/devices/lazy-device-service.ts. Progress shows in `AppView.devices`. */
+/** The user's own devices; handled by main/groups/devices/device-service.ts. Progress shows in `AppView.devices`. */
 export const DEVICE_REQUESTS = {
   /** Makes a pairing link for one new device, in place of an earlier one. */
   offerPairingLink: ask({ route: v.picklist(LINK_ROUTES) }, done),

@@ -68,7 +68,7 @@ test('a thief who keeps a copy and lets the device move away can’t come back w
   cpSync(laptop.root, copy.root, { recursive: true });
   await laptop.start();
   await laptop.untilSettled('Choir');
-  await laptop.devices.retireSelf({ isOn: true });
+  await laptop.devices.requests.retireSelf({ isOn: true });
   await until(() => expect(desktop.deviceNames).toEqual(['Desktop']));
   await until(() =>
     expect(ben.status('Choir').members.find((one) => one.key === key)?.retired).toBe(true),

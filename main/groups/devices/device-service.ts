@@ -1,9 +1,11 @@
-/** Wires up the multi-device components, and builds their view for the UI. lazy-device-service.ts loads this module lazily. */
+/** Wires up the multi-device components, answers the window's requests, and builds their view. lazy-device-service.ts loads this module lazily. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { DeviceId, DevicesView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
-import type { PeerError } from '../../../shared/model.ts';
-import { ok, type Result } from '../../../shared/util/result.ts';
+import type { Answer, Args, DEVICE_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
+import { truncateToBytes } from '../../../shared/markup/truncate.ts';
+import { NAME_BYTES_MAX } from '../../../shared/model.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { ALL_INTERFACES } from '../attempt/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
@@ -14,6 +16,7 @@ import type { DeviceServiceDeps } from './device-service-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { announceLeaving } from './group-offers.ts';
+import { linkRoutesOf } from './link-routes.ts';
 import { Linking, newSelf } from './linking.ts';
 import {
   type DeviceDeps,
@@ -25,7 +28,7 @@ import { addOffersAllowingReuse } from './offered-groups.ts';
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
 
-export class DeviceService {
+export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly linking: Linking;
   readonly sync: DeviceSync;
   readonly #deps: DeviceDeps;
@@ -94,29 +97,57 @@ export class DeviceService {
     this.#commit();
   }
 
-  shareGroups(): void {
+  async offerPairingLink({ route }: Args<'offerPairingLink'>): Promise<null> {
+    if (linkRoutesOf(this.#deps).includes(route)) await this.linking.offer(route);
+    return null;
+  }
+
+  async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {
+    await this.linking.confirm(number);
+    return null;
+  }
+
+  openDeviceLink({ link }: Args<'openDeviceLink'>): Answer<'openDeviceLink'> {
+    return this.linking.open(link);
+  }
+
+  async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
+    await this.linking.accept(this.#nameFrom(name));
+    return null;
+  }
+
+  async endDeviceLink(): Promise<null> {
+    await this.linking.end();
+    return null;
+  }
+
+  shareGroups(): null {
     this.#store.state.withheld = [];
     void this.linking.end();
     this.#commit();
+    return null;
   }
 
-  renameDevice(name: string): void {
+  renameDevice(args: Args<'renameDevice'>): null {
+    const name = this.#nameFrom(args.name);
     const { self } = this.#store.state;
     this.#store.state.self = { ...self, name, version: (self.version ?? 0) + 1 };
     this.#commit();
+    return null;
   }
 
-  async retireDevices(ids: readonly DeviceId[]): Promise<Result<null, PeerError>> {
+  async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
     const refused = await this.sync.run(() => this.#retirement.retire(ids));
     this.#commit();
     if (refused.length === 0) return ok(null);
     return notReady(t.devices.retire.failed(refused.map(({ session }) => session.card().name)));
   }
 
-  retireSelf(isOn: boolean): void {
+  retireSelf({ isOn }: Args<'retireSelf'>): null {
     this.#store.state.isMoving = isOn;
     this.#retirement.stopRetiringSelf();
     this.#commit();
+    return null;
   }
 
   /** Call before the user leaves a group permanently, so that their other devices leave it too. */
@@ -140,6 +171,10 @@ export class DeviceService {
     this.sync.close();
     await Promise.all([this.sync.sendReadMarks(), this.linking.close()]);
     await this.#pairing.close();
+  }
+
+  #nameFrom(typed: string): string {
+    return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#deps.defaultName;
   }
 
   #commit(): void {

@@ -1,22 +1,20 @@
 /**
- * The user's devices across all groups (docs/devices.md): answers the window's requests about them. Most users have one
+ * The user's devices across all groups (docs/devices.md): the part that is always loaded. Most users have one
  * device, so the code behind it (device-service.ts) is loaded only when a second one comes into play.
  */
 import { files } from '#platform/files';
-import type { FormError, GroupRef } from '../../../shared/ipc/contract.ts';
-import type { DeviceLinks, DevicesView, LinkRoute } from '../../../shared/ipc/devices.ts';
-import type { Answer, Handlers, Args, DEVICE_REQUESTS } from '../../../shared/ipc/requests.ts';
-import { truncateToBytes } from '../../../shared/markup/truncate.ts';
-import { NAME_BYTES_MAX } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/util/result.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { DeviceLinks, DevicesView } from '../../../shared/ipc/devices.ts';
+import { DEVICE_REQUESTS } from '../../../shared/ipc/requests.ts';
 import { wallNow } from '../../util/clock.ts';
 import { withTimeout } from '../../util/with-timeout.ts';
 import type { SuspendablePeers } from '../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { OnDemand } from '../user/on-demand.ts';
+import { forward, type Forwarded, OnDemand } from '../user/on-demand.ts';
 import type { GroupOffer } from './device-note.ts';
 import { type DeviceServiceDeps, DEVICES_FILE } from './device-service-deps.ts';
 import type { DeviceService } from './device-service.ts';
+import { linkRoutesOf } from './link-routes.ts';
 
 type Suspendable = Pick<SuspendablePeers, 'suspend' | 'resume'>;
 
@@ -25,7 +23,10 @@ const SLEEP_DELAY_MAX_MS = 500;
 /** The minimum interval between two notes that are triggered by the browser tab becoming hidden. */
 const HIDDEN_NOTE_INTERVAL_MS = 15 * 60_000;
 
-export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
+export class LazyDeviceService {
+  readonly requests: Forwarded<typeof DEVICE_REQUESTS> = forward(DEVICE_REQUESTS, {
+    load: () => this.#load(),
+  });
   readonly #deps: DeviceServiceDeps;
   readonly #service: OnDemand<DeviceService>;
   #sentAt = 0;
@@ -53,7 +54,7 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   view(): DevicesView {
-    const routes = this.#routes();
+    const routes = linkRoutesOf(this.#deps);
     if (this.loaded !== null) return { ...this.loaded.view(), routes };
     const { defaultName: name, kind } = this.#deps;
     const self = {
@@ -88,52 +89,9 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return (await this.#load()).linking.withholdGroups();
   }
 
-  async offerPairingLink({ route }: Args<'offerPairingLink'>): Promise<null> {
-    if (this.#routes().includes(route)) await (await this.#load()).linking.offer(route);
-    return null;
-  }
-
   /** Makes device links for an iPhone's Home Screen app, which never runs at the same time as Safari's tab. */
   async makeLinks(): Promise<DeviceLinks> {
     return (await this.#load()).linking.makeLinks();
-  }
-
-  async confirmDevice({ number }: Args<'confirmDevice'>): Promise<null> {
-    await this.loaded?.linking.confirm(number);
-    return null;
-  }
-
-  async openDeviceLink({ link }: Args<'openDeviceLink'>): Promise<Result<null, FormError>> {
-    return (await this.#load()).linking.open(link);
-  }
-
-  async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
-    await this.loaded?.linking.accept(this.#nameFrom(name));
-    return null;
-  }
-
-  async endDeviceLink(): Promise<null> {
-    await this.loaded?.linking.end();
-    return null;
-  }
-
-  shareGroups(): null {
-    this.loaded?.shareGroups();
-    return null;
-  }
-
-  async renameDevice({ name }: Args<'renameDevice'>): Promise<null> {
-    (await this.#load()).renameDevice(this.#nameFrom(name));
-    return null;
-  }
-
-  async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
-    return (await this.#load()).retireDevices(ids);
-  }
-
-  async retireSelf({ isOn }: Args<'retireSelf'>): Promise<null> {
-    (await this.#load()).retireSelf(isOn);
-    return null;
   }
 
   /** Writes the read marks that the other devices may lack. Resolves with whether there were any. */
@@ -170,28 +128,6 @@ export class LazyDeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     const hasSibling = ({ readTracker }: GroupSession): boolean => readTracker.sync.hasOtherDevice;
     if (this.loaded !== null) this.loaded.sync.scheduleReconcile();
     else if (this.#deps.manager.list().some(hasSibling)) void this.#load();
-  }
-
-  /**
-   * The ways to link another device, best first. A browser can be reached only through the mailbox, and a phone on the site can
-   * only be in groups that have one.
-   */
-  #routes(): readonly LinkRoute[] {
-    const { kind, manager, servePage, site } = this.#deps;
-    const open = manager
-      .list()
-      .filter((session) => session.status !== null && !session.hasMembershipEnded);
-    const withMailbox = open.filter(({ status }) => status?.mailbox?.state === 'on');
-    const onSite: LinkRoute[] = site() !== null && withMailbox.length > 0 ? ['site'] : [];
-    if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
-    const inWifi: LinkRoute[] = servePage === undefined ? [] : ['wifi'];
-    const forPhone =
-      withMailbox.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
-    return [...forPhone, 'computer'];
-  }
-
-  #nameFrom(typed: string): string {
-    return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#deps.defaultName;
   }
 }
 

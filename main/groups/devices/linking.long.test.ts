@@ -14,13 +14,13 @@ describe('linking', () => {
     for (const name of ['Choir', 'Family']) await tab.startGroup(name);
     const { leftOut, text } = await tab.devices.makeLinks();
     expect(leftOut).toEqual([]);
-    const cut = await icon.devices.openDeviceLink({
+    const cut = await icon.devices.requests.openDeviceLink({
       link: text.slice(0, text.lastIndexOf('ticket=') + 50),
     });
     expect(cut).toMatchObject({ error: { message: t.devices.request.damaged } });
     await icon.session.startScreen.showInvite(text);
     expect([icon.view.request?.kind, icon.manager.list()]).toEqual(['question', []]);
-    await icon.devices.acceptDeviceLink({ name: 'Icon' });
+    await icon.devices.requests.acceptDeviceLink({ name: 'Icon' });
     await untilInStep(tab, icon);
     expect([icon.people('Choir'), icon.people('Family')]).toEqual([['Ada'], ['Ada']]);
     await until(() => expect(tab.deviceNames).toEqual(['Tab', 'Icon']));
@@ -68,7 +68,7 @@ describe('linking', () => {
     expect(link).not.toMatch(/Ada|Choir|Family/);
     const number = await desktop.askWith(link);
     expect(laptop.view.offer).toMatchObject({ kind: 'asking', name: 'Desktop', number });
-    await laptop.devices.confirmDevice({ number: 'another' });
+    await laptop.devices.requests.confirmDevice({ number: 'another' });
     expect(laptop.view.offer?.kind).toBe('asking');
     expect([desktop.manager.list(), readdirSync(desktop.store.folder).sort()]).toEqual([
       [],
@@ -76,7 +76,7 @@ describe('linking', () => {
     ]);
     expect(laptop.status('Choir')).toMatchObject({ commit, pending: 0 });
 
-    await laptop.devices.confirmDevice({ number });
+    await laptop.devices.requests.confirmDevice({ number });
     await untilInStep(laptop, desktop);
     expect(desktop.deviceNames).toEqual(['Desktop', 'Laptop']);
     expect(desktop.people('Choir')).toEqual(['Ada']);
@@ -104,12 +104,14 @@ describe('linking', () => {
       expect(await ada.session.startScreen.joinGroup({ ...form, invite })).toMatchObject(refusal);
       await ada.session.startScreen.showInvite(invite);
       expect(ada.view.request).toEqual({ kind: 'question', usesInternet: false });
-      await ada.devices.endDeviceLink();
+      await ada.devices.requests.endDeviceLink();
       expect([ada.view.request, ada.manager.list()]).toEqual([null, []]);
     }
     expect(trickster.view.offer?.kind).toBe('waiting');
     expect(mallory.status().members).toHaveLength(1);
-    expect(await ada.devices.openDeviceLink({ link: await linkOf(mallory) })).toMatchObject({
+    expect(
+      await ada.devices.requests.openDeviceLink({ link: await linkOf(mallory) }),
+    ).toMatchObject({
       error: { message: t.devices.request.isInvitation },
     });
   });

@@ -219,7 +219,7 @@ describe('linking', () => {
     await desktop.askWith(await laptop.offerLink());
     await laptop.kill();
     await until(() => expect(desktop.view.request).toMatchObject({ isSilent: true }));
-    await desktop.devices.endDeviceLink();
+    await desktop.devices.requests.endDeviceLink();
     expect(desktop.manager.list()).toEqual([]);
 
     await laptop.start();
@@ -243,12 +243,12 @@ describe('linking', () => {
     const link = await laptop.offerLink();
     await first.askWith(link);
     await second.session.startScreen.showInvite(link);
-    await second.devices.acceptDeviceLink({ name: 'Second' });
+    await second.devices.requests.acceptDeviceLink({ name: 'Second' });
     await until(() =>
       expect(second.view.request).toEqual({ kind: 'failed', message: t.devices.request.expired }),
     );
     expect(laptop.view.offer).toMatchObject({ kind: 'asking', name: 'First' });
-    await laptop.devices.endDeviceLink();
+    await laptop.devices.requests.endDeviceLink();
     await until(() =>
       expect(first.view.request).toEqual({ kind: 'failed', message: t.devices.request.refused }),
     );
@@ -270,7 +270,7 @@ describe('linking', () => {
     expect(desktop.view.withheld.toSorted()).toEqual(['Choir', 'Diary']);
     expect([desktop.status('Diary').members.length, desktop.view.list[1]?.awaited]).toEqual([1, 0]);
 
-    desktop.devices.shareGroups();
+    await desktop.devices.requests.shareGroups();
     await until(() => {
       expect(laptop.groupNames).toEqual(['Choir', 'Diary', 'Family', 'Old club']);
       expect(desktop.groupNames).toEqual(['Choir', 'Diary', 'Family']);

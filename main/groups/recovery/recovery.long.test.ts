@@ -155,7 +155,7 @@ test('a copy of the folder that meets its original goes on as another device of 
   await meet('Choir', ben, ada);
   await ada.say('Choir', 'one');
   // So that the copy has the device's id too.
-  await ada.devices.renameDevice({ name: 'laptop' });
+  await ada.devices.requests.renameDevice({ name: 'laptop' });
   await Promise.all([ada.quit(), copy.quit()]);
   cpSync(ada.root, copy.root, { recursive: true });
   await ada.start();

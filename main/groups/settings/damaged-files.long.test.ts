@@ -39,7 +39,7 @@ test('with a truncated devices.json, no group goes to a linked device until the 
   expect(desktop.session.view().damage).toBeUndefined();
   expect(readFileSync(join(desktop.store.folder, 'devices.json.damaged'), 'utf8')).toBe(rest);
 
-  desktop.devices.shareGroups();
+  await desktop.devices.requests.shareGroups();
   await until(() => expect(laptop.groupNames).toEqual(['Diary', 'Family']));
 });
 

@@ -17,7 +17,7 @@ import {
   MAIL_STATE,
   type MailState,
 } from '../../../shared/mailbox/state.ts';
-import { type InviteKey, type PeerError, type PeerKey, type Seq } from '../../../shared/model.ts';
+import type { InviteKey, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
 import { recipientOf } from '../../../shared/recipient.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -25,6 +25,7 @@ import type { Logger } from '../../util/logger.ts';
 import { readLargeStateFile, type StateFile } from '../../util/state-file.ts';
 import { BLOB_STATE, blobStateAfterFork } from './blob-state.ts';
 import * as v from 'valibot';
+import type { Ready } from '../../../shared/protocol/ready.ts';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */
@@ -210,6 +211,20 @@ export class MailStore {
     if (createdAt <= this.#data.leftOutAt) return;
     this.#update({ leftOutAt: createdAt });
     this.requireReceipt('refill');
+  }
+
+  /** Whether any of the group's relays has been read since the start. */
+  get hasReadRelay(): boolean {
+    return this.machine.relays.some((url) => this.machine.cursors.isSynced(url));
+  }
+
+  /** Tracks the delivery of this device's records, and the quorum. */
+  trackTurn({ committed, events, status }: Ready, self: PeerKey): void {
+    const { deliveries } = this.machine;
+    for (const event of events) if (event.kind === 'accepted') deliveries.accepted(event.message);
+    for (const entry of committed)
+      if (entry.kind !== 'voters' && entry.author === self) deliveries.committed(entry);
+    if (status !== null) this.trackQuorum(status.established);
   }
 
   /** Schedules no save, so that a group without the mailbox writes no file. A running mailbox saves after each refresh. */

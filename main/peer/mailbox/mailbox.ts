@@ -15,7 +15,6 @@ import {
   type ServerProbe,
 } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { must } from '../../../shared/util/assert.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
@@ -199,20 +198,16 @@ export class Mailbox implements StatusExtension {
   }
 
   /** Called after each turn of the replica. It needs `hasStatusChanged`, because `Ready.status` covers only the replica. */
-  afterTurn({ committed, events, status }: Ready, hasStatusChanged: boolean): void {
+  afterTurn(ready: Ready, hasStatusChanged: boolean): void {
+    const { committed, events, status } = ready;
     if (this.#deps.directories.mail.isEmpty && this.#supervisor.mailStore === null) return;
     // Report the change from `joining` to `on` at once, not at the service's next refresh, because commands check `status.state`. This must
     // precede the early return below: applying a welcome changes nothing in `Ready`.
     if (this.#status?.state === 'joining' && this.isOn) this.#report();
     if (committed.length === 0 && events.length === 0 && !hasStatusChanged) return;
-    const { mailStore } = this.#supervisor;
-    const deliveries = mailStore?.machine.deliveries;
-    for (const event of events) if (event.kind === 'accepted') deliveries?.accepted(event.message);
-    for (const entry of committed) {
+    for (const entry of committed)
       if (entry.kind === 'voters') this.#checkpoints.onVoterSet(entry, this.isOn);
-      else if (entry.author === this.#deps.group.self) deliveries?.committed(entry);
-    }
-    if (status !== null) mailStore?.trackQuorum(status.established);
+    this.#supervisor.mailStore?.trackTurn(ready, this.#deps.group.self);
     if (status?.stale === true) this.#askForRefill();
     this.#supervisor.wake();
   }
@@ -234,8 +229,7 @@ export class Mailbox implements StatusExtension {
 
   #onBacklogApplied(): void {
     this.#releaseReplica();
-    const { cursors, relays } = must(this.#supervisor.mailStore, 'the service has a store').machine;
-    if (!this.#isFetching || !relays.some((url) => cursors.isSynced(url))) return;
+    if (!this.#isFetching || this.#supervisor.mailStore?.hasReadRelay !== true) return;
     this.#isFetching = false;
     this.#report();
   }

@@ -216,7 +216,7 @@ export class TestApp {
   }
 
   async offerLink(route: LinkRoute = 'computer'): Promise<string> {
-    await this.devices.offerPairingLink({ route });
+    await this.devices.requests.offerPairingLink({ route });
     const { offer } = this.view;
     return offer?.kind === 'waiting' ? offer.link : expect.fail(JSON.stringify(offer));
   }
@@ -224,7 +224,7 @@ export class TestApp {
   /** Opens a link and says yes. */
   async paste(link: string): Promise<void> {
     await this.session.startScreen.showInvite(link);
-    await this.devices.acceptDeviceLink({ name: this.name });
+    await this.devices.requests.acceptDeviceLink({ name: this.name });
   }
 
   /** The same for a pairing link. Resolves with the number that this device then shows. */
@@ -239,9 +239,9 @@ export class TestApp {
   /** Resolves once the other app has acknowledged its groups; it has not joined them yet. */
   async link(other: TestApp): Promise<void> {
     const number = await other.askWith(await this.offerLink());
-    await this.devices.confirmDevice({ number });
+    await this.devices.requests.confirmDevice({ number });
     await until(() => expect(this.view.offer?.kind).toBe('linked'));
-    await this.devices.endDeviceLink();
+    await this.devices.requests.endDeviceLink();
   }
 
   async retire(...names: readonly string[]): Promise<void> {
@@ -252,7 +252,7 @@ export class TestApp {
           name,
         ).id,
     );
-    valueOf(await this.devices.retireDevices({ ids }));
+    valueOf(await this.devices.requests.retireDevices({ ids }));
   }
 }
 

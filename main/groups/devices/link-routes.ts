@@ -1,0 +1,24 @@
+/**
+ * The ways to link another device, best first. A browser can be reached only through the mailbox, and a phone on the site can
+ * only be in groups that have one.
+ */
+import type { LinkRoute } from '../../../shared/ipc/devices.ts';
+import type { DeviceServiceDeps } from './device-service-deps.ts';
+
+export function linkRoutesOf({
+  kind,
+  manager,
+  servePage,
+  site,
+}: DeviceServiceDeps): readonly LinkRoute[] {
+  const open = manager
+    .list()
+    .filter((session) => session.status !== null && !session.hasMembershipEnded);
+  const withMailbox = open.filter(({ status }) => status?.mailbox?.state === 'on');
+  const onSite: LinkRoute[] = site() !== null && withMailbox.length > 0 ? ['site'] : [];
+  if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
+  const inWifi: LinkRoute[] = servePage === undefined ? [] : ['wifi'];
+  const forPhone =
+    withMailbox.length === open.length ? [...onSite, ...inWifi] : [...inWifi, ...onSite];
+  return [...forPhone, 'computer'];
+}
