@@ -12,7 +12,7 @@ import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { finalTexts, groupOnSite, shownTexts, WEBRTC_ARGS } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
-import { openMailWorld } from './mailbox-steps.ts';
+import { openMailWorld, REQUEST_POSTED } from './mailbox-steps.ts';
 import { hasInterface, Phone, scanCode } from './phone.ts';
 
 const { betterPlace } = english;
@@ -162,7 +162,7 @@ test('a tab that is the sole voter admits its icon at its next visit', async () 
   await tab.say('from the tab');
 
   const icon = await addIcon(tab, chat);
-  await icon.app.page.locator('.joining-step').waitFor();
+  await icon.app.page.locator(REQUEST_POSTED).waitFor();
   await icon.app.page.goto('about:blank');
   await page.goto(chat);
   await expect

@@ -4,8 +4,9 @@ import { openLocalDht } from '../../main/platform/network/testing/local-dht.ts';
 import { startTestRelay, type TestRelay } from '../../main/platform/test-relay/test-relay.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
-import { ANY, like } from './text-patterns.ts';
 
+/** The joining screen's explanation, once the join request is on the relays and no welcome is. */
+export const REQUEST_POSTED = '.joining-step[data-posted=true]';
 /** The tick of a message that waits in the mailbox. */
 export const SENT_TICK = '.tick[data-tick=sent]';
 
@@ -55,7 +56,7 @@ export async function foundWithMailbox(world: MailWorld) {
 export async function requestByMail(world: MailWorld, name: string, link: string): Promise<void> {
   const app = await world.open(name);
   await app.joinByLink(link);
-  await app.page.getByText(like(t.mailbox.joining.next(ANY))).waitFor();
+  await app.page.locator(REQUEST_POSTED).waitFor();
   await app.saveScreenshots('mailbox-joining');
   await closeUnasked(app);
 }

@@ -53,7 +53,7 @@ async function greet(guest, greeting, step) {
     await guest.reads(english.notifications.on);
   }
   await guest.say(greeting);
-  await guest.hasSent();
+  await guest.hasTick('sent');
   await guest.look(`${step}-greeted`);
   await guest.close();
   return guest;
@@ -108,6 +108,8 @@ test.runIf(process.platform === 'linux')(
 
     await ben.open();
     await ben.reads('Hello from Mia');
+    await ben.say('Anybody here?');
+    await ben.hasTick('sent');
     await ben.close();
 
     setClock(2, 19);
@@ -115,8 +117,12 @@ test.runIf(process.platform === 'linux')(
     for (const name of ['Ben', 'Cleo', 'Mia']) await ada.reads(`Hello from ${name}`);
     for (const { rings } of [ben, cleo]) await expect.poll(rings).toContain(t.joining.isIn);
     await ada.reads(JOINED);
+    // Ben's request is the newest, but the greetings keep the order in which the guests saw them.
+    await expect
+      .poll(() => ada.app.conversation.innerText())
+      .toMatch(/from Ben.*from Cleo.*from Mia.*Anybody here/s);
     await sendPollAndScore(ada);
-    await ada.hasSent();
+    await ada.hasTick('sent');
     // The first push is still unopened.
     for (const { rings } of [ben, cleo])
       await expect.poll(() => rings().join()).toContain('📎 The score');
@@ -128,7 +134,7 @@ test.runIf(process.platform === 'linux')(
     await mia.reads('The score');
     await mia.tap('Friday');
     await mia.say('Who can give me a lift, @Ben?');
-    await mia.hasSent();
+    await mia.hasTick('sent');
     await expect.poll(() => ben.rings().at(-1)).toBe('Mia: Who can give me a lift, @Ben?');
     await mia.look('3-asked');
     await mia.close();
@@ -143,10 +149,10 @@ test.runIf(process.platform === 'linux')(
       .toMatch(/Hello from Mia.*New.*Which evening/s);
     await ben.tap('Friday');
     await ben.say('I can');
-    await ben.hasSent();
+    await ben.hasTick('sent');
     await openChatWith(ben, 'Cleo');
     await ben.say('Shall we get Ada flowers?');
-    await ben.hasSent();
+    await ben.hasTick('sent');
     await ben.look('3-chat-of-two');
     // A guest rings the subscription that Ada's laptop knew last night.
     expect(ben.endpoints).toHaveLength(1);
@@ -174,7 +180,7 @@ test.runIf(process.platform === 'linux')(
     await cleo.look('4-request');
     await button(cleo, t.direct.accept).click();
     await cleo.say('Yes, tulips');
-    await cleo.hasSent();
+    await cleo.hasTick('sent');
     await cleo.look('4-answered');
     await cleo.close();
     const dev = await greet(await joinInChromium('Dev', url, false), 'Hello from Dev', 4);
@@ -184,14 +190,14 @@ test.runIf(process.platform === 'linux')(
     await ada.reads('Hello from Dev');
     await ben.open();
     await ben.reads('Yes, tulips');
-    await ben.hasDelivery(t.delivery.read);
+    await ben.hasTick('read');
     await ben.look('4-tulips');
     await ben.close();
     await dev.open();
     for (const text of [POLL, PIN, t.lists.votes(2)]) await dev.reads(text);
     await hasScore(dev);
     await dev.look('4-admitted');
-    await expect.poll(() => lastSeen('Dev')).toContain(t.status.online);
+    await expect.poll(() => lastSeen('Dev')).toContain(t.people.lastSeen.today('7:'));
     await dev.close();
     await ada.look('4-evening');
     await closeUnasked(ada.app);

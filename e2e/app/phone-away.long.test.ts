@@ -11,7 +11,7 @@ import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browse
 import { launcher } from './launcher-per-file.ts';
 import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
-import { SENT_TICK } from './mailbox-steps.ts';
+import { REQUEST_POSTED, SENT_TICK } from './mailbox-steps.ts';
 
 test('with the laptop closed she writes, closes the page, and is notified when she is in', async () => {
   const service = await MockPushService.start();
@@ -23,7 +23,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   const serverKeys = await mockPushManager(page, service);
   await page.goto(url);
   await phone.accept('Mia');
-  await page.getByText(t.mailbox.joining.next('Ada')).waitFor();
+  await page.locator(REQUEST_POSTED, { hasText: t.mailbox.joining.next('Ada') }).waitFor();
   await phone.app.saveScreenshots('phone-waiting');
   expect(await axeViolations(phone.app)).toEqual([]);
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
@@ -144,7 +144,7 @@ test('a link that was taken back says so, and the next one brings her in with he
   const phone = await Phone.open(launcher, url);
   const { page } = phone.app;
   await phone.accept('Mia');
-  await page.getByText(t.mailbox.joining.next('Ada')).waitFor();
+  await page.locator(REQUEST_POSTED, { hasText: t.mailbox.joining.next('Ada') }).waitFor();
   await phone.say('Hello');
   await page.locator(SENT_TICK).last().waitFor();
   const back = await restart();

@@ -14,6 +14,7 @@ import { groupOnSite, shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
 import { Phone } from './phone.ts';
 import { WebKit, WEBKIT_DRIVER } from './webkit.ts';
+import { REQUEST_POSTED } from './mailbox-steps.ts';
 
 const PATIENT = { timeout: 180_000 };
 const PHOTO_WIDTH = 3024;
@@ -202,7 +203,7 @@ test('a phone that joins by mail gets a history that no welcome could hold', PAT
   const phone = await Phone.open(launcher, url);
   const { conversation, page } = phone.app;
   await phone.accept('Ben');
-  await page.getByText(t.mailbox.joining.next('Ada')).waitFor();
+  await page.locator(REQUEST_POSTED, { hasText: t.mailbox.joining.next('Ada') }).waitFor();
   const home = page.url();
   await page.goto('about:blank');
   const back = await restart();

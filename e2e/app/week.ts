@@ -56,8 +56,8 @@ export async function openWeek(launcher: AppLauncher) {
       reads: (text) => expect.poll(async () => (await textsOf('body'))[0]).toContain(text),
       /** Waits for the words below the user's newest message. */
       hasDelivery: (words) => expect.poll(() => textsOf('.row-delivery')).toEqual([words]),
-      /** Waits until the user's newest message has one tick. */
-      hasSent: () => expect.poll(() => evaluate(newestTick)).toBe('sent'),
+      /** Waits for the tick of the user's newest message. */
+      hasTick: (tick) => expect.poll(() => evaluate(newestTick)).toBe(tick),
       /** Collects the wordings of state, and expects at most one banner. */
       look: async (step) => {
         await expect.poll(() => textsOf('.header-words')).not.toContain(t.mailbox.fetching);

@@ -52,16 +52,9 @@ const DEFAULTS = { composerHint: '', progress: null, displayDelayMs: TRANSIENT_M
 /** A {@link GroupHealth} that may omit the fields of {@link DEFAULTS}. */
 type HealthCase = Omit<GroupHealth, keyof typeof DEFAULTS> & Partial<GroupHealth>;
 
-/**
- * `partnerSeen`: “last seen …” of the other person in a direct chat; empty if it is unknown. `activeByMail`: how many members are online
- * without a connection.
- */
-export function describeGroupHealth(
-  status: PeerStatus,
-  partnerSeen = '',
-  activeByMail = 0,
-): GroupHealth {
-  const health = { ...DEFAULTS, ...describeConnections(status, partnerSeen, activeByMail) };
+/** `partnerSeen`: “last seen …” of the other person in a direct chat; empty if it is unknown. */
+export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): GroupHealth {
+  const health = { ...DEFAULTS, ...describeConnections(status, partnerSeen) };
   const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
@@ -88,11 +81,7 @@ function describeLoneChat(
     : null;
 }
 
-function describeConnections(
-  status: PeerStatus,
-  partnerSeen: string,
-  activeByMail: number,
-): HealthCase {
+function describeConnections(status: PeerStatus, partnerSeen: string): HealthCase {
   const remover = removerName(status);
   if (remover !== null) return removed(remover, status);
   if (status.diverged) return diverged();
@@ -101,10 +90,10 @@ function describeConnections(
   const quorum = viewQuorum(status);
   const { offline, online } = peopleOf(status);
   const others = online.filter((person) => !person.isSelf);
-  const partnerIs = others.length + activeByMail > 0 ? t.status.online : partnerSeen;
+  const partnerIs = others.length > 0 ? t.status.online : partnerSeen;
   const label =
     status.direct === undefined
-      ? t.situation.members(online.length + offline.length, online.length + activeByMail)
+      ? t.situation.members(online.length + offline.length, online.length)
       : partnerIs;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (offline.length > 0 || !status.established))

@@ -134,18 +134,6 @@ export function lastSeenAt(
   return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
-/** Like {@link lastSeenAt}, but 0 without the mailbox, or if the person's last activity was a disconnect, which means they are offline. */
-export function activeByMailAt(
-  state: Pick<ChatState, 'presence' | 'status'>,
-  who: PersonKey,
-): number {
-  if (state.status?.mailbox === undefined) return 0;
-  const at = lastSeenAt(state, who);
-  return deviceKeysOf(state.status, who).some((key) => state.presence.lastSeen[key]?.at === at)
-    ? 0
-    : at;
-}
-
 /** “last seen yesterday”; empty for a person who was never seen. */
 export function describeLastSeen(state: ChatState, who: PersonKey, now: number): string {
   const at = lastSeenAt(state, who);

@@ -59,14 +59,6 @@ export function useToday(): number {
   return useSyncExternalStore(subscribeClock, today);
 }
 
-/** How many of these times lie within the last minute. Re-renders soon after that changes. */
-export function useJustNowCount(times: readonly number[]): number {
-  return useSyncExternalStore(
-    subscribeClock,
-    () => times.filter((at) => Math.abs(Date.now() - at) < 60_000).length,
-  );
-}
-
 function today(): number {
   return dayOf(Date.now());
 }

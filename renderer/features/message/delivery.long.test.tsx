@@ -129,7 +129,8 @@ const two = status({
 
 test.each([
   ['a delivered message', two, { authors: [1, 3], readTo: 0 }, undefined],
-  ['an answered message with a read receipt', two, { authors: [1, 3], readTo: 2 }, t.delivery.read],
+  ['a read message in a chat of two', two, { authors: [1, 3], readTo: 2 }, undefined],
+  ['a read message in a group', benIsAway, { authors: [1, 3], readTo: 2 }, t.delivery.readBy(1, 2)],
 ])('the delivery line of %s', async (_, group, { authors, readTo }, words) => {
   const rows = authors.map((id, at) => textRow(at + 1, { author: keyOf(id) }));
   const presence = { ...snapshot().presence, readTo: { [keyOf(3)]: readTo } };

@@ -84,7 +84,7 @@ function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
     <div className="joining-intro">
       {group !== undefined && <GroupAvatar group={group} size="huge" />}
       <InvitedPeople people={phase.invited?.people} />
-      {phase.mail === 'posted' && <NextStep phase={phase} />}
+      <NextStep phase={phase} />
       <Details phase={phase} />
     </div>
   );
@@ -106,14 +106,15 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const { next, notified, tell, toSend } = t.mailbox.joining;
   const group = useChat(groupTitle);
   const by = inviterIn(phase);
+  const isPosted = phase.mail === 'posted';
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   return (
     <>
-      <p className="joining-step" role="status">
+      <p className="joining-step" role="status" data-posted={isPosted}>
         {names.length > 0 && <strong>{notified(names)} </strong>}
         {next(by)}
       </p>
-      {names.length === 0 && phase.willNotify !== true && (
+      {isPosted && names.length === 0 && phase.willNotify !== true && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>

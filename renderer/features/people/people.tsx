@@ -21,7 +21,6 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { useToday } from '../conversation/conversation-hooks.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
-import { useActiveByMail } from './use-active-by-mail.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
@@ -62,15 +61,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
   const count = online.length + offline.length;
   const isMany = count >= SEARCH_MEMBERS_MIN;
   const isFound = ({ name }: Person): boolean => !isMany || nameMatches(name, query);
-  const activeByMail = useActiveByMail();
-  const isActive = ({ key }: Person): boolean => activeByMail.includes(key);
-  const found = {
-    online: [
-      ...online,
-      ...offline.filter(isActive).map((one) => ({ ...one, isOnline: true })),
-    ].filter(isFound),
-    offline: offline.filter((one) => !isActive(one) && isFound(one)),
-  };
+  const found = { online: online.filter(isFound), offline: offline.filter(isFound) };
   return (
     <div
       className="people-search"

@@ -22,7 +22,6 @@ import { InfoBar } from '../group-info/info-bar.tsx';
 import { FileServerOffer } from '../mailbox/file-server-offer.tsx';
 import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
-import { useActiveByMail } from '../people/use-active-by-mail.ts';
 import { RecoveryOffer } from '../recovery/recovery-entries.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
@@ -60,12 +59,11 @@ export function ChatWindow(props: {
   const isRemoved = removerName(status) !== null;
   const { hidesElections, language, protocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, today));
-  const activeByMail = useActiveByMail().length;
   const hostNote = use(HostHint);
   const now = useMemo(
-    () => (status === null ? null : describeGroupHealth(status, partnerSeen, activeByMail)),
+    () => (status === null ? null : describeGroupHealth(status, partnerSeen)),
     // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
-    [activeByMail, language, partnerSeen, status],
+    [language, partnerSeen, status],
   );
   const health = useDelayedValue(now, healthDisplayDelay);
   useBackGesture(isSearching, endSearch);

@@ -143,9 +143,11 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
   return isReduced ? DELIVERED : SENDING;
 }
 
-/** Whether the state is spelled out below a message. One and two grey ticks need no words. */
-export function needsWords({ kind }: Pick<Delivery, 'kind'>): boolean {
-  return kind !== 'sent' && kind !== 'delivered';
+/** Whether the state is spelled out below a message. Ticks need no words, except to count the readers in a group. */
+export function needsWords(delivery: Delivery): boolean {
+  return delivery.kind === 'read'
+    ? delivery.of > 1
+    : delivery.kind !== 'sent' && delivery.kind !== 'delivered';
 }
 
 export function describeDelivery(delivery: Delivery): string {

@@ -2,7 +2,7 @@
 import { isLowOrderKey } from '../../../../shared/mailbox/low-order.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import type { InviteKey, PeerKey } from '../../../../shared/model.ts';
-import type { Member, Message } from '../../../../shared/protocol/types.ts';
+import type { Message } from '../../../../shared/protocol/types.ts';
 import { encodeLearner } from '../../../../shared/record/learner.ts';
 import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
@@ -20,6 +20,7 @@ import {
   type Rendezvous,
   rendezvousOf,
 } from './join-request.ts';
+import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 
 /** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;
@@ -175,7 +176,7 @@ export class MailAdmitter {
       if (!needsKeys || (await this.#publishKeys(request))) greeters.push(request);
     }
     // The greetings follow all admissions, so that the conversation shows those as one line.
-    for (const { greetings, keys } of greeters) this.#deliverGreetings(keys.member, greetings);
+    this.#deliverGreetings(greeters);
     this.#isAdmitting = false;
     return nextDueAt;
   }
@@ -195,15 +196,30 @@ export class MailAdmitter {
     return outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(keys));
   }
 
-  /** Passes the messages from a member's join request (its greetings) to the replica like any mail, so duplicates have no effect (M2). */
-  #deliverGreetings(author: Member, messages: readonly Message[]): void {
-    const { group, runner, topology } = this.#deps;
+  /**
+   * Passes the messages in the join requests (their greetings) to the replica like any mail, so duplicates have no effect (M2). They are
+   * merged by time, as the guests have seen them.
+   */
+  #deliverGreetings(requests: readonly JoinRequest[]): void {
+    const { group, runner } = this.#deps;
+    const valid = requests.filter((request) => this.#hasValidGreetings(request));
+    if (valid.length === 0) return;
+    const members = valid.map(({ keys }) => keys.member);
+    const context = { self: group.self, personOf: group.personOf, now: wallNow() };
+    const messages = orderBacklog(
+      valid.flatMap(({ greetings }) => greetings),
+      context,
+    );
+    // The replica must learn the members' names before the messages, so that the notifications can show them.
+    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members } });
+    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
+  }
+
+  #hasValidGreetings({ greetings, keys: { member } }: JoinRequest): boolean {
+    const { group, topology } = this.#deps;
     const isGenuine = (one: Message): boolean =>
       group.isIntact(one) && group.hasValidSignature(one);
-    const mayWrite = group.roster.isMember(author.key) && !topology.isForbiddenBrowser(author.key);
-    if (messages.length === 0 || !mayWrite || !messages.every(isGenuine)) return;
-    // The replica must learn the member's name before the messages, so that the notification can show it.
-    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members: [author] } });
-    runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });
+    const mayWrite = group.roster.isMember(member.key) && !topology.isForbiddenBrowser(member.key);
+    return greetings.length > 0 && mayWrite && greetings.every(isGenuine);
   }
 }
