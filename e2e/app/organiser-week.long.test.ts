@@ -10,7 +10,7 @@ const DESCRIPTION = 'We sing on Tuesdays in the old school.';
 const PIN = 'The concert is on 12 June.';
 const POLL = 'Which evening for the extra rehearsal?';
 const SCORE = Buffer.from(`%PDF-1.7\n${'la '.repeat(30_000)}`);
-const JOINED = 'Ben, Cleo and Mia joined';
+const JOINED = 'Cleo, Mia and Ben joined';
 const WORDINGS_MAX = 14;
 
 const button = ({ app }, name) => app.page.getByRole('button', { name, exact: true });
