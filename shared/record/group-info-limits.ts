@@ -5,7 +5,7 @@ export const PINS_MAX = 50;
 /** In code points. */
 export const DESCRIPTION_LENGTH_MAX = 1_000;
 
-/** Every peer downloads every picture without being asked. */
+/** Kept small, because every peer downloads every picture without being asked. */
 export const PICTURE_BYTES_MAX = 512 * 1024;
 
 /** Width and height. Decoded, such a picture takes 4 MiB. */

@@ -29,7 +29,7 @@ export interface CoreRunnerOwner {
 export class CoreRunner {
   readonly #store: LogStore;
   readonly #metadata: MetadataStore;
-  readonly #deps: CoreRunnerOwner;
+  readonly #owner: CoreRunnerOwner;
   readonly #alarm = new Alarm(() => this.queueAndSchedule({ kind: 'tick', wall: wallNow() }));
   readonly #knownPeers = new Map<PeerKey, KnownPeer>();
   #replica: Replica | null = null;
@@ -42,10 +42,10 @@ export class CoreRunner {
   #lastDurableWrite = 0;
   #waitingForDisk: { readonly write: number; readonly resolve: () => void }[] = [];
 
-  constructor(store: LogStore, metadata: MetadataStore, deps: CoreRunnerOwner) {
+  constructor(store: LogStore, metadata: MetadataStore, owner: CoreRunnerOwner) {
     this.#store = store;
     this.#metadata = metadata;
-    this.#deps = deps;
+    this.#owner = owner;
     for (const known of store.stored.durable?.known ?? []) this.#trackPeer(known);
   }
 
@@ -137,16 +137,16 @@ export class CoreRunner {
     const replica = this.#replica;
     if (replica === null || this.#isStopped) return;
     const now = monotonicNow();
-    this.#deps.beforeTurn();
+    this.#owner.beforeTurn();
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const input of inbox) replica.step(now, input);
     const ready = replica.takeReady();
     if (this.#tracer !== null) this.#tracer.trace(inbox, ready);
     this.#persist(ready);
-    this.#deps.send(ready);
+    this.#owner.send(ready);
     for (const read of ready.reads) void this.#read(read);
-    this.#deps.apply(ready);
+    this.#owner.apply(ready);
     this.#alarm.set(ready.wakeAt);
   }
 
@@ -207,7 +207,7 @@ export class CoreRunner {
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const input of inbox) {
-      if (input.kind === 'submit') this.#deps.dropped(input.id);
+      if (input.kind === 'submit') this.#owner.dropped(input.id);
       else if (input.kind === 'persisted') this.#acceptDurable(input.upTo);
     }
   }
@@ -217,7 +217,7 @@ export class CoreRunner {
     if (this.#replica === null) return;
     this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
     for (const event of this.#replica.takeReady().events) {
-      if (event.kind === 'accepted') this.#deps.accepted(event.message);
+      if (event.kind === 'accepted') this.#owner.accepted(event.message);
     }
   }
 }

@@ -36,15 +36,15 @@ export interface OutboxOwner {
 }
 
 export class Outbox {
-  readonly #deps: OutboxOwner;
+  readonly #owner: OutboxOwner;
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   #onDrained: (() => void)[] = [];
 
-  constructor(deps: OutboxOwner) {
-    this.#deps = deps;
+  constructor(owner: OutboxOwner) {
+    this.#owner = owner;
   }
 
   /** Requests that are not durable yet. */
@@ -62,7 +62,7 @@ export class Outbox {
     unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
     request: SendRequest,
   ): void {
-    if (this.#deps.rejectsCommands()) {
+    if (this.#owner.rejectsCommands()) {
       this.#reject(request, CLOSED_BEFORE_STORED);
       return;
     }
@@ -70,7 +70,7 @@ export class Outbox {
     const sentAt =
       unsigned.sentAt ?? (hasTrait(unsigned.type, 'wall-time') ? now : this.#clock.next(now));
     this.#queue.push({ record: { ...unsigned, sentAt }, request });
-    this.#deps.onQueued();
+    this.#owner.onQueued();
   }
 
   /** Queues a record. Resolves once it is durable, or with the rejection. */
@@ -114,7 +114,7 @@ export class Outbox {
     for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
       const request = queued[i]?.request;
       if (request !== undefined) this.#submitted.set(submission.id, request);
-      this.#deps.submit(submission);
+      this.#owner.submit(submission);
     }
   }
 
@@ -124,9 +124,9 @@ export class Outbox {
     const request = this.#submitted.get(id);
     if (request === undefined) return;
     this.#submitted.delete(id);
-    const pending = pendingMessageOf(message, null, () => true, this.#deps.personOf);
+    const pending = pendingMessageOf(message, null, () => true, this.#owner.personOf);
     request.settle(ok(id));
-    if (request.isAutomatic !== true) this.#deps.onAccepted(pending);
+    if (request.isAutomatic !== true) this.#owner.onAccepted(pending);
     this.#notifyIfDrained();
   }
 

@@ -71,7 +71,7 @@ const KINDS = [
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');
-/** Rows below this kind can be unread. A hidden row keeps its body, since it may be unhidden. */
+/** Only kinds with a smaller number can be unread. A hidden row keeps its body, since it may be unhidden. */
 export const HIDDEN_ROW = KINDS.indexOf('hidden');
 /** Rows below this kind can be deleted. */
 export const ERASED_ROW = KINDS.indexOf('erased');

@@ -78,7 +78,7 @@ export function markAsBackup(folder: string): Result<Staleness | null, PeerError
   }
 }
 
-/** True for a folder of layout 10 or 11 whose journal is missing or truncated. */
+/** True for a folder of schema version 10 or 11 whose journal is missing or truncated. */
 function lacksJournal(db: SqliteDatabase.Database, folder: string): boolean {
   const state = db.prepare('SELECT * FROM state').get() as Partial<StateRow>;
   return typeof state.journal_key === 'number' && readJournal(folder).length < JOURNAL_BYTES;

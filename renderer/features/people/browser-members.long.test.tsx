@@ -39,25 +39,16 @@ test('People marks only the member in a browser, and the quorum leaves that memb
   expect(quorum.getAllByRole('listitem')).toHaveLength(2);
 });
 
-test.each([
-  [0, t.people.here, /id 2 · online/, 2],
-  [120_000, t.people.others, /id 2 · last seen /, 1],
-])(
-  'a member who was active by mail %i ms ago is listed under “%s” as %s, and %i are online',
-  async (ago, name, words, online) => {
-    const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
-    const group = status({ mailbox, peers: [], leader: null, established: false });
-    const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, activeAt: Date.now() - ago } };
-    const presence = { ...snapshot().presence, lastSeen };
-    renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
-    const list = within(await screen.findByRole('list', { name }));
-    expect(list.getAllByRole('listitem').map((one) => one.textContent)).toContainEqual(
-      expect.stringMatching(words),
-    );
-    expect(screen.getByRole('list', { name: t.people.others }).textContent).toMatch(/id 3$/);
-    await screen.findAllByText(t.situation.members(3, online));
-  },
-);
+test('a member who has just been active by mail was last seen then, and is not online', async () => {
+  const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 } as const;
+  const group = status({ mailbox, peers: [], leader: null, established: false });
+  const lastSeen = { [keyOf(2)]: { at: 1, storedTo: 0, activeAt: Date.now() } };
+  const presence = { ...snapshot().presence, lastSeen };
+  renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
+  const others = await screen.findByRole('list', { name: t.people.others });
+  expect(others.textContent).toContain(`id 2 · ${t.people.lastSeen.today('')}`);
+  await screen.findAllByText(t.situation.members(3, 1));
+});
 
 test('the status panel explains the role to a learner', async () => {
   renderGroup(1, 3, appView({ capabilities: BROWSER_CAPABILITIES }));
