@@ -45,8 +45,7 @@ export class SessionContext {
 
   /** See `GroupCard.readAsGuestUntil`. It is stored with the pending join, and then with the group. */
   get readAsGuestUntil(): number | undefined {
-    return (this.settings ?? this.store.joins().find(({ ref }) => ref === this.ref))
-      ?.readAsGuestUntil;
+    return (this.settings ?? this.store.join(this.ref))?.readAsGuestUntil;
   }
 
   /** Changes the group's settings, and writes them soon. */

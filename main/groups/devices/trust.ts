@@ -50,7 +50,7 @@ function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly Devic
 /** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
 function isGone(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
-  return entries.length > 0 && !entries.some((member) => !isFormerMember(member));
+  return entries.length > 0 && entries.every(isFormerMember);
 }
 
 function trustAfter(

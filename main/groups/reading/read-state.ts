@@ -70,8 +70,8 @@ export class ReadState {
 
   markGreetingsRead({ until }: GroupArgs<'markGreetingsRead'>): null {
     const { readAsGuestUntil = 0, ref, store } = this.#context;
-    const join = store.joins().find((one) => one.ref === ref);
-    if (join !== undefined && until > readAsGuestUntil)
+    const join = store.join(ref);
+    if (join !== null && until > readAsGuestUntil)
       store.rememberJoin({ ...join, readAsGuestUntil: until });
     return null;
   }

@@ -15,17 +15,17 @@ export class DirectChatColours {
   /** Undefined unless the group is a direct chat. */
   get colours(): ChatColours | undefined {
     const { ref, settings, store } = this.#context;
-    this.#colours ??= (settings ?? store.joins().find((join) => join.ref === ref))?.colours;
+    this.#colours ??= (settings ?? store.join(ref))?.colours;
     return this.#colours;
   }
 
   setColours(colours: ChatColours): void {
     const { onCardChanged, store } = this.#context;
     const isNew = !isDeepEqual(colours, this.colours);
-    const join = store.joins().find(({ ref }) => ref === this.#context.ref);
+    const join = store.join(this.#context.ref);
     this.#colours = colours;
     this.#context.updateSettings({ colours });
-    if (isNew && join !== undefined) store.rememberJoin({ ...join, colours });
+    if (isNew && join !== null) store.rememberJoin({ ...join, colours });
     if (isNew) onCardChanged();
   }
 }

@@ -60,6 +60,11 @@ export class SettingsStore {
     return this.#content.joins;
   }
 
+  /** Null unless the group is being joined. */
+  join(ref: GroupRef): StoredJoin | null {
+    return this.joins().find((one) => one.ref === ref) ?? null;
+  }
+
   /** The refs of all groups and pending joins. */
   refs(): GroupRef[] {
     return [...this.#content.groups, ...this.#content.joins].map(({ ref }) => ref);

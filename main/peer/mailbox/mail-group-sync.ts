@@ -53,8 +53,7 @@ export class MailGroupSync {
 
   /** Publishes this device's mail keys, and updates the mailbox's state from the log and the peers' heartbeats. */
   update(): void {
-    const { directories, group, network, outbox, runner, status } = this.#deps;
-    const { topology, mailStore } = this.#deps;
+    const { directories, group, network, mailStore, outbox, runner, status, topology } = this.#deps;
     const { peers, progress } = status.current();
     const own = directories.mail.deviceOf(group.self);
     if (own !== null) mailStore.endJoin();

@@ -224,11 +224,11 @@ export class MailStore {
     for (const event of events) if (event.kind === 'accepted') deliveries.accepted(event.message);
     for (const entry of committed)
       if (entry.kind !== 'voters' && entry.author === self) deliveries.committed(entry);
-    if (status !== null) this.trackQuorum(status.established);
+    if (status !== null) this.#trackQuorum(status.established);
   }
 
   /** Schedules no save, so that a group without the mailbox writes no file. A running mailbox saves after each refresh. */
-  trackQuorum(hasQuorum: boolean): void {
+  #trackQuorum(hasQuorum: boolean): void {
     this.#data.withoutQuorumSince = hasQuorum ? null : (this.#data.withoutQuorumSince ?? wallNow());
   }
 

@@ -75,7 +75,7 @@ export class DerivedEntry implements Entry {
     const seq = before.seq + 1;
     // The erased form has the same id and hash, so the content is hashed only once. A control record has no such form.
     const erased = isControlRecord(body) ? body : chainedPart(sha256, body);
-    const digest = digestOf(sha256, { origin: origin, author, after, sentAt }, erased);
+    const digest = digestOf(sha256, { origin, author, after, sentAt }, erased);
     const id = recordId(sentAt, must(digest, 'the record is well-formed'));
     const unhashed = {
       id,

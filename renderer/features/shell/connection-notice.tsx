@@ -7,10 +7,10 @@ import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { NoticeBanner } from './banner.tsx';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 
 /** Delays the notice, so that it does not flash during a reload or a wake-up; milliseconds. */
 const SHOWN_AFTER_MS = 3_000;
-const NETWORK_EVENTS = ['online', 'offline'] as const;
 
 /** Whether this is a browser peer that was served by a member's computer and has no connection to it. */
 export function useIsHostGone(): boolean {
@@ -48,11 +48,8 @@ export function ConnectionNotice() {
  */
 function useHasLostNetwork(): boolean {
   const [isLost, setLost] = useState(false);
-  useEffect(() => {
-    const update = ({ type }: Event): void => setLost(type === 'offline');
-    for (const type of NETWORK_EVENTS) addEventListener(type, update);
-    return () => NETWORK_EVENTS.forEach((type) => removeEventListener(type, update));
-  }, []);
+  useListener(window, 'offline', () => setLost(true));
+  useListener(window, 'online', () => setLost(false));
   return isLost;
 }
 

@@ -58,7 +58,7 @@ export function fileHoldersOf(
   { browsers = [], holders, mail }: FileState,
 ): readonly PeerKey[] {
   const receivedBy = mail !== undefined && 'receivedBy' in mail ? mail.receivedBy : [];
-  const gone = (status?.members ?? []).filter((one) => isFormerMember(one));
+  const gone = (status?.members ?? []).filter(isFormerMember);
   return [...new Set([...holders, ...browsers, ...receivedBy])].filter(
     (holder) => !gone.some(({ key }) => key === holder),
   );
