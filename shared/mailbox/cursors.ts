@@ -3,7 +3,7 @@
  * there is a cursor for each author, on that author's clock, and each author's timestamps only grow (`MailMachine.stamp`).
  */
 import { HOUR_MS } from '../util/durations.ts';
-import { CLOCK_ERROR_MS, type Cursor, type MailState } from './state.ts';
+import { CLOCK_ERROR_MS, type Cursor, type MailState, RETENTION_MS } from './state.ts';
 
 /**
  * A read also reaches back this far before the previous read: an older app's timestamps may go backwards, and the events under one tag
@@ -74,7 +74,9 @@ export class Cursors {
     }
     const byOwnClock = Math.min(cursor.at, wall) - OVERLAP_MS;
     if (!this.#watch.authors.includes(key)) return byOwnClock;
-    return Math.min(byOwnClock, (cursor.newest[short(key)] ?? -TICK_MS) + TICK_MS);
+    // After a long absence, request the newest known event again: if it is still there, the later ones have not expired either.
+    const skipMs = wall - cursor.at > RETENTION_MS ? 0 : TICK_MS;
+    return Math.min(byOwnClock, (cursor.newest[short(key)] ?? -skipMs) + skipMs);
   }
 
   served(relay: string, { author, createdAt }: StoredEvent, wall: number): void {

@@ -13,6 +13,11 @@ const RECORDS_MAX = 200;
 /** In a large group fewer records are reported, so that one report names at most this many members. */
 const NAMES_MAX = 2_000;
 
+function ownRecordOf({ body, id }: Message): OwnRecord {
+  const isContent = !hasTrait(recordTypeOf(body), 'bookkeeping');
+  return { id, isContent, seq: null, deliveredTo: [] };
+}
+
 /** The constructor's `records` array is changed in place, and the caller persists it. */
 export class Deliveries {
   readonly #records: OwnRecord[];
@@ -21,14 +26,20 @@ export class Deliveries {
     this.#records = records;
   }
 
-  accepted({ body, id }: Message): void {
-    this.#records.push({
-      id,
-      isContent: !hasTrait(recordTypeOf(body), 'bookkeeping'),
-      seq: null,
-      deliveredTo: [],
-    });
+  accepted(message: Message): void {
+    this.#records.push(ownRecordOf(message));
     if (this.#records.length > RECORDS_MAX) this.#records.shift();
+  }
+
+  /** Adds those of the user's pending messages that were accepted after the state was last saved. Ids sort by time. */
+  restore(pending: readonly Message[]): void {
+    const records = this.#records;
+    for (const message of pending.slice(-RECORDS_MAX)) {
+      if (records.some(({ id }) => id === message.id)) continue;
+      const before = records.findLastIndex(({ id }) => id < message.id);
+      records.splice(before + 1, 0, ownRecordOf(message));
+    }
+    records.splice(0, records.length - RECORDS_MAX);
   }
 
   committed({ id, seq }: Entry): void {

@@ -383,7 +383,7 @@ test.each([
         messages: [{ ...text(1), sentAt: START }],
         receipt: { wantsRefill: true },
       }),
-    false,
+    true,
   ],
   ['15 days, and a silent week', [15, 8], () => undefined, false],
 ])('the warning of expired mail after an absence of %s', (_, absences, happens, isShown) => {
@@ -414,6 +414,20 @@ test.each([
     expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
   },
 );
+
+test.each([
+  ['from before the absence', 30, { canRing: true, held: [] }, false],
+  ['from the middle of the absence', 20, { canRing: true, held: [] }, true],
+  ['from before the absence, beside an older app', 30, undefined, true],
+])('the warning of expired mail, when a relay has an own letter %s', (_, days, push, isShown) => {
+  const { hear, machine, now, plan } = adaWith();
+  hear({ sentAt: now.wall, push: push && { ...push, subscriptions: [] } });
+  now.wall += 30 * DAY_MS;
+  const createdAt = now.wall - days * DAY_MS;
+  machine.onServed('a', { id: 'own', author: ada.nostr, createdAt, tag: null }, now);
+  plan();
+  expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
+});
 
 test('a device asks for a refill in every letter until it is answered, so that nobody takes its letters for complete', () => {
   const { hear, machine, now, plan, post, write } = adaWith({ devices: [ada, ben, cleo] });

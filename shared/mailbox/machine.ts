@@ -12,7 +12,7 @@ import {
 } from '../push/section.ts';
 import { recipientOf } from '../recipient.ts';
 import type { MailDelivery } from '../status/mailbox.ts';
-import { DAY_MS, type Now } from '../util/durations.ts';
+import { DAY_MS, HOUR_MS, type Now } from '../util/durations.ts';
 import { Cursors, type StoredEvent, TICK_MS } from './cursors.ts';
 import { Deliveries } from './deliveries.ts';
 import { type LetterContents, Deposits } from './deposits.ts';
@@ -99,6 +99,10 @@ export class MailMachine {
   #unnumbered: MessageId | null = null;
   /** When this device last read a relay or heard from another device. */
   #lastContactAt: number;
+  /** The length of the long absence that has ended in this run; Infinity if none has. */
+  #absenceMs = Infinity;
+  /** The age of this device's oldest event that a relay has served in this run. */
+  #keptMs = 0;
 
   /** Changes `state` in place, which the host persists. */
   constructor(state: MailState) {
@@ -152,8 +156,10 @@ export class MailMachine {
     const device = this.#group.devices.find(({ nostr }) => nostr === author);
     if (device === undefined) return;
     this.#deposits.served(relay, id, createdAt, now);
-    if (device.member.key === this.#group.self) this.onStored(createdAt);
-    else if (tag === null) this.#progressOf(device).isIn = true;
+    if (device.member.key === this.#group.self) {
+      this.onStored(createdAt);
+      this.#keptMs = Math.max(this.#keptMs, now.wall - createdAt);
+    } else if (tag === null) this.#progressOf(device).isIn = true;
     else this.#trackRequest(device, relay, createdAt, now);
   }
 
@@ -220,10 +226,8 @@ export class MailMachine {
     Object.assign(progress, update);
     progress.push =
       push === undefined ? null : { canRing: push.canRing, held: push.held.slice(0, DEVICES_MAX) };
-    // A newer letter ends this device's wait for expired mail. A letter that itself requests a refill does not, because its sender may have
-    // the same gap, unless it carries records older than the relays' retention.
-    const hasExpired = recordsIn(letter).some((one) => one.sentAt < now.wall - RETENTION_MS);
-    if ((!wantsRefill || hasExpired) && sentAt > state.returnedAt) state.returnedAt = 0;
+    // A newer letter ends this device's wait for expired mail, unless it requests a refill too: its sender may have the same gap.
+    if (!wantsRefill && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) progress.refillAt = now.wall;
     const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
     progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
@@ -350,12 +354,28 @@ export class MailMachine {
     );
   }
 
+  /**
+   * Whether the relays have shown that they keep letters for as long as this device was away. That says nothing about the letters of
+   * older apps, which ask for less, and have no push section.
+   */
+  #hasMailOutlastedAbsence(): boolean {
+    const senders = this.#group.absent.map((device) => this.#progressOf(device));
+    return (
+      this.#keptMs + HOUR_MS > this.#absenceMs &&
+      senders.every(({ letterAt, push }) => letterAt === 0 || push !== null)
+    );
+  }
+
   #trackAbsence(situation: Situation): void {
     const state = this.#state;
     const { wall } = situation.now;
     if (Math.abs(wall - state.postedAt) > SILENCE_MS) this.requireReceipt('refill');
-    if (wall - this.#lastContactAt > RETENTION_MS) state.returnedAt = Math.max(wall, state.clock);
-    if (state.returnedAt > 0 && this.#hasCaughtUp(situation)) state.returnedAt = 0;
+    if (wall - this.#lastContactAt > RETENTION_MS) {
+      state.returnedAt = Math.max(wall, state.clock);
+      this.#absenceMs = wall - this.#lastContactAt;
+    }
+    if (state.returnedAt > 0 && (this.#hasMailOutlastedAbsence() || this.#hasCaughtUp(situation)))
+      state.returnedAt = 0;
     this.#lastContactAt = wall;
   }
 

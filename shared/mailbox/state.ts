@@ -5,8 +5,10 @@ import { DAY_MS } from '../util/durations.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
 import * as v from 'valibot';
 
-/** Relays keep an event for this long after its time. */
+/** Relays are relied on to keep an event for this long after its time. */
 export const RETENTION_MS = 14 * DAY_MS;
+/** Relays are asked to keep a letter for this long, so that it outlasts a holiday during which no member renews it. */
+export const LETTER_EXPIRY_MS = 42 * DAY_MS;
 /** An event is posted to this many relay addresses. A message is *left for* a member once that many serve it. */
 export const COPIES = 2;
 /** A clock may be off by this much, in either direction. */

@@ -24,20 +24,22 @@ export class MailGroupSync {
   /** The commit index in each peer's last heartbeat, as last applied. */
   readonly #heartbeats = new Map<PeerKey, Seq>();
   #hasPublishedKeys = false;
-  #hasRecoveredSeqs = false;
+  #hasRecovered = false;
 
   constructor(deps: MailGroupSyncDeps) {
     this.#deps = deps;
   }
 
-  /** Once after each start, looks up the seqs of the user's records that became final after the state was last saved. */
-  async recoverSeqs(isCancelled: () => boolean): Promise<void> {
-    const { history, runner } = this.#deps;
+  /** Once after each start, catches up with the user's records that were accepted or became final after the state was last saved. */
+  async recoverOwnRecords(isCancelled: () => boolean): Promise<void> {
+    const { group, history, runner } = this.#deps;
     const { replica } = runner;
-    if (this.#hasRecoveredSeqs || replica === null) return;
-    this.#hasRecoveredSeqs = true;
+    if (this.#hasRecovered || replica === null) return;
+    this.#hasRecovered = true;
     const { data, machine } = this.#deps.mailStore;
     const { commitIndex } = replica.inspect();
+    const pending = history.snapshot()?.uncommitted ?? [];
+    machine.deliveries.restore(pending.filter(({ author }) => author === group.self));
     // The log has no index on ids. An author's records are in order, so each search begins at the previous one.
     let from = 1;
     for (const record of data.own.slice()) {

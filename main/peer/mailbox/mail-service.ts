@@ -174,7 +174,7 @@ export class MailService {
       return;
     }
     this.#collectUntil = null;
-    await this.#parts.groupSync.recoverSeqs(() => this.#isClosed);
+    await this.#parts.groupSync.recoverOwnRecords(() => this.#isClosed);
     await this.#parts.inbox.applyBatch();
     if (this.#isClosed) return;
     this.#afterBatch();

@@ -42,11 +42,11 @@ export class Push {
 
   /**
    * Whether to replace the push subscription that this device's join request exposed to all holders of the invite. True once the invite has
-   * ended, and at once if the invite never expires.
+   * ended, and at once if the invite never expires. Never in a direct chat, whose invite only the other member holds.
    */
   isJoinSubscriptionDue(): boolean {
     const { ownAdmission: admission, roster } = this.#deps.group;
-    if (admission === null) return false;
+    if (admission === null || roster.direct !== null) return false;
     // Until the log has the invite, only its terms are known.
     const { invite } = admission;
     return (

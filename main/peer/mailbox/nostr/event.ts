@@ -1,6 +1,6 @@
 /** Nostr events (NIP-01), and how the mailbox's content is written as one. */
 import { crypto } from '#platform/crypto';
-import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import { LETTER_EXPIRY_MS, RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
 import { wallNow } from '../../../util/clock.ts';
@@ -16,8 +16,6 @@ export const STORED_KIND = 4_871;
 export const EPHEMERAL_KIND = 24_871;
 /** NIP-42. */
 const AUTH_KIND = 22_242;
-/** NIP-40. */
-const EXPIRATION_S = RETENTION_MS / 1_000;
 const CONTENT_CHARS_MAX = Math.ceil(EVENT_BYTES_MAX / 3) * 4;
 const TAGS_MAX = 8;
 const HEX = /^[0-9a-f]*$/;
@@ -94,8 +92,10 @@ export function eventOf(
   if (content.length > EVENT_BYTES_MAX)
     throw new RangeError(`An event has ${content.length} bytes`);
   const created_at = secondsOf(now);
+  // Events with a tag are about joining. They expire sooner (NIP-40), since the holders of an invite can read some of them.
+  const expiryMs = kind === STORED_KIND && tag === null ? LETTER_EXPIRY_MS : RETENTION_MS;
   const tags = [
-    ['expiration', String(created_at + EXPIRATION_S)],
+    ['expiration', String(created_at + secondsOf(expiryMs))],
     ...(tag === null ? [] : [['t', tag]]),
   ];
   return signEvent({ created_at, kind, tags, content: base64Of(content) }, signer);

@@ -77,7 +77,7 @@ describe('posting', () => {
     }
   });
 
-  test('events go to two relays in rotation, and expire after 14 days', async () => {
+  test('events go to two relays in rotation, and expire after six weeks', async () => {
     const { pool, relays, urls } = setUp({}, {}, {});
     const { subscription } = listen(pool, { relays: urls });
     await pass(SECOND);
@@ -88,7 +88,7 @@ describe('posting', () => {
     expect(results.map(({ storedAt }) => storedAt.length)).toEqual([2, 2, 2]);
     expect(relays.map(({ events }) => events.length)).toEqual([2, 2, 2]);
     const [{ created_at, tags }] = relays[0].events;
-    expect(tags).toEqual([['expiration', String(created_at + 14 * 86_400)]]);
+    expect(tags).toEqual([['expiration', String(created_at + 42 * 86_400)]]);
     subscription.close();
     await pass(SECOND);
     expect(relays.map(({ counters }) => counters.openConnections)).toEqual([0, 0, 0]);

@@ -1,6 +1,6 @@
-/** A member who returns after the relays have dropped their mail. */
+/** A member who returns after weeks. */
 import { openLocalStore } from '../../storage/testing/local-store.ts';
-import { finalAt, linkOf, until } from '../../testing/peers.ts';
+import { finalAt, linkOf, until, valueOf } from '../../testing/peers.ts';
 import {
   DAY_MS,
   finalTexts,
@@ -11,16 +11,58 @@ import {
   requestToJoin,
   World,
 } from './testing/world.ts';
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-test('is warned, across restarts, until a member has posted again', async () => {
+async function benHasMissed(text) {
   const world = await World.withFileServers();
   const [ada, ben] = await world.pairByMail();
-  let peer = await ada.startAndRead();
-  await finalAt(peer, peer.messages.sendText({ text: 'early' }));
+  const peer = await ada.startAndRead();
+  await finalAt(peer, peer.messages.sendText({ text }));
   await quit(peer);
+  return { ada, ben, world };
+}
 
-  letPass(16 * DAY_MS);
+test('finds the mail of five weeks ago, although nobody was online, and is not warned', async () => {
+  const { ben } = await benHasMissed('early');
+  letPass(35 * DAY_MS);
+  const peer = await ben.startAndRead();
+  await until(async () => expect(await finalTexts(peer)).toEqual(['early']));
+  await until(() => expect(peer.status().mailbox.mayLackExpiredMail).toBeUndefined());
+});
+
+test('is not warned in a chat that was silent for five weeks', async () => {
+  const world = await World.create();
+  const [, ben] = await world.pairByMail();
+  letPass(35 * DAY_MS);
+  const peer = await ben.startAndRead();
+  expect(peer.status().mailbox.mayLackExpiredMail).toBeUndefined();
+});
+
+test('sees the tick of a message whose page was closed before the mailbox had saved its state', async () => {
+  const world = await World.create();
+  const [, ben] = await world.pairByMail();
+  const [file, before] = ['mailbox.json', 'before.json'].map((name) => join(ben.data, name));
+  copyFileSync(file, before);
+  let peer = await ben.startAndRead();
+  const message = valueOf(await peer.messages.sendText({ text: 'Oh no' }));
+  await quit(peer);
+  copyFileSync(before, file);
+  peer = await ben.startAndRead();
+  await until(() =>
+    expect(peer.mailbox.deliveries().at(-1)).toMatchObject({ message, leftFor: { length: 1 } }),
+  );
+});
+
+test.each([
+  ['six weeks', 43, () => undefined],
+  ['16 days, if the relays keep mail for less', 16, (relay) => relay.lose()],
+])('is warned after %s, across restarts, until a member has posted again', async (_, days, age) => {
+  const { ada, ben, world } = await benHasMissed('early');
+  letPass(days * DAY_MS);
+  for (const relay of world.relays) age(relay);
+  let peer;
   for (let starts = 0; starts < 2; starts++) {
     peer = await ben.startAndRead();
     await until(() => expect(peer.status().mailbox.mayLackExpiredMail).toBe(true));
