@@ -8,6 +8,7 @@ import { openWeek } from './week.ts';
 
 const DESCRIPTION = 'We sing on Tuesdays in the old school.';
 const PIN = 'The concert is on 12 June.';
+const HELLO = 'Welcome, everybody!';
 const POLL = 'Which evening for the extra rehearsal?';
 const SCORE = Buffer.from(`%PDF-1.7\n${'la '.repeat(30_000)}`);
 const JOINED = 'Cleo, Mia and Ben joined';
@@ -21,6 +22,7 @@ async function foundChoir(ada) {
   await ada.app.openStartForm(t.start.start.door, t.start.groupName);
   await page.getByLabel(t.start.groupName).fill('Choir');
   await button(ada, t.start.start.button).click();
+  await ada.app.say(HELLO);
   await ada.app.say(PIN);
   await conversation.getByRole('article').getByText(PIN).click({ button: 'right' });
   await page.getByRole('menuitem', { name: t.pins.pin }).click();
@@ -37,7 +39,7 @@ async function foundChoir(ada) {
   await button(ada, t.header.invite).first().click();
   await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   await button(ada, t.invite.copy).click();
-  for (const words of [t.invite.copied, t.invite.uses(50), t.mailbox.invite.trust])
+  for (const words of [t.invite.copied, t.invite.uses(50), t.mailbox.invite.trustWithIntro])
     await ada.reads(words);
   await ada.look('1-invite');
   await page.keyboard.press('Escape');
@@ -46,7 +48,7 @@ async function foundChoir(ada) {
 
 /** A guest joins while no member is on, and leaves a greeting. */
 async function greet(guest, greeting, step) {
-  for (const text of [DESCRIPTION, PIN]) await guest.reads(text);
+  for (const text of [DESCRIPTION, HELLO, PIN]) await guest.reads(text);
   await guest.look(`${step}-waiting`);
   if (guest.rings) {
     await guest.tap(english.notifications.accept);
@@ -106,6 +108,7 @@ test.runIf(process.platform === 'linux')(
     const cleo = await greet(await joinInChromium('Cleo', url, true), 'Hello from Cleo', 1);
     const mia = await greet(await joinInWebKit('Mia', url), 'Hello from Mia', 1);
 
+    await expect.poll(ben.rings).toEqual(['Cleo: Hello from Cleo', 'Mia: Hello from Mia']);
     await ben.open();
     await ben.reads('Hello from Mia');
     await ben.say('Anybody here?');
@@ -211,6 +214,12 @@ test.runIf(process.platform === 'linux')(
     await hasScore(mia);
     await mia.look('5-read');
     await mia.close();
+
+    await cleo.open();
+    await cleo.hasTick('read');
+    // Accepting a chat of two keeps the subscription that the absent members know.
+    expect(cleo.endpoints).toHaveLength(1);
+    await cleo.close();
     expect(wordings.size, [...wordings].join('\n')).toBeLessThanOrEqual(WORDINGS_MAX);
   },
 );

@@ -87,7 +87,7 @@ export class GroupManager {
     return this.list().some(({ phase }) => phase.kind === 'open');
   }
 
-  /** The groups with messages or files of the user that no other peer has yet, with their counts. */
+  /** The groups with unposted welcomes, or with messages or files of the user that no other peer has yet, with their counts. */
   get unreplicated(): readonly UnreplicatedCounts[] {
     return this.list()
       .map((session) => ({
@@ -95,7 +95,7 @@ export class GroupManager {
         ...unreplicatedMessagesOf(session.context),
         files: session.undeliveredFiles,
       }))
-      .filter(({ files, messages }) => files + messages > 0);
+      .filter(({ files, messages, unwelcomed = 0 }) => files + messages + unwelcomed > 0);
   }
 
   /** Whether any pending join has no request in a mailbox. Such a join makes progress only while the app runs. */

@@ -38,11 +38,6 @@ export function isSiteLink(link: string): boolean {
   return /^https?:/.test(link);
 }
 
-/** The sentence that tells the inviter what access the link gives to anyone who has it. */
-export function trustLineFor(link: string): string {
-  return isMailLink(link) ? t.mailbox.invite.trust : t.invite.trust;
-}
-
 function read(link: string): InviteLink | null {
   const found = findInvite(link, ok);
   return found.ok ? found.value : null;

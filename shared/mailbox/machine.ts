@@ -71,6 +71,8 @@ export interface DeliveryReport {
   readonly deliveries: readonly MailDelivery[];
   /** See `MailboxStatus.unposted`. */
   readonly unposted: number;
+  /** See `MailboxStatus.unwelcomed`. */
+  readonly unwelcomed: number;
 }
 
 export class MailMachine {
@@ -488,7 +490,9 @@ export class MailMachine {
     const { devices, self } = group;
     const needs = new Needs(this.#state, group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);
+    const unwelcomed = needs.unwelcomed.map(({ device }) => device);
     return {
+      unwelcomed: new Set(unwelcomed.filter(({ publishedBy }) => publishedBy === self)).size,
       deliveries: this.deliveries.report(others, needs),
       unposted: this.#state.own.filter((one) => one.isContent && needs.isUnposted(one)).length,
     };

@@ -7,6 +7,7 @@ import type { PeerKey } from '../model.ts';
 import type { ByteReader } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { decodeSubscription, type Subscription } from './subscription.ts';
 
 /** Above the largest valid subscription. */
 const CONTENT_BYTES_MAX = 12 * 1024;
@@ -132,4 +133,9 @@ export function readPushSection(r: ByteReader): PushSection {
     held: readShortIds(r),
     subscriptions: readSubscriptions(r),
   };
+}
+
+/** The subscription that its owner has signed; null if it is malformed. */
+export function subscriptionIn({ content, owner }: SignedSubscription): Subscription | null {
+  return decodeSubscription(encodeUtf8(content), owner);
 }

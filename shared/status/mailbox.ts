@@ -8,11 +8,22 @@ export interface InvitePreviewPin {
   readonly text: string;
 }
 
+/** What the founder wrote before anybody else joined. */
+export interface Intro {
+  readonly name: string;
+  readonly colour: number;
+  /** The oldest first. */
+  readonly texts: readonly { readonly sentAt: number; readonly text: string }[];
+  /** The group has no other messages, and no other member. */
+  readonly isWhole: boolean;
+}
+
 export interface InvitePreview {
   /** Empty if the group has none. */
   readonly description: string;
   /** The latest pin first. */
   readonly pins: readonly InvitePreviewPin[];
+  readonly intro?: Intro;
 }
 
 /** A greeting of another guest who waits with the same invite. Guests choose their own names. */
@@ -79,6 +90,8 @@ export interface MailboxStatus {
    * Files that are still being uploaded to the file servers count too.
    */
   readonly unposted: number;
+  /** The number of devices that this device has admitted by mail, and whose welcome it has yet to post. */
+  readonly unwelcomed?: number;
   /** The group's file servers. Absent until an admin has decided. */
   readonly fileServers?: readonly string[];
   /** This peer is exchanging a file or a history with the servers. */

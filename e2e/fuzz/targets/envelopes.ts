@@ -117,7 +117,11 @@ export function envelopes(): FuzzTarget {
   const tokens = [{ expiresAt: 2, authorization: 'vapid' }];
   const joinPush = { name: 'Ada', endpoint: 'https://a', topic: 'b', body: 'cc', tokens };
   const preview = encodeInvitePreview({
-    preview: { description: 'We sing', pins },
+    preview: {
+      description: 'We sing',
+      pins,
+      intro: { name: 'Ada', colour: 1, texts: [{ sentAt: 1, text: 'Hi' }], isWhole: true },
+    },
     joinPushes: [joinPush],
     writtenAt: 1,
   });

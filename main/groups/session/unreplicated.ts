@@ -16,6 +16,8 @@ export interface UnreplicatedCounts {
   readonly files: number;
   /** Posting to the mailbox is the only step left. */
   readonly isByMail?: boolean;
+  /** See `MailboxStatus.unwelcomed`. */
+  readonly unwelcomed?: number;
 }
 
 /** The state of an open group. */
@@ -42,10 +44,12 @@ export function unreplicatedMessagesOf({
 }: {
   readonly openGroup: Pick<OpenGroup, 'conversation' | 'peer'> | null;
   readonly settings: GroupSettings | null;
-}): Pick<UnreplicatedCounts, 'isByMail' | 'messages'> {
+}): Pick<UnreplicatedCounts, 'isByMail' | 'messages' | 'unwelcomed'> {
   if (openGroup === null) return { messages: 0 };
   const status = openGroup.peer.status();
-  if (hasMailRecipients(status)) return { messages: status.mailbox?.unposted ?? 0, isByMail: true };
+  const { unposted = 0, unwelcomed } = status.mailbox ?? {};
+  if (hasMailRecipients(status))
+    return { messages: unposted, isByMail: true, ...(unwelcomed && { unwelcomed }) };
   const { allTopics, pending } = openGroup.conversation;
   const people = Object.values(settings?.people ?? {});
   return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };

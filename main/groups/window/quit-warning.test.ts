@@ -15,3 +15,9 @@ test('messages and files are each named with their own groups', () => {
   expect(question?.message).toBe(t.closing.question(3, ['Choir']));
   expect(question?.detail).toContain(t.closing.files.question(2, ['Lake']));
 });
+
+test('quitting warns about guests whose welcome is not posted', () => {
+  expect(quitWarning([{ ...choir, messages: 0, unwelcomed: 19 }])?.message).toBe(
+    'Lockstep is still letting 19 guests in.',
+  );
+});

@@ -29,6 +29,15 @@ export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuest
     const detail = files[0] > 0 ? `${words} ${t.closing.files.question(...files)}` : words;
     return { message: question(...messages), detail, buttons: [keepRunning, close(messages[0])] };
   }
+  const guests = groups.reduce((sum, { unwelcomed = 0 }) => sum + unwelcomed, 0);
+  if (guests > 0) {
+    const { body, question: message } = t.closing.guests;
+    return {
+      message: message(guests),
+      detail: body,
+      buttons: [keepRunning, t.closing.files.close],
+    };
+  }
   if (files[0] === 0) return null;
   return {
     message: t.closing.files.question(...files),

@@ -59,13 +59,11 @@ export class Greetings {
     this.#replaceFirst(this.#greetings().map((greeting) => ({ ...greeting, isPosted: false })));
   }
 
-  /** Marks the first `count` greetings as posted. Call once the relays have stored a join request that carries them. */
-  markPosted(count: number): void {
-    this.#replaceFirst(
-      this.#greetings()
-        .slice(0, count)
-        .map((greeting) => ({ ...greeting, isPosted: true })),
-    );
+  /** Call once the relays have stored a join request with the first `count` greetings. Returns those that were not posted before. */
+  markPosted(count: number): readonly Greeting[] {
+    const posted = this.#greetings().slice(0, count);
+    this.#replaceFirst(posted.map((greeting) => ({ ...greeting, isPosted: true })));
+    return posted.filter(({ isPosted }) => !isPosted);
   }
 
   /**

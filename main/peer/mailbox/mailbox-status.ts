@@ -16,10 +16,12 @@ interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
   readonly takesPart: boolean;
   readonly isFetching: boolean;
   readonly unposted: number;
+  readonly unwelcomed: number;
 }
 
 export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
-  const { isFetching, isOn, service, mailStore, takesPart, topology, unposted } = sources;
+  const { isFetching, isOn, service, mailStore, takesPart, topology, unposted, unwelcomed } =
+    sources;
   const { joining, withoutQuorumSince } = mailStore.data;
   const urls = isOn ? topology.relays : (joining?.relays ?? []);
   const markReplaced = (relay: RelayStatus): RelayStatus =>
@@ -37,6 +39,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
     unreachable: topology.unreachable,
     ...blobs,
     unposted: takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
+    ...(takesPart && unwelcomed > 0 && { unwelcomed }),
     ...(choice !== null && { fileServers: choice.servers }),
     ...(mayLackExpiredMail && { mayLackExpiredMail }),
     ...(isFetching && mayAnswer && { isFetching: true }),

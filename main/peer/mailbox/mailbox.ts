@@ -110,7 +110,7 @@ export class Mailbox implements StatusExtension {
 
   #deliveryReport(): DeliveryReport {
     const machine = this.#supervisor.mailStore?.machine;
-    if (machine === undefined) return { deliveries: [], unposted: 0 };
+    if (machine === undefined) return { deliveries: [], unposted: 0, unwelcomed: 0 };
     return machine.deliveryReport(this.#topology.view, wallNow());
   }
 
@@ -246,8 +246,8 @@ export class Mailbox implements StatusExtension {
   #report(): void {
     const { group, lifecycle, status } = this.#deps;
     if (this.#supervisor.isClosed) return;
-    const { deliveries, unposted } = this.#deliveryReport();
-    this.#status = this.#currentStatus(unposted);
+    const { deliveries, ...due } = this.#deliveryReport();
+    this.#status = this.#currentStatus(due);
     const before = this.#reported;
     this.#reported = {
       status: JSON.stringify(this.#status),
@@ -261,10 +261,10 @@ export class Mailbox implements StatusExtension {
     if (group.known === null) lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
-  #currentStatus(unposted: number): MailboxStatus | null {
+  #currentStatus(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {
     const { isOn, mailStore, service, shouldRun, takesPart } = this.#supervisor;
     if (mailStore === null || !(isOn || shouldRun)) return null;
     const parts = { ...this.#deps, topology: this.#topology, mailStore, service };
-    return mailboxStatusOf({ ...parts, isOn, takesPart, isFetching: this.#isFetching, unposted });
+    return mailboxStatusOf({ ...parts, isOn, takesPart, isFetching: this.#isFetching, ...due });
   }
 }

@@ -3,6 +3,7 @@ import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import type { JoinPush } from '../../../shared/push/join-push.ts';
+import type { PushedMessage } from '../../../shared/push/notification.ts';
 import type { ClaimUrgency } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
@@ -15,7 +16,7 @@ export interface PendingClaim {
   readonly onStored: () => void;
 }
 
-/** The prepared push notifications that tell members that a guest is waiting. */
+/** The push notifications of a guest: the prepared ones, which tell members that the guest is waiting, and those to other guests. */
 export interface JoinPushes {
   /** Changes whenever they must be rebuilt. Null if no phone wants one. */
   readonly cacheKey: () => string | null;
@@ -23,6 +24,8 @@ export interface JoinPushes {
   readonly make: (inviteUntil: number) => readonly JoinPush[];
   /** Resolves with those that their push services have accepted. */
   readonly ring: (pushes: readonly JoinPush[]) => Promise<readonly JoinPush[]>;
+  /** Notifies other waiting guests of a greeting. A failed push is not retried. */
+  readonly ringGuests: (guests: readonly Subscription[], greeting: PushedMessage) => Promise<void>;
 }
 
 export interface Ringing {

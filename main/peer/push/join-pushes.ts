@@ -1,8 +1,9 @@
 /**
  * Builds and sends join pushes: prepared push notifications that tell a member's phone that a join request is waiting. The inviter puts
- * them into the invite's preview, and the joining peer sends them.
+ * them into the invite's preview, and the joining peer sends them. It also rings the other guests for its greetings.
  */
 import type { PeerKey } from '../../../shared/model.ts';
+import { isMutedForNow } from '../../../shared/mute.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { JOIN_PUSHES_MAX, type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
 import { declarativePush } from '../../../shared/push/notification.ts';
@@ -14,13 +15,13 @@ import { wallNow } from '../../util/clock.ts';
 import type { JoinPushes } from '../mailbox/ringing.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';
 import type { Subscribers, SubscribersDeps } from './subscribers.ts';
-import type { WebPushClient } from './web-push-client.ts';
+import { pushRequestFor, type WebPushClient } from './web-push-client.ts';
 
 /** The Web Push topic of join pushes: an undelivered join push is replaced by the next one, and by no other push. */
 const TOPIC = 'doorbell';
 
 export interface JoinPushesDeps extends Pick<SubscribersDeps, 'group' | 'mail' | 'status'> {
-  readonly client: Pick<WebPushClient, 'ring'> | null;
+  readonly client: Pick<WebPushClient, 'ring' | 'send'> | null;
   readonly subscribers: Pick<Subscribers, 'signedBy'>;
 }
 
@@ -39,8 +40,7 @@ export function createJoinPushes({
 }: JoinPushesDeps): JoinPushes {
   function willing(device: PeerKey): { device: PeerKey; subscription: Subscription } | [] {
     const subscription = subscribers.signedBy(device);
-    if (subscription?.waiting === undefined || (subscription.mutedUntil ?? 0) > wallNow())
-      return [];
+    if (subscription?.waiting === undefined || isMutedForNow(subscription, wallNow())) return [];
     return { device, subscription };
   }
 
@@ -75,6 +75,10 @@ export function createJoinPushes({
     make: (inviteUntil) =>
       addressees().flatMap((one) => seal(one, status.current().groupName, inviteUntil) ?? []),
     ring: async (pushes) => (await client?.ring(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
+    async ringGuests(guests, greeting) {
+      const wanting = guests.filter((one) => one.level === 'all' && !isMutedForNow(one, wallNow()));
+      await client?.send(wanting.map((one) => pushRequestFor(one, declarativePush(one, greeting))));
+    },
   };
 }
 

@@ -3,7 +3,6 @@ import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Job } from '../../../shared/mailbox/planner.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { payloadOfRing } from '../../../shared/push/notification.ts';
 import {
   type Alert,
@@ -15,9 +14,8 @@ import {
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import type { PushTransport } from '../../../shared/push/transport.ts';
 import { recipientOf } from '../../../shared/recipient.ts';
-import { base64UrlOf } from '../../util/bytes.ts';
 import type { Logger } from '../../util/logger.ts';
-import { hmac, type Identity } from '../keys/identity.ts';
+import type { Identity } from '../keys/identity.ts';
 import { Sealer } from '../mailbox/envelope.ts';
 import { mailIdentityOf } from '../mailbox/mail-identity.ts';
 import type { MailData } from '../mailbox/mail-store.ts';
@@ -27,7 +25,12 @@ import type { Lifecycle } from '../runtime/lifecycle.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
 import { Subscribers, type SubscribersDeps } from './subscribers.ts';
-import { type PushOutcome, type PushRequest, WebPushClient } from './web-push-client.ts';
+import {
+  type PushOutcome,
+  type PushRequest,
+  pushRequestFor,
+  WebPushClient,
+} from './web-push-client.ts';
 
 /** How often the alerts that wait are looked at. */
 const POLL_MS = 1_000;
@@ -239,13 +242,10 @@ export class PushSender implements Ringing {
 
   #requestOf(ring: Ring): PushRequest {
     const { shown, subscriber } = ring;
-    const { navigate, tag, target } = subscriber.subscription;
     const { direct, groupName, members } = this.#deps.status.current();
     const author = members.find(({ key }) => key === shown.author)?.name ?? '';
     const payload = payloadOfRing(ring, { author, groupName, isDirect: direct !== undefined });
-    // The push topic is a keyed hash of the chat, so it is equal for all senders and meaningless to the push service.
-    const chat = shown.kind === 'direct' ? shown.news.chat : tag;
-    const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(chat))).slice(0, 32);
-    return { target, payload, topic, page: navigate };
+    const chat = shown.kind === 'direct' ? shown.news.chat : undefined;
+    return pushRequestFor(subscriber.subscription, payload, chat);
   }
 }

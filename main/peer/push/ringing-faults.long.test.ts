@@ -1,10 +1,16 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
 import { parseInvite } from '../keys/invite.ts';
 import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts';
-import { DAY_MS, letPass, quit, requestToJoin } from '../mailbox/scenarios/testing/world.ts';
+import {
+  DAY_MS,
+  earlyStore,
+  letPass,
+  quit,
+  requestToJoin,
+} from '../mailbox/scenarios/testing/world.ts';
 import { linkOf, until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
-import { subscriptionAt } from './testing/phones.ts';
+import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 import { expect, test } from 'vitest';
 
 async function clubOfTwo() {
@@ -170,4 +176,23 @@ test('a used-up invite rings nobody', async () => {
   await until(() => expect(late.status().mailbox?.isRequestPosted).toBe(true));
   await late.stop();
   expect(ben.rings()).toEqual([]);
+});
+
+test('waiting guests ring each other once for a greeting, unless they want only mentions', async () => {
+  const { asPhone, service, world } = await startClub();
+  const wait = async (id, name, choices = {}) => {
+    const target = await service.newTarget();
+    const peer = await world.person(id, name).start(asPhone);
+    await peer.push.publish(subscriptionOf(target, choices));
+    await until(() => expect(peer.status().mailbox?.isRequestPosted).toBe(true));
+    await peer.stop();
+    return () => ringsAt(service, target);
+  };
+  const [ben, cleo] = [await wait(1, 'Ben'), await wait(2, 'Cleo', { level: 'calls' })];
+  const mia = await world.person(3, 'Mia').start({ ...asPhone, early: earlyStore('Hello') });
+  await until(() => expect(ben()).toEqual(['Mia: Hello']));
+  await mia.push.publish(subscriptionOf(await service.newTarget()));
+  await mia.mailbox.flush();
+  await mia.stop();
+  expect([ben(), cleo()]).toEqual([['Mia: Hello'], []]);
 });

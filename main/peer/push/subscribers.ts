@@ -1,9 +1,8 @@
 /** The devices that this peer can send push notifications to: their subscriptions, whether they are online, and which records they hold. */
 import type { MailState } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey } from '../../../shared/model.ts';
-import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { PushSubscriber } from '../../../shared/push/ringer.ts';
-import type { SignedSubscription } from '../../../shared/push/section.ts';
+import { type SignedSubscription, subscriptionIn } from '../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { SealedSubscription } from '../../../shared/record/push.ts';
 import type { Sealer } from '../mailbox/envelope.ts';
@@ -67,7 +66,7 @@ export class Subscribers {
   }
 
   #decode(source: SignedSubscription | SealedSubscription, key: PeerKey): Subscription | null {
-    if ('content' in source) return decodeSubscription(encodeUtf8(source.content), key);
+    if ('content' in source) return subscriptionIn(source);
     const opened = this.#deps.sealer.open(source.envelope);
     return opened.ok ? decodeSubscription(opened.value.content, key) : null;
   }

@@ -1,9 +1,10 @@
 /** A Web Push client (RFC 8030): encrypts and signs pushes, and hands them to a transport. */
 import { runtime } from '#platform/runtime';
+import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { type JoinPush, authorizeJoinPush } from '../../../shared/push/join-push.ts';
 import { PAYLOAD_BYTES_MAX } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
-import type { PushTarget } from '../../../shared/push/subscription.ts';
+import type { PushTarget, Subscription } from '../../../shared/push/subscription.ts';
 import {
   PUSHES_MAX,
   type PushReply,
@@ -15,6 +16,7 @@ import { HOUR_MS } from '../../../shared/util/durations.ts';
 import { base64UrlOf } from '../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
+import { hmac } from '../keys/identity.ts';
 import { encryptPush, vapidAuthorization } from './encryption.ts';
 
 export interface PushRequest {
@@ -25,6 +27,16 @@ export interface PushRequest {
   readonly topic: string;
   /** The address of the subscriber's page. Its origin is the contact that push services demand. */
   readonly page: string;
+}
+
+/** The push topic is a keyed hash of the chat, so it is equal for all senders and meaningless to the push service. */
+export function pushRequestFor(
+  { navigate, tag, target }: Subscription,
+  payload: Uint8Array,
+  chat = tag,
+): PushRequest {
+  const topic = base64UrlOf(hmac(encodeUtf8(target.auth), encodeUtf8(chat))).slice(0, 32);
+  return { target, payload, topic, page: navigate };
 }
 
 /**

@@ -24,7 +24,7 @@ import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
-import { PreviewOffer, usePreviewPin } from './preview-offer.tsx';
+import { PreviewOffer } from './preview-offer.tsx';
 import { TrustLine } from './trust-line.tsx';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
@@ -91,7 +91,6 @@ function Invitation({
   const { openDialog } = useActions();
   const invites = useInvites();
   const { markCopied, make, own } = invites;
-  const pin = usePreviewPin(own?.link ?? '');
   const [isCopied, setCopied] = useState(false);
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
@@ -110,7 +109,7 @@ function Invitation({
           {clock}
         </p>
       )}
-      {works && <PreviewOffer link={own.link} pin={pin} />}
+      {works && <PreviewOffer link={own.link} />}
       {works && (
         <ShareableInvite
           reach={reach}
@@ -120,7 +119,6 @@ function Invitation({
           onCopy={() => {
             markCopied();
             setCopied(true);
-            pin?.apply();
           }}
         />
       )}

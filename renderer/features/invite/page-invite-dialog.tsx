@@ -15,7 +15,7 @@ import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
-import { PreviewOffer, usePreviewPin } from './preview-offer.tsx';
+import { PreviewOffer } from './preview-offer.tsx';
 import { TrustLine } from './trust-line.tsx';
 import { useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
@@ -79,12 +79,10 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
   // The Web Share API is unavailable on plain http.
   const canShare = 'share' in navigator;
   const { Icon, isCopied, share } = useShare(canShare);
-  const pin = usePreviewPin(link);
   const outcome = isCopied ? t.common.copied : t.browser.invite.notCopied;
 
   function passOn(): Promise<void> {
     onShare();
-    pin?.apply();
     return share({ text: invitationWith(urlOf(link), null, true) });
   }
 
@@ -95,7 +93,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
         {canShare ? t.browser.invite.share : t.invite.copy}
       </Button>
       <TrustLine link={link} outcome={isCopied === null ? null : outcome} />
-      <PreviewOffer link={link} pin={pin} />
+      <PreviewOffer link={link} />
     </div>
   );
 }

@@ -63,42 +63,11 @@ describe.each([
     expect(document.activeElement).toBe(screen.getByRole('dialog'));
   });
 
-  test.each([
-    [['copy', 'copy'], [true]],
-    [['untick', 'copy'], []],
-    [['untick', 'reopen', 'copy'], []],
-    [
-      ['copy', 'untick'],
-      [true, false],
-    ],
-  ])('after %j, the pin of the only member’s message was set to %j', async (steps, pins) => {
-    const row = textRow(1, {
-      id: crypto.randomUUID(),
-      author: keyOf(1),
-      text: 'Welcome! Rehearsal is on Tuesday',
-    });
-    const fake = await invite({ members: status().members.slice(0, 1), peers: [] }, byMail, [row]);
-    const box = screen.getByLabelText(
-      'Pin “Welcome! Rehearsal is on Tuesday” for guests when I pass the link on',
-    );
-    const actions = {
-      copy: async () => userEvent.click(await screen.findByRole('button', { name: t.invite.copy })),
-      untick: () => userEvent.click(box),
-      reopen: () => press(t.common.close).then(() => press(t.header.invite)),
-    };
-    for (const step of steps) await actions[step]();
-    expect(fake.requests.filter(({ name }) => name === 'pinMessage')).toMatchObject(
-      pins.map((isOn) => ({ args: { message: row.id, isOn } })),
-    );
-  });
-
-  test('the only member’s welcome is offered as a pin, but displaces an earlier pin only on request', async () => {
-    const rows = ['12 June', 'Welcome!'].map((text, at) =>
-      textRow(at + 1, { id: crypto.randomUUID(), author: keyOf(1), text }),
-    );
-    const pins = [{ message: rows[0].id, ...made }];
-    await invite({ members: status().members.slice(0, 1), peers: [], pins }, byMail, rows);
-    expect(screen.getByLabelText(t.mailbox.invite.pinForGuests('Welcome!')).checked).toBe(false);
+  test('a founder who is alone is told that guests see her messages, and needs no welcome', async () => {
+    const rows = [textRow(1, { author: keyOf(1), text: 'Rehearsal is on Tuesday' })];
+    await invite({ members: status().members.slice(0, 1), peers: [] }, byMail, rows);
+    screen.getByText(t.mailbox.invite.trustWithIntro);
+    expect(offer()).toBeNull();
   });
 
   test('the offer stays after copying, and closing the editor keeps the draft', async () => {

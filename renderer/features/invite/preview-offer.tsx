@@ -1,59 +1,37 @@
-/** Offers to fill an empty invite preview: with the founder's message as a pin, or with a description. */
+/** Offers to fill an empty invite preview with a description. */
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { PINS_MAX } from '../../../shared/record/group-info-limits.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
-import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
-import type { MessageId } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { lastEditableMessage } from '../../store/conversation/references.ts';
-import type { TextRow } from '../../store/conversation/rows.ts';
 import { mayEditInfo } from '../../store/group-info.ts';
-import { otherMembersPresence, selectedGroup } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { selectedGroup } from '../../store/selectors.ts';
+import { useChat } from '../../store/store-context.tsx';
 import { isMailLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { ToggleField } from '../../ui/toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from '../group-info/description-form.tsx';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { personsOf } from '../../../shared/persons.ts';
 
-const QUOTE_LENGTH_MAX = 120;
-
-/** The messages whose pin the user has declined, so that reopening the dialog does not tick it again. */
-const declined = new Set<MessageId>();
-
-export function useOffersDescription(link: string): boolean {
-  return (
-    useChat(({ status }) => mayEditInfo(status) && !hasInvitePreview(status)) && isMailLink(link)
-  );
+/** What guests see before they are admitted: the founder's `intro`, only the group's `info` (description and pins), or nothing. */
+export function previewKindOf(state: ChatState): 'intro' | 'info' | 'empty' {
+  const { description, members = [], pins = [] } = state.status ?? {};
+  if (personsOf(members).length === 1 && lastEditableMessage(state) !== null) return 'intro';
+  return description !== undefined || pins.length > 0 ? 'info' : 'empty';
 }
 
-export function PreviewOffer({
-  link,
-  pin,
-}: {
-  readonly link: string;
-  readonly pin: PreviewPin | null;
-}) {
+export function PreviewOffer({ link }: { readonly link: string }) {
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
-  const offersDescription = useOffersDescription(link);
+  const isOffered = useChat(
+    (state) => mayEditInfo(state.status) && previewKindOf(state) === 'empty',
+  );
   // The invite dialog's element, while the editor is open above it. Closing the editor focuses it, because saving removes the button.
   const [below, setBelow] = useState<HTMLElement | null>(null);
   useEffect(() => () => below?.focus(), [below]);
   return (
     <>
-      {pin !== null && (
-        <ToggleField
-          label={t.mailbox.invite.pinForGuests(pin.quote)}
-          checked={pin.isOn}
-          onChange={pin.choose}
-        />
-      )}
-      {offersDescription && pin?.isOn !== true && (
+      {isOffered && isMailLink(link) && (
         <Button onClick={({ currentTarget }) => setBelow(currentTarget.closest('dialog'))}>
           {t.mailbox.invite.welcome}
         </Button>
@@ -63,61 +41,6 @@ export function PreviewOffer({
       )}
     </>
   );
-}
-
-export interface PreviewPin {
-  /** The beginning of the message. */
-  readonly quote: string;
-  readonly isOn: boolean;
-  readonly choose: (isOn: boolean) => void;
-  /** Call it when the link is passed on. */
-  readonly apply: () => void;
-}
-
-/**
- * While the founder is alone, offers their last message as a pin for an invite preview without a description. It is preselected unless
- * it would displace an earlier pin. Null if there is nothing to pin.
- */
-export function usePreviewPin(link: string): PreviewPin | null {
-  const { pinMessage } = useActions();
-  const message = useChat((state) => founderMessageIn(state)?.id);
-  const isOffered = useChat(({ status }) => mayPinForGuests(status, message)) && isMailLink(link);
-  const text = useChat((state) => founderMessageIn(state)?.content.text ?? '');
-  const [hadPin] = useState(useChat(({ status }) => (status?.pins ?? []).length > 0));
-  const [choice, setChoice] = useState<boolean | null>(null);
-  const [isApplied, setApplied] = useState(false);
-  const line = sanitizeLine(concealSpoilers(text));
-  if (message === undefined || line === '' || !(isOffered || isApplied)) return null;
-  const isOn = choice ?? !(hadPin || declined.has(message));
-  return {
-    quote: truncateWithEllipsis(line, QUOTE_LENGTH_MAX),
-    isOn,
-    choose: (isWanted) => {
-      setChoice(isWanted);
-      if (isWanted) declined.delete(message);
-      else declined.add(message);
-      if (isApplied) void pinMessage({ message, isOn: isWanted });
-    },
-    apply: () => {
-      setApplied(true);
-      if (isOn && !isApplied) void pinMessage({ message, isOn });
-    },
-  };
-}
-
-function mayPinForGuests(status: PeerStatus | null, message: MessageId | undefined): boolean {
-  const pins = status?.pins ?? [];
-  const fits = pins.length < PINS_MAX && pins.every((pin) => pin.message !== message);
-  return fits && mayEditInfo(status) && status?.description === undefined;
-}
-
-function founderMessageIn(state: ChatState): TextRow | null {
-  const isOnlyMember = state.status !== null && otherMembersPresence(state.status) === 'none';
-  return isOnlyMember ? lastEditableMessage(state) : null;
-}
-
-function hasInvitePreview(status: PeerStatus | null): boolean {
-  return status?.description !== undefined || (status?.pins ?? []).length > 0;
 }
 
 /** Opens above the invite dialog, which has no room for the editor. */

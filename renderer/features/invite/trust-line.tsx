@@ -1,7 +1,8 @@
 /** Tells the inviter what access the link gives. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { trustLineFor } from '../../text/invite-link.ts';
-import { useOffersDescription } from './preview-offer.tsx';
+import { useChat } from '../../store/store-context.tsx';
+import { isMailLink } from '../../text/invite-link.ts';
+import { previewKindOf } from './preview-offer.tsx';
 
 export function TrustLine(props: {
   readonly link: string;
@@ -9,7 +10,10 @@ export function TrustLine(props: {
   readonly outcome?: string | null;
 }) {
   const { link, outcome } = props;
-  const offersDescription = useOffersDescription(link);
+  const { trust, trustWithIntro, trustWithoutPreview } = t.mailbox.invite;
+  const byMail = { intro: trustWithIntro, info: trust, empty: trustWithoutPreview }[
+    useChat(previewKindOf)
+  ];
   return (
     <p className="field-hint" role={outcome === undefined ? undefined : 'status'}>
       {typeof outcome === 'string' && (
@@ -18,7 +22,7 @@ export function TrustLine(props: {
           <br />
         </>
       )}
-      {offersDescription ? t.mailbox.invite.trustWithoutPreview : trustLineFor(link)}
+      {isMailLink(link) ? byMail : t.invite.trust}
     </p>
   );
 }

@@ -7,7 +7,7 @@ import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/util/result.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { GREY, preferredColourOf } from '../../store/colours.ts';
+import { COLOURS, GREY, preferredColourOf } from '../../store/colours.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -27,8 +27,8 @@ export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[]
 }
 
 /**
- * The messages that the user has written before admission, among those of other waiting guests. In a direct chat they
- * follow the other person's opening messages.
+ * The messages that the user has written before admission, among those of other waiting guests. They follow the founder's intro or, in a
+ * direct chat, the other person's opening messages.
  */
 export function EarlyMessages() {
   const { deleteEarlyMessage, markGreetingsRead } = useActions();
@@ -41,9 +41,12 @@ export function EarlyMessages() {
   const [own, theirs] = [useEarlyMessages(), chat?.texts ?? []];
   const others =
     useChat(({ phase }) => (phase.kind === 'joining' ? phase.otherGreetings : undefined)) ?? [];
+  const intro = useChat(({ phase }) =>
+    phase.kind === 'joining' && phase.mail !== 'refused' ? phase.preview?.intro : undefined,
+  );
   const today = useToday();
   const list = useRef<HTMLDivElement>(null);
-  const count = own.length + theirs.length + others.length;
+  const count = own.length + theirs.length + others.length + (intro?.texts.length ?? 0);
   useEffect(() => {
     // The parent's end, because an explanation may follow the messages.
     list.current?.parentElement?.scrollIntoView({ block: 'end' });
@@ -73,6 +76,10 @@ export function EarlyMessages() {
     ),
   ];
   if (others.length > 0) rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
+  if (intro !== undefined) {
+    const face = { name: intro.name, colour: intro.colour % COLOURS };
+    rows.unshift(...intro.texts.map((text) => ({ ...text, face, tick: null })));
+  }
   const lastOwn = rows.findLastIndex(({ tick }) => tick !== null);
   return (
     <div ref={list} className="list-sizer">

@@ -8,16 +8,19 @@ import './invite-preview-list.css';
 import type { InvitePreview } from '../../../shared/status/mailbox.ts';
 
 export function InvitePreviewList({
-  preview: { description, pins },
+  preview: { description, intro, pins },
 }: {
   readonly preview: InvitePreview;
 }) {
+  // The intro is shown as part of the conversation, with those of its texts that are pinned.
+  const others = pins.filter(({ text }) => intro?.texts.some((one) => one.text === text) !== true);
+  if (description === '' && others.length === 0) return null;
   return (
     <ul className="invite-preview" aria-label={t.groupInfo.title}>
       {description !== '' && (
         <Item Icon={Info} head={t.mailbox.joining.welcome} text={description} />
       )}
-      {pins.map(({ author, text }, at) => (
+      {others.map(({ author, text }, at) => (
         <Item key={at} Icon={Pin} head={sanitizeLine(author)} text={text} />
       ))}
     </ul>

@@ -101,20 +101,26 @@ function inviterIn({ invited }: JoiningPhase): string {
   return sanitizeLine(invited?.by ?? '');
 }
 
-/** Says what happens next to a join request that goes through the mailbox, and offers to remind the inviter. */
+/**
+ * Says what happens next to a join request that goes through the mailbox. It offers to remind the inviter, unless the guest already sees
+ * the whole conversation.
+ */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
-  const { next, notified, tell, toSend } = t.mailbox.joining;
+  const { away, next, notified, tell, toSend } = t.mailbox.joining;
   const group = useChat(groupTitle);
   const by = inviterIn(phase);
   const isPosted = phase.mail === 'posted';
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
+  const isSilent = isPosted && names.length === 0 && phase.willNotify !== true;
+  const intro = phase.preview?.intro;
+  const isWhole = intro?.isWhole === true;
   return (
     <>
       <p className="joining-step" role="status" data-posted={isPosted}>
         {names.length > 0 && <strong>{notified(names)} </strong>}
-        {next(by)}
+        {isWhole ? isSilent && away(sanitizeLine(intro.name)) : next(by)}
       </p>
-      {isPosted && names.length === 0 && phase.willNotify !== true && (
+      {isSilent && !isWhole && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>

@@ -253,6 +253,14 @@ export const app = {
       body: 'Deine Dateien gehen nur raus, solange Lockstep auf diesem Computer läuft.',
       close: 'Trotzdem schließen',
     },
+    guests: {
+      question: (guests: number) =>
+        plural(guests, {
+          one: 'Lockstep lässt gerade noch 1 Gast herein.',
+          other: `Lockstep lässt gerade noch ${count(guests)} Gäste herein.`,
+        }),
+      body: 'Das kann ein paar Minuten dauern. Schließt du es jetzt, warten sie, bis ein Mitglied Lockstep öffnet.',
+    },
     door: {
       message: 'Solange Lockstep geschlossen ist, kann niemand beitreten.',
       detail: (groups: readonly string[]) =>

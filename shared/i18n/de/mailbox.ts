@@ -12,9 +12,9 @@ export const mailbox = {
   mailbox: {
     title: 'Briefkasten',
     explained:
-      'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist bis zu zwei Wochen.',
+      'Nachrichten für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist bis zu sechs Wochen.',
     explainedWithFiles:
-      'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist bis zu zwei Wochen.',
+      'Nachrichten und Dateien für Abwesende warten verschlüsselt auf öffentlichen Servern von Freiwilligen, meist zwei bis sechs Wochen.',
     serversSee:
       'Die Server sehen Internetadressen, wer mit wem Post tauscht, wann und wie viel, aber keine Namen und keine Nachrichten.',
     noPromise:
@@ -101,9 +101,10 @@ export const mailbox = {
         'Gäste können sofort schreiben, warten aber auf den Beitritt, solange kein Mitglied die App offen hat.',
       trust:
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
+      trustWithIntro:
+        'Wer den Link hat, sieht deine Nachrichten sofort, kann beitreten und alles lesen.',
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
-      pinForGuests: (text) => `„${text}“ für Gäste anheften, wenn ich den Link weitergebe`,
       nextStep: 'Als Nächstes: Nimm die Gruppe mit',
       addPhone: 'Mein Handy hinzufügen und Gäste dort hereinlassen',
       welcomeHint: 'Wer den Link hat, sieht sie sofort, auch wenn kein Mitglied online ist.',
@@ -116,6 +117,7 @@ export const mailbox = {
       welcome: 'Willkommen in der Gruppe',
       next: (by: string) =>
         `Du kannst schon schreiben. Frühere Nachrichten kommen, sobald ${admitter(by)} Lockstep öffnet.`,
+      away: (by: string) => `${by} ist offline und bekommt deine Nachrichten später.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'wurde', other: 'wurden' })} benachrichtigt.`,
       comeBack:

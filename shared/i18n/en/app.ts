@@ -255,6 +255,15 @@ export const app = {
       body: 'Your files go out only while Lockstep runs on this computer.',
       close: 'Close anyway',
     },
+    /** Guests are admitted, but their welcomes wait for the rate limit. */
+    guests: {
+      question: (guests: number) =>
+        plural(guests, {
+          one: 'Lockstep is still letting 1 guest in.',
+          other: `Lockstep is still letting ${count(guests)} guests in.`,
+        }),
+      body: 'That can take a few minutes. If you close it now, they wait until a member opens Lockstep.',
+    },
     /** Open invitations that no other member could admit. */
     door: {
       message: 'Nobody can join while Lockstep is closed.',

@@ -13,9 +13,9 @@ export const mailbox = {
     title: 'Mailbox',
     /** Shown wherever the mailbox can be switched on. */
     explained:
-      'Messages for people who are away wait sealed on volunteers’ public servers, usually for up to two weeks.',
+      'Messages for people who are away wait sealed on volunteers’ public servers, usually for up to six weeks.',
     explainedWithFiles:
-      'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for up to two weeks.',
+      'Messages and files for people who are away wait sealed on volunteers’ public servers, usually for two to six weeks.',
     serversSee:
       'The servers see internet addresses, who exchanges mail with whom, when and how much, but no names and no messages.',
     noPromise: 'A server may lose what it is given. That arrives when members are online together.',
@@ -101,9 +101,10 @@ export const mailbox = {
       anyTime: 'Guests can write at once, but wait to join while every member’s app is closed.',
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
+      trustWithIntro:
+        'Whoever has the link sees your messages at once, and can join and read everything.',
       trustWithoutPreview: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
-      pinForGuests: (text: string) => `Pin “${text}” for guests when I pass the link on`,
       nextStep: 'Next: take the group with you',
       addPhone: 'Add my phone, and let guests in from there',
       welcomeHint: 'Whoever has the link sees it at once, even while no member is online.',
@@ -116,6 +117,8 @@ export const mailbox = {
       welcome: 'Welcome to the group',
       next: (by: string) =>
         `You can write already. Earlier messages arrive when ${admitter(by)} opens Lockstep.`,
+      /** In place of `next`, while the guest sees the whole conversation. */
+      away: (by: string) => `${by} is offline, and gets your messages later.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'has', other: 'have' })} been notified.`,
       comeBack:

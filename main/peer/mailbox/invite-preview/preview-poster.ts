@@ -11,21 +11,21 @@ import { hmac } from '../../keys/identity.ts';
 import { ticketOf } from '../../keys/invite.ts';
 import type { Relays } from '../../network/nostr-relays.ts';
 import type { ServiceParts } from '../../services/parts.ts';
-import { type HighlightDeps, pinnedMessages } from '../joining/welcome-highlights.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { JoinPushes } from '../ringing.ts';
+import { type ComposePreviewDeps, composePreviews } from './compose-preview.ts';
 import { sealInvitePreview } from './sealed-preview.ts';
 
 /** The maximum number of invites with a preview; the newest are chosen. Every change costs one rate-limit token per invite. */
 const INVITES_MAX = 4;
 /** Relays expire events, so an unchanged preview is posted again after this long. */
 const REPOST_MS = 2 * DAY_MS;
-/** After this long, the next `wake` also checks the pinned messages for edits, and retries a failed post. */
+/** After this long, the next `wake` also checks the pinned messages and the intro for changes, and retries a failed post. */
 const CHECK_MS = 60_000;
 
 export interface InvitePreviewPosterDeps
-  extends HighlightDeps, Pick<ServiceParts, 'detached' | 'identity'> {
+  extends ComposePreviewDeps, Pick<ServiceParts, 'identity'> {
   readonly joinPushes: Omit<JoinPushes, 'ring'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly topology: Pick<MailTopology, 'relays'>;
@@ -46,14 +46,14 @@ export class InvitePreviewPoster {
   }
 
   /**
-   * Updates the previews if their inputs have changed. An edit of a pinned message is detected only after {@link CHECK_MS} or by a flush,
-   * because reading the pinned messages scans the log.
+   * Updates the previews if their inputs have changed. A change of a message is detected only after {@link CHECK_MS} or by a flush,
+   * because reading the messages scans the log.
    */
   wake(): void {
-    const { description, pins } = this.#deps.status.current();
+    const { description, members, pins } = this.#deps.status.current();
     const invites = this.#invites.map(({ key }) => key);
     const pushVersion = invites.length === 0 ? null : this.#deps.joinPushes.cacheKey();
-    const cacheKey = JSON.stringify([invites, description, pins, pushVersion]);
+    const cacheKey = JSON.stringify([invites, description, pins, members.length > 1, pushVersion]);
     if (cacheKey === this.#checked.cacheKey && monotonicNow() < this.#checked.at + CHECK_MS) return;
     this.#checked = { cacheKey, at: monotonicNow() };
     void this.flush();
@@ -106,31 +106,23 @@ export class InvitePreviewPoster {
 
   async #renew(invites: readonly OwnInvite[]): Promise<void> {
     const { joinPushes, identity, topology, mailStore } = this.#deps;
-    const previews = mailStore.invitePreviews;
-    const preview =
-      invites.length === 0 || topology.relays.length === 0 ? null : await this.#compose();
-    if (preview === null) return;
+    if (invites.length === 0 || topology.relays.length === 0) return;
+    const previewOf = await composePreviews(this.#deps);
+    if (previewOf === null) return;
     const pushVersion = joinPushes.cacheKey();
-    // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
-    const digest = hexOf(
-      hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, pushVersion]))),
-    );
-    const isDue = ({ key }: OwnInvite): boolean => {
-      const posted = previews[key];
-      if (posted === undefined) return !isEmptyInvitePreview(preview) || pushVersion !== null;
-      return posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
-    };
-    await Promise.all(invites.filter(isDue).map((one) => this.#post(one, { preview, digest })));
-  }
-
-  /** Null before the replica runs. */
-  async #compose(): Promise<InvitePreview | null> {
-    const { detached, history, status } = this.#deps;
-    const log = history.snapshot();
-    if (log === null) return null;
-    const uncommitted = [...detached.all(), ...log.uncommitted];
-    const pins = await pinnedMessages(this.#deps, { commit: log.commit, uncommitted });
-    return { description: status.current().description?.text ?? '', pins };
+    const posts = invites.flatMap((invite) => {
+      const [preview, posted] = [previewOf(invite), mailStore.invitePreviews[invite.key]];
+      // An HMAC rather than a plain hash, so that the state file can't be used to confirm a guess of a deleted message's text.
+      const digest = hexOf(
+        hmac(identity.privateKey, encodeUtf8(JSON.stringify([preview, pushVersion]))),
+      );
+      const isDue =
+        posted === undefined
+          ? !isEmptyInvitePreview(preview) || pushVersion !== null
+          : posted.digest !== digest || Math.abs(wallNow() - posted.writtenAt) > REPOST_MS;
+      return isDue ? this.#post(invite, { preview, digest }) : [];
+    });
+    await Promise.all(posts);
   }
 
   /** Null withdraws the preview: it posts an empty one without a join push. */

@@ -48,3 +48,15 @@ test('the largest keeps the description and the latest pins, at the size of the 
     pins: pins.slice(0, 7).map(({ author }) => ({ author, text: `${'語'.repeat(999)}…` })),
   });
 });
+
+test('an intro that is too long keeps its newest texts, and is not whole', () => {
+  const ticket = newTicket();
+  const texts = [1, 2, 3].map((sentAt) => ({ sentAt, text: 'a'.repeat(10_000) }));
+  const intro = { name: 'Ada', colour: 3, texts, isWhole: true };
+  const { content } = sealInvitePreview({ ...dated, preview: { ...preview, intro } }, ticket, ada);
+  expect(openInvitePreview(content, ticket)?.preview.intro).toEqual({
+    ...intro,
+    texts: texts.slice(1),
+    isWhole: false,
+  });
+});

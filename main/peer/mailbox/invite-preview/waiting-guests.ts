@@ -1,8 +1,10 @@
 /**
- * Lets the guests of one invite talk while no member is online: a joining peer reads the greetings in the others' join requests. A guest
- * who has a welcome is left out, since its messages may have been deleted or hidden in the group.
+ * Lets the guests of one invite talk while no member is online: a joining peer reads the others' join requests, which have their greetings
+ * and push subscriptions. A guest who has a welcome is left out, since its messages may have been deleted or hidden in the group.
  */
 import type { PeerKey } from '../../../../shared/model.ts';
+import { subscriptionIn } from '../../../../shared/push/section.ts';
+import type { Subscription } from '../../../../shared/push/subscription.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { type GuestGreeting, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
@@ -35,21 +37,27 @@ export interface WaitingGuestsDeps {
   readonly onChange: () => void;
 }
 
+/** What a guest's newest join request says. */
+interface Guest {
+  readonly requestedAt: number;
+  readonly welcomeTag: string;
+  readonly greetings: readonly GuestGreeting[];
+  readonly subscription: Subscription | null;
+}
+
 export class WaitingGuests {
   readonly #deps: WaitingGuestsDeps;
   readonly #rendezvous: Rendezvous;
   readonly #subscription: RelaySubscription;
   readonly #alarm = new Alarm(() => this.#update());
-  readonly #guests = new Map<
-    PeerKey,
-    { readonly welcomeTag: string; readonly greetings: readonly GuestGreeting[] }
-  >();
+  readonly #guests = new Map<PeerKey, Guest>();
   /** The tags under which a welcome was found. */
   readonly #welcomed = new Set<string | null>();
   /** The relays that have been read for all of `#filter`. */
   readonly #synced = new Set<string>();
   #filter: RelayFilter;
-  #greetings: readonly GuestGreeting[] = [];
+  /** The guests without a welcome; null until the relays have been read. */
+  #waiting: readonly Guest[] | null = null;
 
   constructor(deps: WaitingGuestsDeps) {
     const { group, relays = [], ticket } = deps.invite;
@@ -74,7 +82,12 @@ export class WaitingGuests {
   }
 
   get greetings(): readonly GuestGreeting[] {
-    return this.#greetings;
+    return this.#waiting?.flatMap(({ greetings }) => greetings) ?? [];
+  }
+
+  /** Null until the relays have been read. */
+  get subscriptions(): readonly Subscription[] | null {
+    return this.#waiting?.flatMap(({ subscription }) => subscription ?? []) ?? null;
   }
 
   close(): void {
@@ -82,16 +95,16 @@ export class WaitingGuests {
     this.#alarm.clear();
   }
 
-  /** The greetings need no signature check: the Nostr event's signature covers them, and the guest has signed the event's key. */
-  #addRequest({ author, content }: RelayEvent): void {
+  /** The greetings and the subscription need no signature check: the Nostr event's signature covers them, and the guest has signed the event's key. */
+  #addRequest({ author, content, createdAt }: RelayEvent): void {
     const { invite, self } = this.#deps;
     const request = openJoinRequest(content, this.#rendezvous.key);
     if (request === null) return;
-    const { admission, keys } = request;
+    const { admission, keys, signed } = request;
     const { who } = admission;
     const known = this.#guests.get(who);
     if (who === self || (known === undefined && this.#guests.size >= GUESTS_MAX)) return;
-    if (request.greetings.length <= (known?.greetings.length ?? 0)) return;
+    if (createdAt <= (known?.requestedAt ?? 0)) return;
     if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
@@ -103,7 +116,12 @@ export class WaitingGuests {
         sentAt: Math.min(sentAt, wallNow()),
       };
     });
-    this.#guests.set(who, { welcomeTag: welcomeTagOf(invite.group, keys.box), greetings });
+    this.#guests.set(who, {
+      requestedAt: createdAt,
+      welcomeTag: welcomeTagOf(invite.group, keys.box),
+      greetings,
+      subscription: signed === undefined ? null : subscriptionIn(signed),
+    });
   }
 
   /** Shows a guest only after the relays have been asked for its welcome. */
@@ -117,7 +135,7 @@ export class WaitingGuests {
     );
     const tags = [this.#rendezvous.tag, ...waiting.map(({ welcomeTag }) => welcomeTag)];
     if (tags.every((tag) => this.#filter.tags.includes(tag))) {
-      this.#greetings = waiting.flatMap(({ greetings }) => greetings);
+      this.#waiting = waiting;
       onChange();
       return;
     }

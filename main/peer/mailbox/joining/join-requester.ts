@@ -1,8 +1,8 @@
 /** Keeps a joining peer's join request on the relays until it is answered. It needs no invite link, only the admission signed with one. */
+import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
-import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
-import type { SignedSubscription } from '../../../../shared/push/section.ts';
-import { decodeSubscription, type Subscription } from '../../../../shared/push/subscription.ts';
+import { type SignedSubscription, subscriptionIn } from '../../../../shared/push/section.ts';
+import type { Subscription } from '../../../../shared/push/subscription.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
@@ -35,8 +35,8 @@ export interface JoinRequesterDeps {
   readonly network: Pick<PeerNetwork, 'isLearner' | 'member'>;
   readonly relays: Pick<Relays, 'post'>;
   readonly mailStore: MailStore;
-  /** A relay has stored the request. */
-  readonly onPosted: () => void;
+  /** A relay has stored the request. `fresh` are its greetings that count as posted for the first time. */
+  readonly onPosted: (fresh: readonly Greeting[]) => void;
 }
 
 export class JoinRequester {
@@ -125,14 +125,13 @@ export class JoinRequester {
     this.#alarm.set(monotonicNow() + (copies > 0 ? REPOST_MS : RETRY_MS));
     if (copies === 0) return;
     mailStore.updateJoin({ requestedAt: wallNow() });
-    if (!this.#hasFailed) greetings.markPosted(records.length);
-    this.#deps.onPosted();
+    this.#deps.onPosted(this.#hasFailed ? [] : greetings.markPosted(records.length));
   }
 }
 
 /** The subscription as older apps read it in a join request. */
-function legacySubscriptionOf({ content, owner }: SignedSubscription): Subscription | undefined {
-  const subscription = decodeSubscription(encodeUtf8(content), owner);
+function legacySubscriptionOf(signed: SignedSubscription): Subscription | undefined {
+  const subscription = subscriptionIn(signed);
   if (subscription === null) return undefined;
   const { admitted, navigate, notice, tag, target } = subscription;
   return {

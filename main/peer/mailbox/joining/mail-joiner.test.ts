@@ -32,7 +32,7 @@ function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   const [ring, subscribe] = [vi.fn(async (pushes) => pushes), vi.fn(() => ({ close: vi.fn() }))];
   const joiner = new MailJoiner({
     joinPushes: { ring },
-    greetings: { addQueued: vi.fn(), markPosted: vi.fn(), markUnposted: vi.fn() },
+    greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
     stage: { kind: 'invited', invite: { group: new Uint8Array(32), relays, ticket } },
     keys: mailIdentityOf(createIdentity()),
     relays: {

@@ -2,6 +2,7 @@
  * The joining peer's side of joining by mail: has its request posted, reads the invite preview, notices a refusal, and authenticates the
  * welcome. It runs until the peer has stored the group's relays, so a peer that was stopped halfway through its welcome asks again.
  */
+import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
@@ -35,7 +36,7 @@ export interface MailJoinerDeps extends Pick<
   'greetings' | 'keys' | 'network' | 'mailStore'
 > {
   readonly stage: JoinStage;
-  readonly joinPushes: Pick<JoinPushes, 'ring'>;
+  readonly joinPushes: Pick<JoinPushes, 'ring' | 'ringGuests'>;
   readonly relays: Relays;
   readonly onChange: () => void;
 }
@@ -59,6 +60,9 @@ export class MailJoiner {
   #hasTriedPush = false;
   #isClosed = false;
   #otherGuests: WaitingGuests | null = null;
+  /** The newest posted greeting, until the other guests are known and can be rung for it. */
+  #unrung: Greeting | undefined;
+  #ringingGuests: Promise<unknown> = Promise.resolve();
 
   constructor(deps: MailJoinerDeps) {
     const { relays, stage, mailStore } = deps;
@@ -73,7 +77,11 @@ export class MailJoiner {
     // Allow another join push if the last request is older than `REPOST_MS` and this peer is still waiting.
     if (!this.#isFirstRequest && wallNow() - requestedAt > REPOST_MS)
       mailStore.updateJoin({ notified: undefined });
-    this.requester = new JoinRequester({ ...deps, ...requestTermsOf(deps), onPosted: onChange });
+    const onPosted = (fresh: readonly Greeting[]): void => {
+      this.#unrung = fresh.at(-1) ?? this.#unrung;
+      onChange();
+    };
+    this.requester = new JoinRequester({ ...deps, ...requestTermsOf(deps), onPosted });
     if (mailStore.machine.pacing.isPageHidden) void this.flush();
   }
 
@@ -97,7 +105,7 @@ export class MailJoiner {
   /** Posts a due join request and sends the join push without the usual delays, since this peer may be about to stop. */
   async flush(): Promise<void> {
     await this.requester.postIfDue();
-    await this.#sendJoinPush();
+    await Promise.all([this.#sendJoinPush(), this.#ringingGuests]);
   }
 
   /** Retries a failed post of the join request. Call it when a relay has been connected and read, since the failure's cause may be gone. */
@@ -158,11 +166,28 @@ export class MailJoiner {
     if (isWaiting && invite !== null && invite.ticket.invite.uses !== 1)
       this.#otherGuests ??= new WaitingGuests({
         invite,
-        onChange,
+        onChange: () => this.#trackChange(),
         relays,
         self: keys.identity.publicKey,
       });
+    this.#ringGuests();
     onChange();
+  }
+
+  #ringGuests(): void {
+    const { joinPushes, network } = this.#deps;
+    const [greeting, guests] = [this.#unrung, this.#otherGuests?.subscriptions ?? null];
+    if (greeting === undefined || guests === null || this.#isClosed) return;
+    this.#unrung = undefined;
+    const message = {
+      groupName: this.#invite?.name ?? '',
+      author: network.member.name,
+      text: greeting.text,
+    };
+    this.#ringingGuests = Promise.all([
+      this.#ringingGuests,
+      joinPushes.ringGuests(guests, message),
+    ]);
   }
 
   /** Sends the join pushes once. If all fail, the next run tries again. */

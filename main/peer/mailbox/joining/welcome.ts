@@ -14,7 +14,8 @@ import type { History } from '../../group/history.ts';
 import type { GroupParts } from '../../group/parts.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { LetterComposer, ReplicaSnapshot } from '../letter-composer.ts';
-import { byLogOrder, bytesOf, highlightRecords } from './welcome-highlights.ts';
+import { byLogOrder, bytesOf } from './record-index.ts';
+import { highlightRecords } from './welcome-highlights.ts';
 
 const WELCOME_BYTES_MAX = 64 * 1024;
 /** The bytes reserved for the newest messages in a welcome without the history. In a large group, highlights may take up to half. */

@@ -1,9 +1,9 @@
 /** What a joining peer writes before its admission travels with its request. */
-import type { EarlyMessage } from '../../../../shared/mailbox/early-message.ts';
 import { TestApp } from '../../../groups/devices/testing/apps.ts';
 import { RelayProvider } from '../../../groups/mailbox/relay-provider.ts';
 import { finalAt, linkOf, SILENT, until, valueOf } from '../../testing/peers.ts';
 import {
+  earlyStore,
   finalTexts,
   namesAt,
   numberedTexts,
@@ -14,11 +14,6 @@ import {
   World,
 } from './testing/world.ts';
 import { expect, test } from 'vitest';
-
-function earlyStore(...texts: string[]) {
-  let messages: readonly EarlyMessage[] = texts.map((text) => ({ kind: 'queued', text }));
-  return { read: () => messages, write: (next: readonly EarlyMessage[]) => void (messages = next) };
-}
 
 async function inviteOf(host: Person, history: readonly string[] = []) {
   const peer = await host.start();

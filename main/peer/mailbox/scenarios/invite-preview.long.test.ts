@@ -20,7 +20,7 @@ async function choir() {
   return { ada, host, invite, pin, posts, world };
 }
 
-test('she sees the description and the pins as they last read, until she is in', async () => {
+test('she sees the description, the pins and the founder’s texts as they last read, until she is in', async () => {
   const { ada, host, invite, pin, world } = await choir();
   await finalAt(host, host.info.setGroupDescription({ text: 'We sing' }));
   await finalAt(host, host.messages.sendText({ text: 'not pinned' }));
@@ -35,7 +35,19 @@ test('she sees the description and the pins as they last read, until she is in',
   const mia = world.person(1, 'Mia');
   let guest = await mia.start({ invite });
   const sees = () =>
-    expect(guest.status().mailbox?.teaser).toEqual({ description: 'We sing', pins });
+    expect(guest.status().mailbox?.teaser).toEqual({
+      description: 'We sing',
+      pins,
+      intro: {
+        name: 'Ada',
+        colour: expect.any(Number),
+        isWhole: true,
+        texts: ['not pinned', 'At 7', 'Bring a pencil'].map((text) => ({
+          text,
+          sentAt: expect.any(Number),
+        })),
+      },
+    });
   await until(sees);
   await guest.stop();
   guest = await mia.start({ invite });
@@ -44,6 +56,34 @@ test('she sees the description and the pins as they last read, until she is in',
   await ada.start();
   await until(() => expect(guest.status().description?.text).toBe('We sing'));
   await until(() => expect(guest.status().mailbox).not.toHaveProperty('teaser'));
+});
+
+test('she sees no unpinned message from after the first admission, and a later invite has no intro', async () => {
+  const world = await World.create();
+  const host = await world.person(2, 'Ada').startAndRead();
+  await finalAt(host, host.info.setGroupDescription({ text: 'We sing' }));
+  await finalAt(host, host.messages.sendText({ text: 'Welcome' }));
+  const newInvite = async () =>
+    valueOf(await host.membership.makeInvite({ until: 0, uses: 0 })).link;
+  const first = await newInvite();
+  const ben = await world.person(1, 'Ben').start({ invite: first });
+  await until(() => expect(ben.status().mailbox?.state).toBe('on'));
+  await finalAt(ben, ben.messages.sendText({ text: 'Private' }));
+  await finalAt(host, host.messages.sendText({ text: 'Private too' }));
+  const later = await newInvite();
+  await quit(ben);
+  await quit(host);
+
+  const previewOf = async (invite, id) => {
+    const guest = await world.person(id, 'Mia').startAndRead({ invite });
+    await until(() => expect(guest.status().mailbox?.teaser).toBeDefined());
+    return guest.status().mailbox.teaser;
+  };
+  expect((await previewOf(first, 3)).intro).toMatchObject({
+    isWhole: false,
+    texts: [{ text: 'Welcome' }],
+  });
+  expect(await previewOf(later, 4)).toEqual({ description: 'We sing', pins: [] });
 });
 
 test('one is posted for a change and after two days, and none for an empty group or a revoked invite', async () => {

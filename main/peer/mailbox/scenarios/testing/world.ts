@@ -11,7 +11,7 @@ import type { Peer, PeerOptions } from '../../../assembly/peer.ts';
 import { identityFromPrivateKey } from '../../../keys/identity.ts';
 import type { RelayFilter, RelayListener } from '../../../network/nostr-relays.ts';
 import type { PeerEvent } from '../../../peer-event.ts';
-import type { FileServerOptions } from '../../../peer-options.ts';
+import type { EarlyMessageStore, FileServerOptions } from '../../../peer-options.ts';
 import { openLocalStore } from '../../../storage/testing/local-store.ts';
 import {
   linkOf,
@@ -26,6 +26,7 @@ import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
 import { createRelayPool } from '../../nostr/pool.ts';
 import { expect, onTestFinished, vi } from 'vitest';
+import type { EarlyMessage } from '../../../../../shared/mailbox/early-message.ts';
 
 export const DAY_MS = 86_400_000;
 
@@ -190,6 +191,12 @@ export class World {
 
 export function urlsOf(relays: readonly { readonly url: string }[] = []): string[] {
   return relays.map(({ url }) => url);
+}
+
+/** Texts that a guest has written before joining. */
+export function earlyStore(...texts: string[]): EarlyMessageStore {
+  let messages: readonly EarlyMessage[] = texts.map((text) => ({ kind: 'queued', text }));
+  return { read: () => messages, write: (next) => void (messages = next) };
 }
 
 export async function requestToJoin(

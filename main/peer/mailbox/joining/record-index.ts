@@ -1,0 +1,248 @@
+/** Finds the current state of messages, pins and lists in the log, without the view's database. */
+import { sizeOf } from '../../../../shared/mailbox/select-records.ts';
+import type { Attribution, MessageId, PersonKey, Seq } from '../../../../shared/model.ts';
+import type { Entry, Message } from '../../../../shared/protocol/types.ts';
+import type { Text } from '../../../../shared/record/contents.ts';
+import type { InfoChange } from '../../../../shared/record/group-info.ts';
+import type { List } from '../../../../shared/record/list.ts';
+import {
+  assignedTopicIn,
+  type SignatureCheck,
+  payloadOf,
+} from '../../../../shared/record/payload.ts';
+import { LIST, PICK } from '../../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../../shared/record/record.ts';
+import type { Verdicts } from '../../../../shared/record/verdicts.ts';
+import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
+import {
+  contentAfterChanges,
+  foldPending,
+  mayMove,
+  type MessageChange,
+} from '../../../../shared/view/changes.ts';
+import { foldEntries, viewAfter } from '../../../../shared/view/fold.ts';
+import { leaverIn } from '../../../../shared/view/row.ts';
+import { listAfter, type MemberGoneStep } from '../../../../shared/view/seats.ts';
+import type { GroupParts } from '../../group/parts.ts';
+
+/** Only this many of the newest open lists are considered; the UI shows no more than that either. */
+const LISTS_MAX = 100;
+
+export type RecordIndexDeps = Pick<GroupParts, 'group' | 'history'>;
+
+export interface LogScope {
+  readonly commit: Seq;
+  /** The detached and the pending records. */
+  readonly uncommitted: readonly Message[];
+}
+
+type Content = Pick<Text, 'file' | 'list' | 'text'>;
+
+/** An authorised change, with the record that makes it. */
+type Step = (MessageChange | MemberGoneStep) & { readonly record: Message };
+
+/** Records without a number go last, and compare as equal. */
+export function byLogOrder(a: Message, b: Message): number {
+  const seqOf = (one: Message): number => (isEntry(one) ? one.seq : Number.MAX_SAFE_INTEGER);
+  return seqOf(a) - seqOf(b);
+}
+
+export function bytesOf(records: readonly Message[]): number {
+  return records.reduce((sum, record) => sum + sizeOf(record), 0);
+}
+
+function isEntry(record: Message): record is Entry {
+  return 'seq' in record;
+}
+
+/** The group info records, the lists and the changes of messages. Signatures are checked on demand. */
+export class RecordIndex {
+  readonly #deps: RecordIndexDeps;
+  readonly #scope: LogScope;
+  readonly #verdicts: Verdicts;
+  readonly #info: { readonly change: InfoChange; readonly record: Message }[] = [];
+  readonly #lists: Message[] = [];
+  readonly #leavers: Step[] = [];
+  readonly #byTarget = new Map<MessageId, Message[]>();
+
+  constructor(deps: RecordIndexDeps, scope: LogScope) {
+    this.#deps = deps;
+    this.#scope = scope;
+    this.#verdicts = deps.group.roster.verdictsFrom(1);
+  }
+
+  async load(): Promise<void> {
+    const { group, history } = this.#deps;
+    const { commit, uncommitted } = this.#scope;
+    for (const only of ['control-records', 'lists-and-changes'] as const) {
+      for await (const entries of history.all(only, commit))
+        for (const entry of entries) this.#add(entry);
+    }
+    const context = { self: group.self, now: Infinity, personOf: group.personOf };
+    for (const record of orderBacklog(uncommitted, context)) this.#add(record);
+  }
+
+  #add(record: Message): void {
+    const payload = payloadOf(record.body);
+    if (recordTypeOf(record.body) === LIST) this.#lists.push(record);
+    else if (payload.kind === 'group-info') this.#info.push({ change: payload.change, record });
+    else if (payload.kind === 'departure' || payload.kind === 'removal')
+      this.#leavers.push(...this.#stepsIn(record));
+    else if ('message' in payload) {
+      const records = this.#byTarget.get(payload.message) ?? [];
+      records.push(record);
+      this.#byTarget.set(payload.message, records);
+    }
+  }
+
+  async find(message: MessageId): Promise<Message | undefined> {
+    const { commit, uncommitted } = this.#scope;
+    const [entry] = await this.#deps.history.read({ only: { message }, from: 1, to: commit });
+    return entry ?? uncommitted.find(({ id }) => id === message);
+  }
+
+  /**
+   * The last signed group-info record that `matches` and, if given, has the author and time of `made`. Returns a list of one, or an
+   * empty list if that record is newer than the scope.
+   */
+  lastInfo(matches: (change: InfoChange) => boolean, made?: Attribution): readonly Message[] {
+    const { hasValidSignature, personOf } = this.#deps.group;
+    const isMade = ({ author, sentAt }: Message): boolean =>
+      made === undefined || (made.at === sentAt && made.by === personOf(author));
+    const found = this.#info.findLast(
+      ({ change, record }) => matches(change) && isMade(record) && hasValidSignature(record),
+    );
+    return found === undefined ? [] : [found.record];
+  }
+
+  /** The newest first. */
+  openLists(): readonly Message[] {
+    const open: Message[] = [];
+    for (const list of this.#lists.toReversed()) {
+      const steps = this.#stepsOf(list, ({ body }) => recordTypeOf(body) !== PICK);
+      if (this.#contentOf(list, steps)?.list?.isClosed === false) open.push(list);
+      if (open.length === LISTS_MAX) break;
+    }
+    return open;
+  }
+
+  /**
+   * The records needed to show a message's current state. Empty if the message is deleted or hidden, if the records exceed `room`, or if
+   * the new member would reject any of them.
+   */
+  async stateOf(message: Message, room: number): Promise<readonly Message[]> {
+    const { group, history } = this.#deps;
+    // Signature checks take most of the time, so the size is estimated without them.
+    if (bytesOf(this.#recordsOf(message, () => true)) > room) return [];
+    const records = this.#recordsOf(message, history.hasValidSignature);
+    if (records.length === 0) return [];
+    const counts = (one: Message): boolean =>
+      group.roster.isMember(one.author) && history.hasEffect(one);
+    if (!records.every((one) => recordTypeOf(one.body) === PICK || counts(one))) return [];
+    const before = message.after === null ? undefined : await this.find(message.after);
+    return before !== undefined && assignedTopicIn(before.body) !== null
+      ? [before, ...records]
+      : records;
+  }
+
+  /** Null if the message is deleted or hidden. */
+  currentContentOf(message: Message): Content | null {
+    return this.#contentOf(
+      message,
+      this.#allStepsOf(message, this.#deps.history.hasValidSignature),
+    );
+  }
+
+  #allStepsOf(message: Message, hasValidSignature: SignatureCheck): readonly Step[] {
+    return [
+      ...this.#stepsOf(message, (one) => !this.#isDeleted(one), hasValidSignature),
+      ...this.#leavers,
+    ].sort((a, b) => byLogOrder(a.record, b.record));
+  }
+
+  #recordsOf(message: Message, hasValidSignature: SignatureCheck): readonly Message[] {
+    const owner = this.#deps.group.personOf(message.author);
+    const steps = this.#allStepsOf(message, hasValidSignature);
+    const content = this.#contentOf(message, steps);
+    if (content === null) return [];
+    const needed = [
+      steps.findLast(({ author, kind }) => kind === 'edit' && author === owner),
+      steps.findLast((step) => step.kind === 'move' && mayMove(step, owner)),
+      ...(content.list === undefined ? [] : stepsBehind(content.list, owner, steps)),
+    ];
+    return [message, ...needed.flatMap((step) => step?.record ?? [])];
+  }
+
+  #contentOf({ author, body }: Message, steps: readonly Step[]): Content | null {
+    const payload = payloadOf(body);
+    if (payload.kind !== 'text') return null;
+    const content = contentAfterChanges(payload, this.#deps.group.personOf(author), steps);
+    return content.kind === 'text' ? content : null;
+  }
+
+  #isDeleted(record: Message): boolean {
+    const owner = this.#deps.group.personOf(record.author);
+    return this.#stepsOf(record, () => true).some(
+      ({ author, kind }) => kind === 'deletion' && author === owner,
+    );
+  }
+
+  #stepsOf(
+    { id }: Message,
+    isWanted: (record: Message) => boolean,
+    hasValidSignature?: SignatureCheck,
+  ): readonly Step[] {
+    return (this.#byTarget.get(id) ?? [])
+      .filter(isWanted)
+      .flatMap((one) => this.#stepsIn(one, hasValidSignature));
+  }
+
+  /** Folds one record as the view does. */
+  #stepsIn(
+    record: Message,
+    hasValidSignature: SignatureCheck = this.#deps.history.hasValidSignature,
+  ): readonly Step[] {
+    const { history } = this.#deps;
+    if (!isEntry(record)) {
+      const { changes } = foldPending([history.toPendingMessage(record, null)]);
+      return [...changes.values()].flat().map((change) => ({ ...change, record }));
+    }
+    const { changes } = foldEntries(
+      viewAfter(record.seq - 1),
+      [record],
+      hasValidSignature,
+      this.#verdicts,
+    );
+    return changes.flatMap((change): readonly Step[] => {
+      if (change.kind !== 'added') return [{ ...change, record }];
+      const author = leaverIn(change.row);
+      return author === null ? [] : [{ kind: 'gone', author, record }];
+    });
+  }
+}
+
+/** The steps that suffice for a list's result: its added options, the picks that still stand, and its closing. */
+function stepsBehind(result: List, owner: PersonKey, steps: readonly Step[]): readonly Step[] {
+  const options = result.options.map((option) => ({ ...option, by: [] }));
+  const blank: List = { ...result, options, isClosed: false };
+  const shaping: Step[] = [];
+  const picks = new Map<PersonKey, readonly Extract<Step, { kind: 'pick' }>[]>();
+  for (const step of steps) {
+    const { author } = step;
+    if (step.kind === 'gone') picks.delete(author);
+    else if (step.kind === 'option' && author === owner) shaping.push(step);
+    else if (step.kind === 'closing' && listAfter(blank, owner, [step]).isClosed) {
+      shaping.push(step);
+      break;
+    } else if (step.kind === 'pick') {
+      // Of repeated picks the first is kept, since it holds the person's place in line.
+      const own = [...(picks.get(author) ?? []), step];
+      const taken = listAfter(blank, owner, own).options.filter(({ by }) => by.length > 0);
+      picks.set(
+        author,
+        taken.flatMap(({ number }) => own.find(({ option }) => option === number) ?? []),
+      );
+    }
+  }
+  return [...shaping, ...[...picks.values()].flat()];
+}
