@@ -5,9 +5,9 @@
  * before it writes.
  */
 import './set-up.ts';
-import { envelopeCapacity, Sealer } from '../main/peer/mailbox/envelope.ts';
+import { envelopeCapacity, Sealer } from '../main/peer/sealing/envelope.ts';
 import { fragmentsOf, LETTER_OVERHEAD, LetterAssembler } from '../main/peer/mailbox/fragments.ts';
-import { mailIdentityOf } from '../main/peer/mailbox/mail-identity.ts';
+import { mailIdentityOf } from '../main/peer/sealing/mail-identity.ts';
 import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter } from '../main/peer/record/record-writer.ts';
 import { assert, must } from '../shared/util/assert.ts';
@@ -55,7 +55,7 @@ function post(member: (typeof members)[number], now: number): void {
     sentAt: now,
     recipients: members.map(({ sender }) => recipientOf(sender.key)),
     receipt: { commit: 0, promised, seen: 0, heads, wantsRefill: false, readTo: 0 },
-    run: null,
+    segment: null,
     checkpoints: [],
     messages: [],
     fork: new Uint8Array(0),

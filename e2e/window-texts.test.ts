@@ -18,7 +18,7 @@ const PROSE = /\b(?:test|describe|Error|must|until|statusWhere)(?:\.\w+\(.*\))?\
 /** Sample content in the catalogues, which tests may type as well. */
 const SAMPLES = new Set([
   t.start.groupNameExample,
-  ...Object.values({ ...t.lists.form.examples, ...t.sight.said, ...protocol.said }),
+  ...Object.values({ ...t.lists.form.examples, ...t.inspector.said, ...protocol.said }),
   ...protocol.names,
   ...protocol.phrases,
 ]);

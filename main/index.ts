@@ -329,7 +329,7 @@ function openGroups(
   const suspendable = new SuspendablePeers(openerFor(line, around, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
-  const { manager, user } = assembleGroups({
+  const { drafts, manager, user } = assembleGroups({
     openPeerHandle,
     store,
     logger,
@@ -352,6 +352,7 @@ function openGroups(
   powerMonitor.on('resume', () => relayProvider?.recheck());
   const updates = openUpdates(() => manager.changed());
   const controller: WindowController = new WindowController({
+    drafts,
     user,
     manager,
     store,

@@ -151,7 +151,7 @@ describe('the start card', () => {
   });
 
   test('an invite to a group that is already joined shows that group', async () => {
-    const invite = { group: 'c0ffee00c0ffee00', name: '', by: '', seeds: ['h:1'], known: 'here' };
+    const invite = { groupId: 'c0ffee00c0ffee00', name: '', by: '', seeds: ['h:1'], known: 'here' };
     const start = startView({ invite: 'lockstep://join/x' });
     show({ app: appView({ selected: null, start }), invite: ok(invite) });
     const words = await screen.findByText(/You are in this group already. Join shows it\.$/);

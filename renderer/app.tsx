@@ -4,7 +4,7 @@ import { assertNever } from '../shared/util/assert.ts';
 import { language as spoken } from '../shared/i18n/texts.ts';
 import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';
-import { EarlyChat } from './features/direct/early-chat.tsx';
+import { EarlyChat } from './features/onboarding/early-chat.tsx';
 import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
 import { InviteRequestNotice } from './features/invite/nearby.tsx';
@@ -21,7 +21,7 @@ import {
   LoadingCard,
   UnreachableCard,
 } from './features/shell/phase-cards.tsx';
-import { type Sidebars, useSidebars } from './features/shell/use-sidebars.ts';
+import { type Sidebars, useSidebars } from './ui/use-sidebars.ts';
 import { TouchMode } from './features/touch/touch-mode.tsx';
 import { useShortcuts } from './hooks/use-shortcuts.ts';
 import { saveDrafts } from './store/before-unload.ts';

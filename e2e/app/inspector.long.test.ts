@@ -49,14 +49,14 @@ test(
   { timeout: 300_000 },
   async () => {
     const app = await launcher.open();
-    const page = await opened(app, t.sight.tryIt);
+    const page = await opened(app, t.inspector.tryIt);
     const story = page.getByRole('region', { name: protocol.story });
     const verdict = page.locator('.verdict');
     const head = headIn(page);
     await head('Cleo').getByText(protocol.doing('leads', null), { exact: true }).waitFor();
 
     // The lab starts with a message, so there is one to trace.
-    await story.getByText(wrote('Ada', t.sight.said.lunch)).waitFor();
+    await story.getByText(wrote('Ada', t.inspector.said.lunch)).waitFor();
     await page.getByRole('button', { name: protocol.say('Ada') }).click();
     await page.getByRole('textbox', { name: protocol.say('Ada') }).fill('before the crash');
     await page.keyboard.press('Enter');
@@ -132,7 +132,9 @@ test(
         (await list.innerText()).replaceAll(/^[\d.]+\ss$/gm, '').trim(),
       ),
     );
-    const [inLive, inRecorded] = [live, recorded].map((text) => text.indexOf(t.sight.said.lunch));
+    const [inLive, inRecorded] = [live, recorded].map((text) =>
+      text.indexOf(t.inspector.said.lunch),
+    );
     expect(inLive).toBeLessThan(inRecorded / 2);
     expect(live.slice(inLive).startsWith(recorded.slice(inRecorded))).toBe(true);
     expect(await replay.locator('.verdict').innerText()).toContain(protocol.verdict.counts(3, 0));
@@ -187,7 +189,7 @@ test(
       BrowserWindow.getAllWindows()
         .find((window) => window.getTitle() === title)
         ?.close();
-    }, t.sight.lab);
+    }, t.inspector.lab);
     await expect.poll(() => existsSync(folder)).toBe(false);
   },
 );

@@ -120,7 +120,7 @@ test('its lab starts three peers, though the package runs no plain Node', async 
   await page?.getByRole('button', { name: t.common.newGroup, exact: true }).click();
   const [lab] = await Promise.all([
     page?.context().waitForEvent('page'),
-    page?.getByRole('button', { name: t.sight.tryIt }).click(),
+    page?.getByRole('button', { name: t.inspector.tryIt }).click(),
   ]);
   const heads = lab?.locator('.lane-head');
   const cleo = heads?.filter({ hasText: 'Cleo' });

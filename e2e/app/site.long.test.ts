@@ -24,7 +24,7 @@ const BYTES_MAX = 300_000;
 const LAPTOP_HEIGHT = 650;
 const folder = join(launcher.folder, 'site');
 const link = formatInvite({
-  ...{ group: testGroup.id, ticket: ticketBy(founder), seeds: ['1:192.168.1.11:6001'] },
+  ...{ groupId: testGroup.id, ticket: ticketBy(founder), seeds: ['1:192.168.1.11:6001'] },
   ...{ name: '<b>Lake</b> weekend', by: 'Ada' },
 });
 
@@ -172,7 +172,7 @@ test('the site reports a truncated invitation, and whom to ask', async () => {
 test('a phone is asked for no name and offered no download if its link is cut or has expired', async () => {
   const linkUntil = (until: number): string =>
     formatInvite({
-      ...{ group: testGroup.id, name: 'Lake', seeds: [], relays: ['wss://relay.test'] },
+      ...{ groupId: testGroup.id, name: 'Lake', seeds: [], relays: ['wss://relay.test'] },
       ticket: ticketOf(founder, createInvite(founder, { until, uses: 0 })),
     });
   const { damaged, expired, get, name } = siteEnglish.invitation;

@@ -65,11 +65,11 @@ export async function connectRaw(
   const { port } = await victim.event('ready');
   const parsed = parseInvite(await victim.invite());
   if (!parsed.ok) throw new Error(parsed.error);
-  const { group, ticket } = parsed.value;
+  const { groupId, ticket } = parsed.value;
   const credentials = (who: PeerKey): Credentials => {
     return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
   };
-  return RawPeer.dial({ ...who, port, groupId: group, credentials, ...(hello && { hello }) });
+  return RawPeer.dial({ ...who, port, groupId, credentials, ...(hello && { hello }) });
 }
 
 /** Uses this invite link and claims, with evidence, to be admitted already. Returns `up`, or the refusal code. */
@@ -81,12 +81,12 @@ export async function claimAdmission(
   const { port } = await victim.event('ready');
   const parsed = parseInvite(link);
   if (!parsed.ok) throw new Error(parsed.error);
-  const { group, ticket } = parsed.value;
+  const { groupId, ticket } = parsed.value;
   const roots = await rootsShownTo(await connectRaw(victim, { id }));
   const credentials = (who: PeerKey): Credentials => {
     return { kind: 'member', roots, seq: 0, inviteChain: [admissionFromTicket(ticket, who)] };
   };
-  const peer = await RawPeer.dial({ id, port, groupId: group, credentials });
+  const peer = await RawPeer.dial({ id, port, groupId, credentials });
   return { outcome: await peer.join(), peer };
 }
 

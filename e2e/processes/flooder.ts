@@ -85,14 +85,14 @@ function framesOf(kind: Flood, group: Uint8Array, own: string): () => ProtocolMe
 async function pour(kind: Flood, invite: string, port: number): Promise<void> {
   const parsed = parseInvite(invite);
   if (!parsed.ok) throw new Error(parsed.error);
-  const { group, ticket } = parsed.value;
+  const { groupId, ticket } = parsed.value;
   const credentials = (who: PeerKey): Credentials => {
     return { kind: 'invited', admission: admissionFromTicket(ticket, who) };
   };
   for (let id = 1_000; ; id++) {
-    const peer = await RawPeer.dial({ id, port, groupId: group, credentials }).catch(() => null);
+    const peer = await RawPeer.dial({ id, port, groupId, credentials }).catch(() => null);
     if (peer !== null && (await peer.join()) === 'up') {
-      const next = framesOf(kind, group, peer.hello.key);
+      const next = framesOf(kind, groupId, peer.hello.key);
       let isUp = true;
       void peer.closed().then(() => {
         isUp = false;

@@ -48,7 +48,7 @@ test('a former invitee at an offline member’s address does not learn who dials
         }
       });
       stream.on('close', () => calls.push(kinds));
-      stream.write(knockFrame([parsed.value.group], 'acceptor', binding));
+      stream.write(knockFrame([parsed.value.groupId], 'acceptor', binding));
     };
     const nothing = (): void => undefined;
     const host = { enter: () => ({ release: nothing }), accepted, found: nothing, moved: nothing };

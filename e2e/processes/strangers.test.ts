@@ -27,7 +27,7 @@ test('the holder of an expired invite learns neither the listener’s identity n
   await withTrial({ ids: [1, 2], wiring: plainNetwork }, async (group) => {
     const parsed = parseInvite(await group.peer(1).invite({ hours: 1e-6 }));
     if (!parsed.ok) throw new Error(parsed.error);
-    const { group: id, ticket } = parsed.value;
+    const { groupId: id, ticket } = parsed.value;
     const { port } = await group.peer(1).event('ready');
     const stranger = await RawPeer.dial({
       id: 9,

@@ -40,7 +40,7 @@ const form = { ...ada, seed: '127.0.0.1:6009', invite: '', code: '' };
 const record: GroupSettings = {
   ...ada,
   ref: 'known',
-  group: 'aa',
+  origin: 'aa',
   title: '',
   openedAt: 1,
   activeAt: 1,
@@ -155,9 +155,9 @@ async function openGroup(): Promise<GroupRef> {
 describe('starting', () => {
   test('a new group opens in a folder of its own and is remembered', async () => {
     const ref = await openGroup();
-    const { group, key } = ready;
-    expect(shown()).toEqual({ kind: 'open', self: ada, key, group });
-    expect(store.groups()).toMatchObject([{ ...ada, group, ref }]);
+    const { group: origin, key } = ready;
+    expect(shown()).toEqual({ kind: 'open', self: ada, key, origin });
+    expect(store.groups()).toMatchObject([{ ...ada, origin, ref }]);
     expect(fakePeer.options).toMatchObject({ data: store.folderOf(ref), groupName: 'Lab' });
     fakePeer.emit({ kind: 'status', status: { ...statusAt(1), groupName: 'Lake weekend' } });
     expect(controller.view().groups).toMatchObject([{ name: 'Lake weekend' }]);
@@ -238,7 +238,7 @@ describe('stored groups', () => {
   });
 
   test('are unaffected by a corrupt one, which shows its error and can be retried or left', async () => {
-    know({ openedAt: 2 }, { ref: 'damaged', group: 'bb' });
+    know({ openedAt: 2 }, { ref: 'damaged', origin: 'bb' });
     fakePeer.refusals.set('damaged', 'CORRUPT');
     fakePeer.startupEvents = [ready];
     await showFirst();
@@ -277,7 +277,7 @@ describe('stored groups', () => {
     fakePeer.startupEvents = [{ ...ready, group: 'bb' }];
     await showFirst();
     expect(shown()).toMatchObject({ kind: 'ended', error: { code: 'CORRUPT' } });
-    expect(store.group('known')).toMatchObject({ group: 'aa' });
+    expect(store.group('known')).toMatchObject({ origin: 'aa' });
     expect(fakePeer.closed).toBe(1);
   });
 
@@ -318,7 +318,11 @@ test('two windows can select different groups', async () => {
   await showFirst();
   await vi.waitFor(() => expect(manager.get('other')?.phase.kind).toBe('open'));
   const heard: RendererEvent[] = [];
-  const second = openSession(manager, store, { user, send: (event) => void heard.push(event) });
+  const second = openSession(manager, store, {
+    drafts: controller.drafts,
+    user,
+    send: (event) => void heard.push(event),
+  });
   second.select('other');
   expect([controller.selected, second.selected]).toEqual(['known', 'other']);
   fakePeer.finalise([entryAt(1)], 'other');
@@ -434,7 +438,7 @@ describe('joining', () => {
   test.each([form.seed, `7:${'a'.repeat(64)}.dht.alt:1`])(
     'needs no further click after a nearby member accepts the join request: %s',
     async (seed) => {
-      const to = { group: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
+      const to = { groupId: new Uint8Array(16).fill(1), name: 'Lake', ticket: ticketBy(founder) };
       await controller.startScreen.joinWithName(formatInvite({ ...to, seeds: [seed] }), 'Cleo');
       expect(fakePeer.options).toMatchObject({ name: 'Cleo' });
       expect(shown()).toMatchObject({ kind: 'joining' });
@@ -443,15 +447,15 @@ describe('joining', () => {
 
   test('lists the group under the name in the invite', async () => {
     const group = new Uint8Array(16).fill(1);
-    const to = { group, name: 'Old friends', seeds: [form.seed] };
+    const to = { groupId: group, name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
-    const card = { name: 'Old friends', group: '01'.repeat(16), trouble: null };
+    const card = { name: 'Old friends', sharedId: '01'.repeat(16), trouble: null };
     expect(controller.view().groups).toMatchObject([card]);
   });
 
   test('shows the inviter, and notifies on admission', async () => {
-    const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
+    const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', by: 'Ben' };
     const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     const invited = { by: 'Ben', to: 'Old friends' };
@@ -478,7 +482,7 @@ describe('joining', () => {
   });
 
   test('keeps the name in the invite while the log has members but no name yet', async () => {
-    const to = { group: new Uint8Array(16).fill(1), name: 'Old friends', seeds: [form.seed] };
+    const to = { groupId: new Uint8Array(16).fill(1), name: 'Old friends', seeds: [form.seed] };
     const invite = formatInvite({ ...to, ticket: ticketBy(founder) });
     const [self] = statusAt(0).members;
     const ben = { ...self, id: 1, key: keyOf(1), name: 'Ben' };
@@ -519,7 +523,7 @@ describe('joining', () => {
 
   test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
     const seeds = ['1:10.0.0.2:6001', `1:${'a'.repeat(64)}.dht.alt:1`];
-    const to = { group: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
+    const to = { groupId: new Uint8Array(16).fill(1), name: '', seeds, ticket: ticketBy(founder) };
     await controller.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'itself' } as const;
     fakePeer.emit({ kind: 'error', error });
@@ -602,7 +606,7 @@ describe('joining', () => {
   });
 
   describe('with early messages', () => {
-    const to = { group: Buffer.alloc(16, 0xaa), name: '', seeds: [form.seed] };
+    const to = { groupId: Buffer.alloc(16, 0xaa), name: '', seeds: [form.seed] };
     const invited = {
       ...form,
       seed: '',
@@ -654,7 +658,7 @@ describe('joining', () => {
   });
 
   test('resumes only the newest invite to a group', async () => {
-    const to = { group: Buffer.alloc(16, 0xaa), name: '' };
+    const to = { groupId: Buffer.alloc(16, 0xaa), name: '' };
     const [old, newer] = ['old:1', 'new:1'].map((seed) =>
       formatInvite({ ...to, seeds: [seed], ticket: ticketBy(founder) }),
     );
@@ -694,10 +698,10 @@ describe('joining', () => {
   });
 
   test("an invite to one of the user's groups selects it, unless the membership has ended", async () => {
-    const to = { group: Buffer.alloc(16, 0xaa), name: '', seeds: ['h:1'] };
+    const to = { groupId: Buffer.alloc(16, 0xaa), name: '', seeds: ['h:1'] };
     const link = formatInvite({ ...to, ticket: ticketBy(founder) });
     const group = 'aa'.repeat(16);
-    know({ group });
+    know({ origin: group });
     fakePeer.startupEvents = [{ ...ready, group }];
     controller.select(null);
     await controller.startScreen.joinGroup({ ...form, id: 9, seed: '', invite: link });

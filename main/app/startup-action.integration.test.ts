@@ -56,7 +56,7 @@ function know(...known: { readonly id: number; readonly ref: string; readonly at
       verifiedKeys: [],
       diverged: false,
     };
-    store.rememberGroup({ ...ada, port: 6001, id, ref, group: ready.group, title: '', ...seen });
+    store.rememberGroup({ ...ada, port: 6001, id, ref, origin: ready.group, title: '', ...seen });
   }
 }
 
@@ -157,7 +157,7 @@ test('a group that the user has selected meanwhile stays selected', async () => 
 
 describe('an invite on the clipboard', () => {
   const invitation = formatInvite({
-    group: new Uint8Array(16).fill(1),
+    groupId: new Uint8Array(16).fill(1),
     ticket: ticketBy(founder),
     name: 'Lake weekend',
     seeds: ['1:10.0.0.1:6001'],

@@ -1,13 +1,22 @@
 /** The composition root of a user's groups, for the desktop app and for a browser's worker. */
+import { DraftManager } from './composer/draft-manager.ts';
 import { GroupManager, type GroupManagerDeps } from './group-manager.ts';
 import { UserServices, type UserServicesDeps } from './user-services.ts';
 
-export function assembleGroups(deps: GroupManagerDeps & Omit<UserServicesDeps, 'manager'>): {
+/** What all windows share. */
+export interface AssembledGroups {
   readonly manager: GroupManager;
+  readonly drafts: DraftManager;
   readonly user: UserServices;
-} {
+}
+
+export function assembleGroups(
+  deps: GroupManagerDeps & Omit<UserServicesDeps, 'drafts' | 'manager'>,
+): AssembledGroups {
   const manager = new GroupManager(deps);
-  const user = new UserServices({ ...deps, manager });
+  const drafts = new DraftManager({ manager, store: deps.store });
+  const user = new UserServices({ ...deps, drafts, manager });
   manager.subscribe(user);
-  return { manager, user };
+  drafts.subscribe(user);
+  return { manager, drafts, user };
 }

@@ -17,15 +17,17 @@ import { compareInList, type ListPosition, listPositionOf } from './session/list
 import { type UnreplicatedCounts, unreplicatedMessagesOf } from './session/unreplicated.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 
-/** Receives the events of all groups; each window has one. */
+/** Receives the events of all groups. */
 export interface GroupListener {
   readonly onGroupEvent?: (ref: GroupRef, event: GroupEvent) => void;
   /** An entry of the group list may have changed. */
-  readonly onGroupsChanged: () => void;
+  readonly onGroupsChanged?: () => void;
+  /** A new group was added to the list. */
+  readonly onAdded?: (ref: GroupRef) => void;
   /** A new group could not be opened; its opener has the reason. */
   readonly onOpenFailed?: (session: GroupSession) => void;
   /** A group was removed from the list. */
-  readonly onRemoved: (ref: GroupRef) => void;
+  readonly onRemoved?: (ref: GroupRef) => void;
   /** The last chance to write to the groups. The shutdown waits briefly for the result. */
   readonly beforeShutdown?: () => Promise<void> | undefined;
 }
@@ -154,6 +156,7 @@ export class GroupManager {
     this.#unlisted.delete(session);
     if (!opened.ok) return opened;
     this.#listed.set(ref, session);
+    for (const listener of this.#listeners) listener.onAdded?.(ref);
     return ok(null);
   }
 
@@ -176,8 +179,8 @@ export class GroupManager {
     const id = joinRouteOf({ invite }).groupId;
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
-    const isFor = ({ group, ref }: GroupSettings): boolean =>
-      group === id || this.get(ref)?.context.lastStatus?.groupId === id;
+    const isFor = ({ origin, ref }: GroupSettings): boolean =>
+      origin === id || this.get(ref)?.context.lastStatus?.groupId === id;
     const known = this.#deps.store
       .groups()
       .filter(isFor)
@@ -190,7 +193,7 @@ export class GroupManager {
     this.#deps.store.forgetJoin(session.ref);
     this.#listed.delete(session.ref);
     this.#unlisted.add(session);
-    for (const listener of this.#listeners) listener.onRemoved(session.ref);
+    for (const listener of this.#listeners) listener.onRemoved?.(session.ref);
     await session.opener.stopPeer(mode);
     this.#unlisted.delete(session);
   }
@@ -200,12 +203,12 @@ export class GroupManager {
     const { forgetInvite, store, logger } = this.#deps;
     const { ref } = session;
     await this.removeAndStop(session, 'depart');
-    const id = store.group(ref)?.group;
+    const id = store.group(ref)?.origin;
     const aside = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
     await removeFolder(aside, logger);
     // If the user has rejoined the same group, that membership still needs the invite.
-    const isElsewhere = store.groups().some((other) => other.group === id);
+    const isElsewhere = store.groups().some((other) => other.origin === id);
     if (id !== undefined && !isElsewhere) await forgetInvite(id);
   }
 
@@ -220,7 +223,7 @@ export class GroupManager {
 
   /** Notifies the listeners that a card or app-wide state may have changed. */
   changed(): void {
-    if (!this.#ended) for (const listener of this.#listeners) listener.onGroupsChanged();
+    if (!this.#ended) for (const listener of this.#listeners) listener.onGroupsChanged?.();
   }
 
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */

@@ -16,6 +16,7 @@ import type { GroupListener } from './group-manager.ts';
 import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
+import type { DraftListener } from './composer/draft-manager.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const FIRST_SCREEN_MS = 1_000;
@@ -25,13 +26,13 @@ const LEAVING_MS = 5_000;
 export interface UserServicesDeps
   extends
     Omit<DeviceServiceDeps, 'onJoining' | 'servePage'>,
-    Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages'> {
+    Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'> {
   readonly window: () => ReturnType<DirectServiceDeps['window']> & {
     readonly selectIfIdle: (ref: GroupRef) => void;
   };
 }
 
-export class UserServices implements GroupListener {
+export class UserServices implements GroupListener, DraftListener {
   readonly devices: LazyDeviceService;
   readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
@@ -91,7 +92,6 @@ export class UserServices implements GroupListener {
     if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
   }
 
-  /** Call when the user's early messages change, in any group or chat that has not admitted the user yet. */
   onEarlyMessagesChanged(): void {
     this.#direct.loaded?.reconcile();
   }

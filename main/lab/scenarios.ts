@@ -121,7 +121,7 @@ export class Scenarios {
     this.#isOpening = false;
     const [first = 1] = this.#host.members();
     const before = this.#messages.get(first) ?? 0;
-    this.#host.act({ kind: 'say', peer: first, text: t.sight.said.lunch });
+    this.#host.act({ kind: 'say', peer: first, text: t.inspector.said.lunch });
     await this.#until(() => this.#isFinalAfter(first, before));
   }
 
@@ -157,14 +157,14 @@ export class Scenarios {
 
   #allWrite(): void {
     const { act, members, nameOf } = this.#host;
-    const { said } = t.sight;
+    const { said } = t.inspector;
     for (const peer of members()) act({ kind: 'say', peer, text: said.name(nameOf(peer)) });
   }
 
   /** Partitions the leader from the rest, sends messages on both sides, then heals the partition. */
   async #splitAndReunite(): Promise<void> {
     const { act, split } = this.#host;
-    const { said } = t.sight;
+    const { said } = t.inspector;
     const alone = this.#highest();
     split(new Set([alone]));
     await this.#until(() => this.#leader(alone) !== null);
@@ -181,7 +181,7 @@ export class Scenarios {
   /** Two peers send messages; then a new peer joins, catches up and sends one too. */
   async #joinLate(): Promise<void> {
     const { act, members } = this.#host;
-    const { said } = t.sight;
+    const { said } = t.inspector;
     const [first = 1, second = first] = members();
     const before = this.#messages.get(first) ?? 0;
     act({ kind: 'say', peer: first, text: said.where });
@@ -209,7 +209,7 @@ export class Scenarios {
   /** Kills the peers one by one, highest id first. The survivor sends a message, and then the others return. */
   async #leaveOneStanding(): Promise<void> {
     const { act, isUp, members, mend } = this.#host;
-    const { said } = t.sight;
+    const { said } = t.inspector;
     const [last = 1, ...others] = members();
     for (const peer of others.toReversed()) {
       act({ kind: 'kill', peer });
@@ -232,7 +232,11 @@ export class Scenarios {
   /** All peers pick the same seat while the leader is killed. Afterwards each peer is asked who has the seat. */
   async #raceForSeat(): Promise<void> {
     const { act, command, fail, isUp, members, nameOfKey } = this.#host;
-    const [all, leader, race] = [members(), this.#highest(), new SeatRace(t.sight.said.lastSeat)];
+    const [all, leader, race] = [
+      members(),
+      this.#highest(),
+      new SeatRace(t.inspector.said.lastSeat),
+    ];
     const [driver = 1] = all;
     const isEverywhere = (): boolean =>
       all.every((peer) => (this.#finals.get(peer) ?? 0) >= race.seq);
@@ -251,7 +255,7 @@ export class Scenarios {
     await this.#until(() => race.results.size === all.length);
     const [first, next] = race.agreed?.map(nameOfKey) ?? [];
     if (first === undefined || next === undefined) fail('the peers differ about who has the seat');
-    else act({ kind: 'say', peer: driver, text: t.sight.said.hasSeat(first, next) });
+    else act({ kind: 'say', peer: driver, text: t.inspector.said.hasSeat(first, next) });
   }
 
   /** Whether all peers are running, have a final vote, and follow the one with the highest id. */

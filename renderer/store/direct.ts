@@ -10,12 +10,12 @@ function chatById({ direct }: AppView, id: string | undefined): DirectChatView |
 }
 
 export function directChatOf(app: AppView, ref: GroupRef): DirectChatView | undefined {
-  return chatById(app, app.groups.find((card) => card.ref === ref)?.group);
+  return chatById(app, app.groups.find((card) => card.ref === ref)?.sharedId);
 }
 
 /** The selected chat, or the invitation on screen. */
 export function shownDirectChat({ app }: ChatState): DirectChatView | undefined {
-  return chatById(app, app.shownInvitation ?? selectedGroup(app)?.group);
+  return chatById(app, app.shownInvitation ?? selectedGroup(app)?.sharedId);
 }
 
 /** The id of the direct chat on screen while the user awaits admission to it; otherwise null. A refused join has its own screen. */
@@ -27,7 +27,7 @@ export function earlyChatId({ app, phase }: ChatState): string | null {
     phase.kind === 'joining'
       ? phase.mail !== 'refused'
       : phase.kind === 'loading' && card.state === 'joining';
-  return isEarly ? card.group : null;
+  return isEarly ? card.sharedId : null;
 }
 
 /** The address of a person's picture in the group where the chat began; null without one. */

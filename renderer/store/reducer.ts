@@ -285,13 +285,13 @@ function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): Ap
 
 /** Reopening a group clears its state; the next snapshot fills it again. */
 function applyPhase(state: ChatState, phase: GroupPhase): ChatState {
-  const keeps = phase.kind === 'open' && groupOf(state.phase) === phase.group;
+  const keeps = phase.kind === 'open' && groupOf(state.phase) === phase.origin;
   if (keeps || phase.kind === 'ended') return { ...state, phase };
   return { ...state, ...NO_GROUP, phase };
 }
 
 function groupOf(phase: GroupPhase | LocalPhase): string | null {
-  return phase.kind === 'open' ? phase.group : null;
+  return phase.kind === 'open' ? phase.origin : null;
 }
 
 function userIn(phase: GroupPhase | LocalPhase): PersonKey | null {

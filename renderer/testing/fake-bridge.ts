@@ -96,7 +96,7 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     hasTray: true,
     files: {},
     invite: ok({
-      group: 'c0ffee00c0ffee00',
+      groupId: 'c0ffee00c0ffee00',
       name: 'Lake weekend',
       by: 'Ben',
       seeds: ['192.168.1.20:6001'],

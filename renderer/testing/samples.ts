@@ -165,7 +165,7 @@ export function openPhase(): Extract<GroupPhase, { kind: 'open' }> {
     kind: 'open',
     self: { id: 1, name: 'Ann', host: '0.0.0.0', port: 6001 },
     key: keyOf(1),
-    group: '9d41c7e20b8a4f6c',
+    origin: '9d41c7e20b8a4f6c',
   };
 }
 
@@ -204,7 +204,7 @@ export function startView(part: Partial<StartView> = {}): StartView {
 export function groupCard(part: Partial<GroupCard> = {}): GroupCard {
   return {
     ref: 'here',
-    group: 'c0ffee00c0ffee00',
+    sharedId: 'c0ffee00c0ffee00',
     name: 'Ben Okafor and Chiara',
     state: 'open',
     trouble: null,

@@ -529,7 +529,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
   invited: () => ({ app: firstView({ invite: inviteView().link ?? '' }) }),
   'invited-elsewhere': () => ({
     app: firstView({ invite: inviteView().link ?? '', isCopied: true }),
-    invite: ok({ group: 'c0ffee', name: 'Lake weekend', by: 'Ben', seeds: [FAR], known: null }),
+    invite: ok({ groupId: 'c0ffee', name: 'Lake weekend', by: 'Ben', seeds: [FAR], known: null }),
   }),
   nearby: () => ({ app: { ...firstView(), nearby: NEAR } }),
   'nearby-asked': () => {

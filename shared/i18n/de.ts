@@ -23,9 +23,9 @@ import { fileServerErrors } from './de/file-server-errors.ts';
 import { formatting } from './de/formatting.ts';
 import { groupInfo } from './de/group-info.ts';
 import { group } from './de/group.ts';
-import { sight } from './de/inspector.ts';
+import { inspector } from './de/inspector.ts';
 import { invite } from './de/invite.ts';
-import { together } from './de/lists-and-topics.ts';
+import { listsAndTopics } from './de/lists-and-topics.ts';
 import { mailbox } from './de/mailbox.ts';
 import { onboarding } from './de/onboarding.ts';
 import { overview } from './de/overview.ts';
@@ -47,7 +47,7 @@ export const german = {
   ...onboarding,
   ...group,
   ...invite,
-  ...sight,
+  ...inspector,
   ...status,
   ...conversation,
   ...delivery,
@@ -59,6 +59,6 @@ export const german = {
   ...fileServerErrors,
   ...mailbox,
   ...overview,
-  ...together,
+  ...listsAndTopics,
   ...touch,
 } satisfies Texts;

@@ -13,9 +13,9 @@ import { fileServerErrors } from './en/file-server-errors.ts';
 import { formatting } from './en/formatting.ts';
 import { groupInfo } from './en/group-info.ts';
 import { group } from './en/group.ts';
-import { sight } from './en/inspector.ts';
+import { inspector } from './en/inspector.ts';
 import { invite } from './en/invite.ts';
-import { together } from './en/lists-and-topics.ts';
+import { listsAndTopics } from './en/lists-and-topics.ts';
 import { mailbox } from './en/mailbox.ts';
 import { onboarding } from './en/onboarding.ts';
 import { overview } from './en/overview.ts';
@@ -36,7 +36,7 @@ export const english = {
   ...onboarding,
   ...group,
   ...invite,
-  ...sight,
+  ...inspector,
   ...status,
   ...conversation,
   ...delivery,
@@ -48,7 +48,7 @@ export const english = {
   ...fileServerErrors,
   ...mailbox,
   ...overview,
-  ...together,
+  ...listsAndTopics,
   ...touch,
 };
 

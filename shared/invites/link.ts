@@ -20,8 +20,8 @@ declare const URLSearchParams: new (query: string) => {
 export interface InviteLink {
   /** The link without its surrounding text. */
   readonly link: string;
-  /** The group's id, base64url. */
-  readonly group: string;
+  /** Base64url. */
+  readonly groupId: string;
   /** For a fork: the original group id, to which its records stay bound, base64url. Null if the field is absent or damaged. */
   readonly origin: string | null;
   /** The invite with its private key, base64url. */
@@ -92,7 +92,7 @@ function readQuery(query: string, kind: LinkKind): Result<InviteLink, string> {
   const link = `lockstep://${kind}?${query}`;
   return ok({
     link,
-    group,
+    groupId: group,
     origin: GROUP.test(origin) ? origin : null,
     ticket,
     name,

@@ -14,7 +14,7 @@ const NAMES_MAX = 3;
 /** The limit for all names together, as UTF-8: a longer link has a denser QR code. */
 const NAMES_BYTES_MAX = 24;
 
-/** Takes the first names that fit, in the order given. Null if that would tell no more than the inviter's name. */
+/** Takes the first names that fit, in the order given. Null if only the inviter would be listed. */
 export function invitePeople(count: number, fullNames: readonly string[]): InvitePeople | null {
   const names: string[] = [];
   for (const name of fullNames.map(firstNameOf)) {

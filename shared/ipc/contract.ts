@@ -92,8 +92,8 @@ export type InviteReach = 'here' | 'elsewhere';
 /** A group's entry in the group list. */
 export interface GroupCard {
   readonly ref: GroupRef;
-  /** The origin, hex, or while joining the group id in the invite; empty before either is known. */
-  readonly group: string;
+  /** The id by which other devices name the group, hex: its origin or, while joining, the invite's group id. Empty before either is known. */
+  readonly sharedId: string;
   /** For an unnamed group, the other members' names. */
   readonly name: string;
   /** For the search in the group list; absent if there is none. */
@@ -288,8 +288,8 @@ export interface AvailableUpdate {
 
 /** The contents of an invite link. */
 export interface InviteLinkInfo {
-  /** Group id, hex. */
-  readonly group: string;
+  /** Hex. */
+  readonly groupId: string;
   /** The group's name according to the link; may be empty. */
   readonly name: string;
   /** The inviter's name according to the link; may be empty. */
@@ -344,7 +344,7 @@ export type GroupPhase =
       readonly key: PeerKey;
       /** The user, if this is a linked device. */
       readonly person?: PersonKey;
-      readonly group: string;
+      readonly origin: string;
       /** The member who has forked the group without this peer, which may follow the fork. */
       readonly forkedBy?: PersonKey;
     }

@@ -166,7 +166,7 @@ export const READ_STATE_REQUESTS = {
 };
 
 /** Pinning, archiving and bookmarks; handled by main/groups/session/list-preferences.ts. */
-export const LIST_PREFERENCE_REQUESTS = {
+export const GROUP_LIST_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
   /** Archiving a group unpins it. */
@@ -438,7 +438,7 @@ export const FILE_REQUESTS = {
   evictFile: inGroup({ message, evenLast: v.boolean() }, (): boolean => true),
 };
 
-/** Sending and drafts; handled by main/groups/window/draft-manager.ts. */
+/** Sending and drafts; handled by main/groups/composer/draft-manager.ts. */
 export const COMPOSER_REQUESTS = {
   /** Sends a text, as a reply to `replyTo` unless that is null. */
   sendText: inGroup(
@@ -577,7 +577,7 @@ export const REQUESTS = {
   ...REACHABILITY_REQUESTS,
   ...TURNED_AWAY_REQUESTS,
   ...READ_STATE_REQUESTS,
-  ...LIST_PREFERENCE_REQUESTS,
+  ...GROUP_LIST_REQUESTS,
   ...LISTING_REQUESTS,
   ...DEVICE_REQUESTS,
   ...DIRECT_REQUESTS,

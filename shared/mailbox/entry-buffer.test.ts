@@ -17,34 +17,34 @@ const after = (before: Entry, rest: readonly Entry[]) => ({
 
 test('runs that arrive out of order are joined, and a missing entry holds back the later ones', () => {
   const buffer = new EntryBuffer(readableHash);
-  buffer.addRun(after(entries[2], [entries[3]]));
-  expect(buffer.runTo(entries[3], 1)).toBeNull();
-  buffer.addRun(after(entries[0], entries.slice(1, 3)));
-  expect(buffer.runTo(entries[3], 1)).toEqual({
+  buffer.addSegment(after(entries[2], [entries[3]]));
+  expect(buffer.segmentTo(entries[3], 1)).toBeNull();
+  buffer.addSegment(after(entries[0], entries.slice(1, 3)));
+  expect(buffer.segmentTo(entries[3], 1)).toEqual({
     prev: { epoch: epoch(1, 1), seq: 1 },
     entries: entries.slice(1),
   });
 });
 
-test('a forged run at the same numbers does not displace the one that the checkpoint covers', () => {
+test('a forged segment at the same numbers does not displace the one that the checkpoint covers', () => {
   const buffer = new EntryBuffer(readableHash);
-  buffer.addRun(after(entries[0], entries.slice(1)));
-  buffer.addRun(
+  buffer.addSegment(after(entries[0], entries.slice(1)));
+  buffer.addSegment(
     after(entries[0], chain(epoch(1, 1), [messageOf(7, 2), messageOf(8, 2, 7)], entries[0])),
   );
-  expect(buffer.runTo(entries[3], 1)?.entries).toEqual(entries.slice(1));
+  expect(buffer.segmentTo(entries[3], 1)?.entries).toEqual(entries.slice(1));
 });
 
-test('a run that is no hash chain is refused whole', () => {
+test('a segment that is no hash chain is refused whole', () => {
   const buffer = new EntryBuffer(readableHash);
-  expect(buffer.addRun(after(entries[0], [entries[1], { ...entries[2], id: idOf(9) }]))).toBe(
+  expect(buffer.addSegment(after(entries[0], [entries[1], { ...entries[2], id: idOf(9) }]))).toBe(
     false,
   );
-  expect(buffer.runTo(entries[1], 1)).toBeNull();
+  expect(buffer.segmentTo(entries[1], 1)).toBeNull();
 });
 
 test('a checkpoint with a true hash and a false number covers nothing', () => {
   const buffer = new EntryBuffer(readableHash);
-  buffer.addRun(after(entries[0], entries.slice(1)));
-  expect(buffer.runTo({ seq: 3, hash: entries[3].hash }, 1)).toBeNull();
+  buffer.addSegment(after(entries[0], entries.slice(1)));
+  expect(buffer.segmentTo({ seq: 3, hash: entries[3].hash }, 1)).toBeNull();
 });

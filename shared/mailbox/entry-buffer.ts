@@ -48,11 +48,11 @@ export class EntryBuffer {
     return [...this.#checkpoints.values()].sort((a, b) => b.seq - a.seq);
   }
 
-  /** Returns false, and adds nothing, unless the run is a hash chain. */
-  addRun(run: LogSegment): boolean {
-    if (!isHashChain(this.#chainHash, run)) return false;
-    for (const [i, entry] of run.entries.entries()) {
-      const last = run.entries[i - 1] ?? { ...run.prev, hash: run.prevHash };
+  /** Returns false, and adds nothing, unless the segment is a hash chain. */
+  addSegment(segment: LogSegment): boolean {
+    if (!isHashChain(this.#chainHash, segment)) return false;
+    for (const [i, entry] of segment.entries.entries()) {
+      const last = segment.entries[i - 1] ?? { ...segment.prev, hash: segment.prevHash };
       const key = keyOf(entry.hash);
       this.#remove(key);
       this.#byHash.set(key, {
@@ -77,7 +77,7 @@ export class EntryBuffer {
   }
 
   /** The entries after `commit` up to the checkpoint; null while one of them is missing. */
-  runTo(checkpoint: CheckpointRecord, commit: Seq): Omit<LogSegment, 'prevHash'> | null {
+  segmentTo(checkpoint: CheckpointRecord, commit: Seq): Omit<LogSegment, 'prevHash'> | null {
     const entries: Entry[] = [];
     let link = this.#byHash.get(keyOf(checkpoint.hash));
     for (let seq = checkpoint.seq; link?.entry.seq === seq && seq > commit; seq--) {

@@ -103,7 +103,7 @@ export interface Letter {
   /** The devices that the letter is sealed for, as {@link recipientOf} numbers. */
   readonly recipients: readonly number[];
   readonly receipt: Receipt;
-  readonly run: LogSegment | null;
+  readonly segment: LogSegment | null;
   readonly checkpoints: readonly SignedCheckpoint[];
   readonly messages: readonly Message[];
   /** The evidence of a GONE_ON refusal, for members that have not followed the sender's fork yet; otherwise empty. */
@@ -125,8 +125,11 @@ export function checkpointSignedBytes(groupId: Uint8Array, claim: CheckpointReco
 }
 
 /** The records in a letter, committed or not. */
-export function recordsIn({ messages, run }: Pick<Letter, 'messages' | 'run'>): readonly Message[] {
-  return [...(run?.entries ?? []).filter(({ kind }) => kind === 'message'), ...messages];
+export function recordsIn({
+  messages,
+  segment,
+}: Pick<Letter, 'messages' | 'segment'>): readonly Message[] {
+  return [...(segment?.entries ?? []).filter(({ kind }) => kind === 'message'), ...messages];
 }
 
 export function encodeLetter(letter: Letter): Uint8Array {
@@ -136,7 +139,7 @@ export function encodeLetter(letter: Letter): Uint8Array {
   w.u53(letter.sentAt);
   writeShortIds(w, letter.recipients);
   writeReceipt(w, letter.receipt);
-  writeOptional(w, letter.run, (run) => writeRun(w, run));
+  writeOptional(w, letter.segment, (segment) => writeSegment(w, segment));
   const checkpoints = letter.checkpoints.slice(-CHECKPOINTS_MAX);
   w.u8(checkpoints.length);
   for (const checkpoint of checkpoints) writeCheckpoint(w, checkpoint);
@@ -169,7 +172,7 @@ export function decodeLetter(bytes: Uint8Array): Letter | null {
     sentAt: r.u53(),
     recipients: readShortIds(r, RECIPIENTS_MAX),
     receipt: readReceipt(r),
-    run: r.flag() ? readRun(r) : null,
+    segment: r.flag() ? readSegment(r) : null,
     checkpoints: readList(r, r.u8(), CHECKPOINTS_MAX, readCheckpoint),
     messages: r.flag() ? readMessages(r) : [],
     fork: r.bytes(r.u32()),
@@ -214,24 +217,24 @@ function readReceipt(r: ByteReader): Receipt {
 }
 
 /** The content of one part of a history's sealed blob. */
-export function encodeRun(run: LogSegment): Uint8Array {
+export function encodeSegment(segment: LogSegment): Uint8Array {
   const w = new ByteWriter();
-  writeRun(w, run);
+  writeSegment(w, segment);
   return w.take();
 }
 
 /** Null if malformed. */
-export function decodeRun(bytes: Uint8Array): LogSegment | null {
-  return decodeWhole(bytes, readRun);
+export function decodeSegment(bytes: Uint8Array): LogSegment | null {
+  return decodeWhole(bytes, readSegment);
 }
 
-function writeRun(w: ByteWriter, { entries, prev, prevHash }: LogSegment): void {
+function writeSegment(w: ByteWriter, { entries, prev, prevHash }: LogSegment): void {
   writePosition(w, prev);
   w.bytes(prevHash);
   writeEntries(w, prev, entries);
 }
 
-function readRun(r: ByteReader): LogSegment {
+function readSegment(r: ByteReader): LogSegment {
   const prev = readPosition(r);
   return { prev, prevHash: r.bytes(HASH_BYTES), entries: readEntries(r, prev) };
 }

@@ -47,7 +47,7 @@ function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) 
   const letterOf = (sender, part) => ({
     sender: sender.member,
     messages: [],
-    run: null,
+    segment: null,
     welcome: null,
     ...part,
     recipients: machine.group.devices.map(({ member }) => recipientOf(member.key)),
@@ -252,7 +252,7 @@ test('a welcome counts only on a relay that has served the request, and goes the
     const letter = {
       sender: ada.member,
       messages: [text(1)],
-      run: null,
+      segment: null,
       welcome: {},
       receipt: { commit: 0 },
       recipients: [recipientOf(cleo.member.key)],
@@ -266,7 +266,13 @@ test('a welcome counts only on a relay that has served the request, and goes the
 
 test('another member’s welcome is believed only as far as the log reaches', () => {
   const { machine, now, state } = adaWith({ commit: 5, devices: [ada, ben, cleo] });
-  const letter = { sender: ben.member, sentAt: START, messages: [text(1)], run: null, welcome: {} };
+  const letter = {
+    sender: ben.member,
+    sentAt: START,
+    messages: [text(1)],
+    segment: null,
+    welcome: {},
+  };
   const recipients = [recipientOf(cleo.member.key)];
   machine.onOthersWelcome({ ...letter, recipients, receipt: { commit: 1e9 } }, [], now);
   expect(state.members[cleo.member.key].seen).toBe(5);

@@ -56,7 +56,7 @@ const SUBSCRIPTIONS_BYTES = 48 * 1024;
 /** The parts of a letter that the machine reads. */
 export type LetterFacts = Pick<
   Letter,
-  'messages' | 'push' | 'receipt' | 'recipients' | 'run' | 'sender' | 'sentAt' | 'welcome'
+  'messages' | 'push' | 'receipt' | 'recipients' | 'segment' | 'sender' | 'sentAt' | 'welcome'
 >;
 
 /** One event of a letter that this device has posted. */
@@ -101,9 +101,9 @@ export class MailMachine {
   #unnumbered: MessageId | null = null;
   /** When this device last read a relay or heard from another device. */
   #lastContactAt: number;
-  /** The length of the long absence that has ended in this run; Infinity if none has. */
+  /** The length of the long absence that has ended since startup; Infinity if none has. */
   #absenceMs = Infinity;
-  /** The age of this device's oldest event that a relay has served in this run. */
+  /** The age of this device's oldest event that a relay has served since startup. */
   #keptMs = 0;
 
   /** Changes `state` in place, which the host persists. */
@@ -248,9 +248,9 @@ export class MailMachine {
   }
 
   #contentsOf(letter: LetterFacts, final: Seq): LetterContents {
-    const { recipients, run, sender, sentAt, welcome } = letter;
-    const first = (run?.prev.seq ?? 0) + 1;
-    const last = Math.min(first - 1 + (run?.entries.length ?? 0), final);
+    const { recipients, segment, sender, sentAt, welcome } = letter;
+    const first = (segment?.prev.seq ?? 0) + 1;
+    const last = Math.min(first - 1 + (segment?.entries.length ?? 0), final);
     return {
       sentAt: Math.min(sentAt, this.#state.clock),
       from: recipientOf(sender.key),

@@ -73,7 +73,7 @@ export const DEVICE_PROGRESS = v.object({
   knows: v.optional(counts, []),
   /** When the device last reported a gap; 0 if never. */
   refillAt: count,
-  /** The device will not fetch letters up to this letter time any more, so records that it lacks from them need a repair. */
+  /** Letters up to this letter time count as missed by the device, so their records are retransmitted. */
   missedUpTo: zero,
   /** When this peer last saw activity of the device, on this peer's clock; 0 if never. */
   heardAt: zero,

@@ -53,7 +53,7 @@ export interface Checkpoint {
   /** If this peer itself posted the envelope earlier, the promise that it held then; null for other peers' envelopes. */
   readonly promised: Epoch | null;
   /** The entries from this peer's commit index + 1 up to exactly `seq`; null if the host lacks some. */
-  readonly run: { readonly prev: Position; readonly entries: readonly Entry[] } | null;
+  readonly segment: { readonly prev: Position; readonly entries: readonly Entry[] } | null;
 }
 
 /** Input from the mailbox. The host has verified ids and signatures. */

@@ -82,7 +82,9 @@ export function devices(): FuzzTarget {
     deletion.body,
     must(erase(sha256, text, deletion), 'the phone can delete the text'),
     encodeCredentials({ kind: 'invited', admission, person }),
-    Buffer.from(formatInvite({ group, ticket, person, name: 'Käse', seeds: ['1:127.0.0.1:6001'] })),
+    Buffer.from(
+      formatInvite({ groupId: group, ticket, person, name: 'Käse', seeds: ['1:127.0.0.1:6001'] }),
+    ),
   ].map((bytes) => [bytes]);
   return { draw: mutatedInputs({ valid }), check, shortRuns: 3_000, limitMs: 50 };
 }

@@ -11,13 +11,13 @@ import {
   openWithKey,
   Sealer,
   sealWithKey,
-} from '../../../main/peer/mailbox/envelope.ts';
+} from '../../../main/peer/sealing/envelope.ts';
 import { fragmentsOf, LetterAssembler } from '../../../main/peer/mailbox/fragments.ts';
 import {
   openJoinRequest,
   sealJoinRequest,
 } from '../../../main/peer/mailbox/joining/join-request.ts';
-import { mailIdentityOf, signedMailKeys } from '../../../main/peer/mailbox/mail-identity.ts';
+import { mailIdentityOf, signedMailKeys } from '../../../main/peer/sealing/mail-identity.ts';
 import { decodeLetter, encodeLetter, type Letter } from '../../../shared/mailbox/letter.ts';
 import {
   decodeInvitePreview,
@@ -58,7 +58,7 @@ const receiptOnly: Letter = {
     wantsRefill: true,
     readTo: 1,
   },
-  run: null,
+  segment: null,
   checkpoints: [],
   messages: [],
   fork: NOTHING,
@@ -91,7 +91,7 @@ const full: Letter = {
       checkpoint: { by: keyOf(3), seq: 3, hash: keyOf(7), signature: 'cd'.repeat(64) },
     },
   },
-  run: { prev: POSITION_ZERO, prevHash: hash, entries },
+  segment: { prev: POSITION_ZERO, prevHash: hash, entries },
   checkpoints: [{ by: keyOf(3), seq: 3, hash, signature }],
   messages: [messageOf(3, 2), messageOf(4, 2, 3)],
   fork: hash,

@@ -75,7 +75,7 @@ const identity = { id: 3, name: 'Ann', host: '127.0.0.1', port: 6003 };
 const known: GroupSettings = {
   ...identity,
   ref: 'known',
-  group: 'bb',
+  origin: 'bb',
   title: 'Ben',
   openedAt: 1,
   activeAt: 1,

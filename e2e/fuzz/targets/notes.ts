@@ -9,8 +9,8 @@ import {
 import { openRecoveryNote } from '../../../main/groups/recovery/recovery-note.ts';
 import { decodeNote, encodeNote } from '../../../main/groups/user/note-format.ts';
 import { identityFromPrivateKey } from '../../../main/peer/keys/identity.ts';
-import { Sealer } from '../../../main/peer/mailbox/envelope.ts';
-import { x25519PublicKeyOf, NoteSealer } from '../../../main/peer/notes/note-sealer.ts';
+import { Sealer } from '../../../main/peer/sealing/envelope.ts';
+import { x25519PublicKeyOf, NoteSealer } from '../../../main/peer/sealing/note-sealer.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { decodeDirectTerms, encodeDirectTerms } from '../../../shared/record/direct.ts';
 import { assertInvariant, type FuzzTarget } from '../fuzz-target.ts';

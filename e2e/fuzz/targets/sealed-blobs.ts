@@ -4,7 +4,7 @@ import { concatBytes } from '../../../main/util/bytes.ts';
 import { openPart } from '../../../main/peer/mailbox/file-servers/sealed-blob.ts';
 import { chainHash } from '../../../main/peer/record/verification.ts';
 import { isHashChain } from '../../../shared/mailbox/entry-buffer.ts';
-import { decodeRun, encodeRun } from '../../../shared/mailbox/letter.ts';
+import { decodeSegment, encodeSegment } from '../../../shared/mailbox/letter.ts';
 import { chain, epoch, messageOf } from '../../../shared/protocol/testing/entries.ts';
 import { bytesEqual, POSITION_ZERO } from '../../../shared/protocol/types.ts';
 import { assertInvariant, type FuzzTarget } from '../fuzz-target.ts';
@@ -23,12 +23,12 @@ export function sealedBlobs(): FuzzTarget {
   const entries = chain(epoch(1, 3), ['leader', messageOf(1, 1), messageOf(2, 1, 1)]).map(
     (entry) => ({ ...entry, hash: (hash = chainHash(hash, entry)) }),
   );
-  const content = encodeRun({ prev: POSITION_ZERO, prevHash, entries });
+  const content = encodeSegment({ prev: POSITION_ZERO, prevHash, entries });
   const length = Uint8Array.of(0, 0, content.length >> 8, content.length);
   const plaintext = concatBytes(length, content, new Uint8Array(8));
   const valid = seal(plaintext);
   assertInvariant(
-    decodeRun(openPart(KEY, FIRST, valid.slice()) ?? length) !== null,
+    decodeSegment(openPart(KEY, FIRST, valid.slice()) ?? length) !== null,
     'a valid part is refused',
   );
   return {
@@ -39,7 +39,7 @@ export function sealedBlobs(): FuzzTarget {
         'an altered part opens',
       );
       const opened = openPart(KEY, FIRST, seal(bytes));
-      const run = opened && decodeRun(opened);
+      const run = opened && decodeSegment(opened);
       if (run === null || !isHashChain(chainHash, run)) return;
       assertInvariant(
         run.entries.every(({ id, seq }) => entries[seq - 1]?.id === id),

@@ -75,7 +75,7 @@ export class InspectorWindows {
     this.#show(null, () => {
       let lab: Lab | null = null;
       return {
-        view: { kind: 'lab', title: t.sight.lab, recording: null },
+        view: { kind: 'lab', title: t.inspector.lab, recording: null },
         watched: LAB_IDS,
         reorderDelayMs: () => PROCESSES_APART_MS,
         begin: (listener) => {
@@ -94,8 +94,8 @@ export class InspectorWindows {
   /** Lets the user pick a recording file, and opens it. */
   async openRecording(): Promise<void> {
     const { canceled, filePaths } = await dialog.showOpenDialog({
-      title: t.sight.open,
-      filters: [{ name: t.sight.recording, extensions: ['jsonl'] }],
+      title: t.inspector.open,
+      filters: [{ name: t.inspector.recording, extensions: ['jsonl'] }],
       properties: ['openFile'],
     });
     const [file] = filePaths;
@@ -104,7 +104,7 @@ export class InspectorWindows {
     if (!isRecording(recording)) {
       await dialog.showMessageBox({
         type: 'error',
-        message: t.sight.notARecording(basename(file)),
+        message: t.inspector.notARecording(basename(file)),
       });
       return;
     }
@@ -174,9 +174,9 @@ export class InspectorWindows {
 /** Saves a recording to a path that the user chooses. */
 async function save(window: BrowserWindow, facts: readonly TraceEvent[]): Promise<void> {
   const path = await askPath(window, {
-    title: t.sight.save,
-    defaultPath: t.sight.fileName,
-    filters: [{ name: t.sight.recording, extensions: ['jsonl'] }],
+    title: t.inspector.save,
+    defaultPath: t.inspector.fileName,
+    filters: [{ name: t.inspector.recording, extensions: ['jsonl'] }],
   });
   if (path === null) return;
   const saved = await writeTo(path, [serializeRecording(facts)]);

@@ -64,7 +64,7 @@ export function recordTrace(
     const at = monotonicNow();
     collector.collect([
       ...source.watched.map((peer) => ({ at, peer, kind: 'hushes' }) as const),
-      { at, kind: 'notes', text: t.sight.tooMuch },
+      { at, kind: 'notes', text: t.inspector.tooMuch },
     ]);
     pauseTimer = setTimeout(begin, PAUSE_MS);
   };
@@ -79,7 +79,7 @@ export function recordTrace(
     collector.flushUntil(monotonicNow() - source.reorderDelayMs());
     if (fresh.length === 0) return;
     if (all.length + fresh.length > EVENTS_MAX) {
-      fresh.push({ at: fresh.at(-1)?.at ?? 0, kind: 'notes', text: t.sight.full });
+      fresh.push({ at: fresh.at(-1)?.at ?? 0, kind: 'notes', text: t.inspector.full });
       void end();
     }
     for (const fact of fresh) all.push(fact);

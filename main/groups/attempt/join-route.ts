@@ -28,7 +28,7 @@ export function joinRouteOf(fields: Partial<StoredRoute>): JoinRoute {
   const parsed = invite.ok ? invite : parseDeviceLink(text);
   const link = parsed.ok ? parsed.value : null;
   const kind = isDevice === true ? 'device' : 'invite';
-  return { kind, seeds, code, text, link, groupId: link && hexOf(link.group) };
+  return { kind, seeds, code, text, link, groupId: link && hexOf(link.groupId) };
 }
 
 export function storedRouteOf({ code, kind, seeds, text }: JoinRoute): StoredRoute {

@@ -26,7 +26,7 @@ test('a copy revokes this device’s earlier ones while they still admit, also b
 test('of the devices that a pasted link names, the last 16 are kept', () => {
   const ticket = ticketOf(founder, createInvite(founder, { until: 1, uses: 1, device: 'link' }));
   const link = formatInvite({
-    group: testGroup.id,
+    groupId: testGroup.id,
     ticket,
     person: founder.publicKey,
     name: '',

@@ -41,11 +41,11 @@ export function offersIn(pasted: string, name: string): readonly GroupOffer[] {
   return linksIn(pasted).flatMap((text) => {
     const link = parseDeviceLink(text);
     if (!link.ok) return [];
-    const { by = name, group } = link.value;
+    const { by = name, groupId } = link.value;
     const offeredBy = (OFFERED_BY.exec(text)?.[1]?.match(/[\da-f]{64}/g) ?? []).slice(
       -OFFERED_BY_MAX,
     );
-    return { group: hexOf(group), invite: formatInvite(link.value), name: by, offeredBy };
+    return { group: hexOf(groupId), invite: formatInvite(link.value), name: by, offeredBy };
   });
 }
 

@@ -24,7 +24,7 @@ export function createDeviceKey(): DeviceKey {
   return { id: publicKey, secret: hexOf(privateKey) };
 }
 
-/** `origin` is `GroupSettings.group`. */
+/** `origin` is `GroupSettings.origin`. */
 function signedBytes(origin: string, key: PeerKey): Uint8Array {
   return concatBytes(encodeUtf8('lockstep device key\0'), bytesOfHex(key + origin));
 }

@@ -49,7 +49,7 @@ export const readMarksSchema = v.object({
 });
 
 export const groupOfferSchema = v.object({
-  /** `GroupSettings.group`. */
+  /** `GroupSettings.origin`. */
   group: groupId,
   /** A device link. */
   invite: link,

@@ -44,10 +44,10 @@ export async function makeOffers(
         if (!made.ok) return [];
         state.issued[made.value.key] = device.id;
         const keys = { ...state.keys, [status.key]: ownClaimIn(deps, membership) };
-        const { group, name } = stored;
+        const { origin, name } = stored;
         const { offeredBy } = state;
         const current = marksAndMutesIn(deps, membership);
-        return [{ group, invite: made.value.link, name, keys, offeredBy, ...current }];
+        return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),
   );
   return offers.flat();
@@ -108,7 +108,7 @@ export async function announceLeaving({ syncedGroups }: DeviceDeps, ref: GroupRe
   if (personCountOf(left) <= 1) return;
   const others = syncedGroups.all().filter((membership) => membership.ref !== ref);
   for (const { device, key } of left.siblings) {
-    const note: DeviceNote = { kind: 'left', group: left.stored.group, keys: [key] };
+    const note: DeviceNote = { kind: 'left', group: left.stored.origin, keys: [key] };
     await send(note, device, [left, ...carriersTo(device, others)]);
   }
 }

@@ -11,7 +11,7 @@ import type { PairingOptions } from './pairing.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 const link = {
-  group: new Uint8Array(16),
+  groupId: new Uint8Array(16),
   ticket: ticketBy(founder),
   name: '',
   seeds: ['1:127.0.0.1:6001'],

@@ -37,7 +37,7 @@ export async function advanceOffers(deps: DeviceDeps, all: readonly SyncedGroup[
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.state.arrivals)) {
     const link = parseDeviceLink(offer.invite);
-    const here = all.filter(({ stored }) => stored.group === offer.group);
+    const here = all.filter(({ stored }) => stored.origin === offer.group);
     if (link.ok && !(await advance(deps, offer, link.value, here))) continue;
     if (link.ok) spend(deps, link.value);
     if (deviceStore.state.arrivals[offer.group] === offer)
@@ -69,7 +69,7 @@ async function advance(
   const stored = store
     .groups()
     .filter(
-      ({ group, ref }) => group === offer.group && manager.get(ref)?.hasMembershipEnded === false,
+      ({ origin, ref }) => origin === offer.group && manager.get(ref)?.hasMembershipEnded === false,
     );
   const id = joinRouteOf({ invite: offer.invite }).groupId;
   const isJoining = store.joins().some((each) => joinRouteOf(each).groupId === id);

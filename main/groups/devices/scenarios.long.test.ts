@@ -197,7 +197,7 @@ describe('staying in step', () => {
     const { key } = desktop.status('Choir');
     const left = encodeNote({
       kind: 'left',
-      group: desktop.card('Choir').group,
+      group: desktop.card('Choir').sharedId,
       keys: [key],
     });
     await ben.notes.write('devices', left, { to: [key] });

@@ -16,7 +16,7 @@ type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
 /** This device's claim to its key in a group. */
 export function ownClaimIn(deps: DeviceDeps, { stored, status }: SyncedGroup): DeviceClaim {
-  return signClaim(deps.deviceStore.state.secret, stored.group, status.key);
+  return signClaim(deps.deviceStore.state.secret, stored.origin, status.key);
 }
 
 /** The marks and mutes of this device, as they are now. */
@@ -94,7 +94,7 @@ export function trackClaim(
   { device, proof }: StateNote,
 ): void {
   const claim = { id: device.id, proof };
-  if (!(key in state.keys) && isValidClaim(claim, stored.group, key)) state.keys[key] = claim;
+  if (!(key in state.keys) && isValidClaim(claim, stored.origin, key)) state.keys[key] = claim;
 }
 
 /** Applies another device's note; `seq` is null while it is pending. */

@@ -29,10 +29,10 @@ export interface Received extends Contact {
 
 /**
  * - `joined`: both people are in it.
- * - `offered`: the user has begun it, and the other person has not joined.
+ * - `inviting`: the user has begun it, and the other person has not joined.
  * - `joining`: the user has accepted it, and waits for admission or for its history.
  */
-export type DirectChatPhase = 'joined' | 'offered' | 'joining';
+export type DirectChatPhase = 'joined' | 'inviting' | 'joining';
 
 export interface FoundChat {
   readonly session: GroupSession;
@@ -40,7 +40,7 @@ export interface FoundChat {
   readonly state: DirectChatPhase;
 }
 
-const PREFERENCE: readonly DirectChatPhase[] = ['joined', 'offered', 'joining'];
+const PREFERENCE: readonly DirectChatPhase[] = ['joined', 'inviting', 'joining'];
 
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
@@ -129,7 +129,7 @@ export class ChatFinder {
   listed(id: string): GroupSession | null {
     const { manager, settingsStore } = this.#deps;
     const stored =
-      settingsStore.groups().find(({ group }) => group === id) ??
+      settingsStore.groups().find(({ origin }) => origin === id) ??
       settingsStore.joins().find((join) => joinRouteOf(join).groupId === id);
     return stored === undefined ? null : manager.get(stored.ref);
   }
@@ -148,7 +148,7 @@ export class ChatFinder {
    */
   unanswered(): readonly Received[] {
     const addressees = this.chats.flatMap((chat) =>
-      stateOf(chat) === 'offered' &&
+      stateOf(chat) === 'inviting' &&
       !isOrphan(chat) &&
       !this.#deps.devices.isUntrusted(chat.session.ref)
         ? (this.addresseeOf(chat) ?? [])
@@ -209,7 +209,7 @@ export class ChatFinder {
 export function stateOf({ status }: OpenGroupSnapshot): DirectChatPhase | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
-  return status.direct?.founder === personKeyOf(status) ? 'offered' : 'joining';
+  return status.direct?.founder === personKeyOf(status) ? 'inviting' : 'joining';
 }
 
 export function isUnopened({ phase }: GroupSession): boolean {
@@ -220,7 +220,7 @@ export function isUnopened({ phase }: GroupSession): boolean {
 export function isOrphan(chat: OpenGroupSnapshot): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some((one) => one.key === direct?.founder && !isFormerMember(one));
-  return stateOf(chat) === 'offered' && !isHeld;
+  return stateOf(chat) === 'inviting' && !isHeld;
 }
 
 function everybodyIn(groups: readonly OpenGroupSnapshot[]): readonly Contact[] {

@@ -85,5 +85,5 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   await answered.start();
   answered.session.selectGroup({ group: answered.group('Choir').ref });
   answered.session.selectGroup({ group: chat });
-  expect(answered.store.group(answered.session.selected ?? '')?.group).toBe(chat);
+  expect(answered.store.group(answered.session.selected ?? '')?.origin).toBe(chat);
 });

@@ -28,7 +28,7 @@ export class DirectPushes {
   ): void {
     const isDue = (): boolean => {
       const now = openSnapshotOf(chat.session);
-      return now !== null && stateOf(now) === 'offered';
+      return now !== null && stateOf(now) === 'inviting';
     };
     for (const device of devices) {
       if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_MS) continue;

@@ -42,20 +42,14 @@ import { directViewOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
-
-/** The window's composer, through which unsent text moves from one chat to another. */
-interface ChatComposer {
-  readonly textOf: (ref: GroupRef, topic: undefined) => string;
-  readonly returnToDraft: (args: Args<'returnToDraft'>) => void;
-  readonly queueEarlyMessage: (args: Args<'queueEarlyMessage'>) => void;
-}
+import type { DraftManager } from '../composer/draft-manager.ts';
 
 export interface DirectServiceDeps {
   readonly manager: GroupManager;
   readonly settingsStore: SettingsStore;
   readonly devices: ChatFinderDeps['devices'];
+  readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly window: () => {
-    readonly drafts: ChatComposer;
     readonly select: (ref: GroupRef) => void;
     readonly selected: GroupRef | null;
   };
@@ -157,15 +151,16 @@ export class DirectService {
 
   /** Call when a group's messages change. Reconciles if the group is a chat whose addressee has not joined, to update its first texts. */
   onMessages(ref: GroupRef): void {
-    const id = this.#deps.settingsStore.group(ref)?.group;
-    if (id !== undefined && id in this.#store.data.offers) this.reconcile();
+    const origin = this.#deps.settingsStore.group(ref)?.origin;
+    if (origin !== undefined && origin in this.#store.sentInvitations) this.reconcile();
   }
 
   /** Call when a group's deliveries or connections change. Reconciles if a first-texts note in that group awaits its handoff. */
   onProgress(ref: GroupRef): void {
-    const id = this.#deps.settingsStore.group(ref)?.group;
-    const offers = Object.values(this.#store.data.offers);
-    if (offers.some(({ group, unsent }) => group === id && unsent !== undefined)) this.reconcile();
+    const origin = this.#deps.settingsStore.group(ref)?.origin;
+    const sentInvitations = Object.values(this.#store.sentInvitations);
+    if (sentInvitations.some(({ group, unsent }) => group === origin && unsent !== undefined))
+      this.reconcile();
   }
 
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
@@ -223,8 +218,8 @@ export class DirectService {
     this.#isMerging = false;
     for (const chat of finder.chats) {
       const state = stateOf(chat);
-      if (state === 'offered') await this.#advanceOffer(chat, finder);
-      else await this.#endOffer(chat.origin, finder);
+      if (state === 'inviting') await this.#advanceInvitation(chat, finder);
+      else await this.#forgetSent(chat.origin, finder);
       if (state === 'joined') await this.#addAliases(chat, finder);
     }
     await this.#withdrawAbandoned(finder);
@@ -240,13 +235,13 @@ export class DirectService {
    * Advances a chat that the user has started and the addressee has not joined. Sends the invitation, unless another chat with that person
    * wins the tie-break: then joins that chat, or merges into it.
    */
-  async #advanceOffer(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
+  async #advanceInvitation(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
     const better = others.find(
       ({ origin, state }) =>
-        state === 'joined' || (state === 'offered' && (origin < chat.origin || isOrphan(chat))),
+        state === 'joined' || (state === 'inviting' && (origin < chat.origin || isOrphan(chat))),
     );
     if (better !== undefined) return this.#merge(chat, openSnapshotOf(better.session));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
@@ -264,7 +259,7 @@ export class DirectService {
   ): Promise<void> {
     const link = chat.peer.direct.link();
     if (link === null) return;
-    const offer = (this.#store.data.offers[chat.origin] ??= {
+    const sent = (this.#store.sentInvitations[chat.origin] ??= {
       group: via.origin,
       person,
       told: [],
@@ -280,9 +275,9 @@ export class DirectService {
       this.#inbox.answer(rival.via, rival.invitation, 'ignored');
     }
     const rivalIds = rivals.map(({ invitation }) => invitation.chat);
-    if (rivalIds.some((id) => !offer.rivals.includes(id))) offer.told = [];
-    offer.rivals = rivalIds;
-    const to = devices.map(({ key }) => key).filter((key) => !offer.told.includes(key));
+    if (rivalIds.some((id) => !sent.rivals.includes(id))) sent.told = [];
+    sent.rivals = rivalIds;
+    const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
     if (to.length > 0) {
       const elsewhere = finder.groups.filter(({ origin }) => origin !== via.origin);
       const aliases = aliasesFor(chat.origin, via.status.key, elsewhere)
@@ -291,27 +286,27 @@ export class DirectService {
       const proof = proveInvitation(chat, via);
       const note = await send(via, { kind: 'invitation', link, aliases, ...proof }, to);
       if (note !== null) {
-        offer.told.push(...to);
+        sent.told.push(...to);
         this.#pushes.notifyInvited(chat, via, to, note);
       }
     }
-    await sendFirstTexts(chat, via, offer);
-    if (offer.unsent === undefined || !isHandedOff(via, offer)) return;
-    this.#deps.settingsStore.updateGroupNow(chat.session.ref, { sentAhead: offer.unsent });
+    await sendFirstTexts(chat, via, sent);
+    if (sent.unsent === undefined || !isHandedOff(via, sent)) return;
+    this.#deps.settingsStore.updateGroupNow(chat.session.ref, { sentAhead: sent.unsent });
     this.#deps.manager.changed();
-    delete offer.unsent;
+    delete sent.unsent;
   }
 
-  /** Forgets an offer and deletes its first-texts note. An offer with such a note stays until the carrying group is open. */
-  async #endOffer(chat: string, finder: ChatFinder): Promise<void> {
-    const { offers } = this.#store.data;
-    const offer = offers[chat];
-    if (offer?.firstTexts !== undefined) {
-      const via = finder.groups.find(({ origin }) => origin === offer.group);
+  /** Forgets a sent invitation and deletes its first-texts note. One with such a note stays until the carrying group is open. */
+  async #forgetSent(chat: string, finder: ChatFinder): Promise<void> {
+    const { sentInvitations } = this.#store;
+    const sent = sentInvitations[chat];
+    if (sent?.firstTexts !== undefined) {
+      const via = finder.groups.find(({ origin }) => origin === sent.group);
       if (via === undefined) return;
-      await deleteFirstTexts(via, offer);
+      await deleteFirstTexts(via, sent);
     }
-    delete offers[chat];
+    delete sentInvitations[chat];
   }
 
   async #addAliases(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
@@ -327,25 +322,26 @@ export class DirectService {
   /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
   async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
     if (to === null) return;
+    const { drafts } = this.#deps;
     const window = this.#deps.window();
     const { ref } = from.session;
-    const draft = (): string => window.drafts.textOf(ref, undefined);
+    const draft = (): string => drafts.textOf(ref, undefined);
     this.#isMerging = true;
     if (window.selected === ref && draft() === '') window.select(to.session.ref);
     const isMoved = await moveMessages(from, to, this.#store);
     const now = openSnapshotOf(from.session);
-    if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'offered') return;
-    if (draft() !== '') window.drafts.returnToDraft({ group: to.session.ref, text: draft() });
+    if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'inviting') return;
+    if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
   }
 
   async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
-    const { offers } = this.#store.data;
-    for (const [chat, { group, told }] of Object.entries(offers)) {
+    const { sentInvitations } = this.#store;
+    for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
       const via = finder.groups.find(({ origin }) => origin === group);
       if (finder.listed(chat) !== null || via === undefined) continue;
       if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told)) !== null) {
-        await this.#endOffer(chat, finder);
+        await this.#forgetSent(chat, finder);
       }
     }
   }
@@ -355,7 +351,7 @@ export class DirectService {
    * such chat, a join that has early messages is kept.
    */
   async #dropWithdrawn(finder: ChatFinder): Promise<void> {
-    const { manager, settingsStore, window } = this.#deps;
+    const { drafts, manager, settingsStore } = this.#deps;
     for (const received of finder.received) {
       const { chat, isWithdrawn } = received.invitation;
       const joining = isWithdrawn === true ? finder.listed(chat) : null;
@@ -364,19 +360,21 @@ export class DirectService {
       const early = settingsStore.early(chat);
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
-        window().drafts.queueEarlyMessage({ group: other?.session.ref ?? '', text });
+        drafts.queueEarlyMessage({ group: other?.session.ref ?? '', text });
       settingsStore.saveEarly(chat, []);
       await manager.removeAndStop(joining);
     }
   }
 
   #forgetLeftGroups(): void {
-    const ids = new Set(this.#deps.settingsStore.groups().map(({ group }) => group));
-    const { inboxes, moved, offers } = this.#store.data;
+    const ids = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
+    const { inboxes, moved } = this.#store.data;
+    const { sentInvitations } = this.#store;
     for (const byId of [inboxes, moved]) {
       for (const id of Object.keys(byId)) if (!ids.has(id)) delete byId[id];
     }
-    for (const [id, { group }] of Object.entries(offers)) if (!ids.has(group)) delete offers[id];
+    for (const [id, { group }] of Object.entries(sentInvitations))
+      if (!ids.has(group)) delete sentInvitations[id];
   }
 
   #notifyOf({ invitation, person, via }: Received): void {

@@ -38,7 +38,7 @@ const inbox = v.object({
 });
 
 /** A chat that this device has begun, until the addressee has joined it. */
-const offer = v.object({
+const sentInvitation = v.object({
   group: chatId,
   person: key,
   /** The addressee's devices that have been sent the invitation. */
@@ -54,13 +54,13 @@ const offer = v.object({
 const schema = v.object({
   /** By the id of the group that has carried the notes. */
   inboxes: v.record(chatId, inbox),
-  offers: v.record(chatId, offer),
+  offers: v.record(chatId, sentInvitation),
   /** For each chat that is being merged, the ids of the messages already resent in the winning chat. */
   moved: v.record(chatId, v.array(v.string())),
 });
 
 export type ChatInvitation = v.InferOutput<typeof invitation>;
-export type SentChatInvitation = v.InferOutput<typeof offer>;
+export type SentChatInvitation = v.InferOutput<typeof sentInvitation>;
 export type Inbox = v.InferOutput<typeof inbox>;
 
 type DirectState = v.InferOutput<typeof schema>;
@@ -73,14 +73,19 @@ export class DirectStore extends JsonDocument<DirectState> {
     const cautious = (): DirectState => {
       const lost = settingsStore
         .groups()
-        .map(({ group }): [string, Inbox] => [group, { ...emptyInbox(), hasLostAnswers: true }]);
+        .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
       return { ...empty, inboxes: Object.fromEntries(lost) };
     };
     super({ folder, name: 'direct.json', schema, empty, cautious, damage, logger });
   }
 
-  inboxOf(group: string): Inbox {
-    return (this.data.inboxes[group] ??= emptyInbox());
+  /** By the chat's origin. The file's key for them is fixed. */
+  get sentInvitations(): DirectState['offers'] {
+    return this.data.offers;
+  }
+
+  inboxOf(origin: string): Inbox {
+    return (this.data.inboxes[origin] ??= emptyInbox());
   }
 }
 

@@ -20,7 +20,7 @@ import { ownTextsIn } from './move-messages.ts';
 export async function sendFirstTexts(
   chat: OpenGroupSnapshot,
   via: OpenGroupSnapshot,
-  offer: SentChatInvitation,
+  sent: SentChatInvitation,
 ): Promise<void> {
   const { openGroup } = chat.session;
   if (openGroup === null) return;
@@ -28,19 +28,19 @@ export async function sendFirstTexts(
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
   const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];
-  const current = currentDevicesOf(offer.person, via.status).map(({ key }) => key);
-  const to = offer.told.filter((key) => current.includes(key));
+  const current = currentDevicesOf(sent.person, via.status).map(({ key }) => key);
+  const to = sent.told.filter((key) => current.includes(key));
   const note: DirectNote = { kind: 'first-texts', chat: chat.origin, texts, times };
   const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
   const isDue =
-    offer.firstTexts === undefined ? texts.length > 0 : offer.firstTexts.digest !== digest;
+    sent.firstTexts === undefined ? texts.length > 0 : sent.firstTexts.digest !== digest;
   if (!isDue || to.length === 0) return;
-  await deleteFirstTexts(via, offer);
+  await deleteFirstTexts(via, sent);
   const written = await writeNote(via.peer, 'direct', note, to);
   if (written === null) return;
-  offer.firstTexts = { note: written, digest };
+  sent.firstTexts = { note: written, digest };
   // For a file or a list the note carries only the caption, so it does not count as a copy of such a message.
-  offer.unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
+  sent.unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
 }
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */

@@ -28,8 +28,8 @@ export function provenChatOf(note: InvitationNote, via: string, author: PeerKey)
   if (!link.ok) return null;
   const founder = link.value.ticket.invite.maker;
   const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
-  if (!isChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.group)) return null;
-  const chat = hexOf(link.value.group);
+  if (!isChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.groupId)) return null;
+  const chat = hexOf(link.value.groupId);
   const claim = { origin: chat, device: founder, chat: via, person: author };
   return provesAlias([bytesOfBase64Url(note.sender)], claim) ? chat : null;
 }

@@ -321,7 +321,7 @@ export class GroupOpener {
     if (hasEnded()) return;
     if (attempt.params.fork !== undefined) this.#listener.onForked(peer.status().commit);
     const stored = this.#context.settings;
-    if (stored !== null && stored.group !== ready.group) {
+    if (stored !== null && stored.origin !== ready.group) {
       // The data folder was empty, so the peer has founded a new group in it.
       attempt.fatalError = DATA_IS_GONE;
       await this.#fail(attempt, DATA_IS_GONE);
@@ -344,17 +344,17 @@ export class GroupOpener {
     const { phase, settings } = this.#context;
     const hasWaited =
       settings === null && phase.kind === 'joining' && params.route.kind !== 'device';
-    const { group, id, key, port } = ready;
+    const { group: origin, id, key, port } = ready;
     const status = peer.status();
     const self = rememberGroup(this.#context, params, ready, status);
-    this.#deps.logger.info('group-open', { group, id, port });
+    this.#deps.logger.info('group-open', { group: origin, id, port });
     // On this phase change the renderer requests a snapshot, which covers all earlier events.
     this.#setPhase({
       kind: 'open',
       self,
       key,
       ...(status.person && { person: status.person }),
-      group,
+      origin,
     });
     this.#listener.onOpened(peer, hasWaited);
   }

@@ -11,7 +11,7 @@ import type { SessionContext } from '../session-context.ts';
 export function rememberGroup(
   { readAsGuestUntil, ref, settings, store }: SessionContext,
   params: OpenParams,
-  { group, host, id, port }: PeerReadyEvent,
+  { group: origin, host, id, port }: PeerReadyEvent,
   status: PeerStatus,
 ): PeerProfile {
   const name = params.profile.name ?? ownMemberOf(status)?.name ?? settings?.name ?? '';
@@ -28,6 +28,6 @@ export function rememberGroup(
     joinedAt: now,
     ...(readAsGuestUntil && { readAsGuestUntil }),
   };
-  store.rememberGroup({ ...known, ...profile, ref, group });
+  store.rememberGroup({ ...known, ...profile, ref, origin });
   return profile;
 }

@@ -6,7 +6,7 @@ import { ownMemberOf } from '../../../shared/persons.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
-import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
+import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';

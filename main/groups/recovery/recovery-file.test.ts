@@ -1,6 +1,6 @@
 import { RECOVERY_FILE_BYTES_MAX, RECOVERY_GROUPS_MAX } from '../../../shared/ipc/recovery.ts';
 import { createIdentity, secureRandomBytes } from '../../peer/keys/identity.ts';
-import { x25519PublicKeyOf, NoteSealer } from '../../peer/notes/note-sealer.ts';
+import { x25519PublicKeyOf, NoteSealer } from '../../peer/sealing/note-sealer.ts';
 import { restorableGroups } from './coverage.ts';
 import {
   createRecoveryWords,

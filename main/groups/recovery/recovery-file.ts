@@ -17,7 +17,7 @@ import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { secureRandomBytes, sha256 } from '../../peer/keys/identity.ts';
 import { SCRYPT_EFFORT } from '../../peer/keys/join-code.ts';
-import { openWithKey, sealWithKey } from '../../peer/mailbox/envelope.ts';
+import { openWithKey, sealWithKey } from '../../peer/sealing/envelope.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { decodeNote } from '../user/note-format.ts';
 import { wordlist } from '@scure/bip39/wordlists/english.js';

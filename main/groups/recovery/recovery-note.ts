@@ -4,8 +4,8 @@
  */
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { secureRandomBytes } from '../../peer/keys/identity.ts';
-import { Sealer } from '../../peer/mailbox/envelope.ts';
-import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
+import { Sealer } from '../../peer/sealing/envelope.ts';
+import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { decodeNote, encodeNote } from '../user/note-format.ts';
 import { type RecoveryEntry, recoveryEntry } from './recovery-file.ts';
 

@@ -189,7 +189,7 @@ export class RecoveryService {
     return restorableGroups(
       file,
       (id) =>
-        kept.some(({ group }) => group === id) &&
+        kept.some(({ origin }) => origin === id) &&
         !all.some((one) => one.origin === id && isRevokedIn(file, one)),
     );
   }

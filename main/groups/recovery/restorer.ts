@@ -7,7 +7,7 @@ import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model
 import { devicesOf, ownMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';
-import { x25519PublicKeyOf } from '../../peer/notes/note-sealer.ts';
+import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { withProvenance } from '../devices/device-note.ts';

@@ -8,11 +8,11 @@ import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { newestMessageOf } from './group-card.ts';
-import type { ListPreferences } from './list-preferences.ts';
+import type { GroupListPreferences } from './list-preferences.ts';
 
 export interface ConversationListenerDeps {
   readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
-  readonly listPreferences: ListPreferences;
+  readonly listPreferences: GroupListPreferences;
   readonly readTracker: ReadTracker;
 }
 

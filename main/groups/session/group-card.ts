@@ -53,7 +53,7 @@ export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
   const colours = source.colours ?? (status?.direct && coloursIn(status));
   return {
     ref,
-    group: stored?.group ?? route?.groupId ?? '',
+    sharedId: stored?.origin ?? route?.groupId ?? '',
     name: title === '' ? t.common.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),

@@ -30,7 +30,7 @@ import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { createConversationListener } from './conversation-listener.ts';
 import { DirectChatColours } from './direct-chat-colours.ts';
 import { groupCardOf } from './group-card.ts';
-import { ListPreferences } from './list-preferences.ts';
+import { GroupListPreferences } from './list-preferences.ts';
 import { openConversation } from './open-conversation.ts';
 import { PeerEventHandler } from './peer-event-handler.ts';
 import { TurnedAwayList } from './turned-away.ts';
@@ -55,7 +55,7 @@ export class GroupSession {
   readonly context: SessionContext;
   readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
-  readonly listPreferences: ListPreferences;
+  readonly listPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailbox: MailboxSetup;
@@ -86,7 +86,7 @@ export class GroupSession {
       onSubscribersChanged: () => this.#emitPresence(),
     });
     this.readTracker = new ReadTracker(context, { notifier, presence: this.presence });
-    this.listPreferences = new ListPreferences(context, () => this.readTracker.markAllRead());
+    this.listPreferences = new GroupListPreferences(context, () => this.readTracker.markAllRead());
     // Every part that the handler uses exists by now.
     this.#events = new PeerEventHandler(context, this, notifier);
     const openerDeps: GroupOpenerDeps = {

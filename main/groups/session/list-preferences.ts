@@ -12,7 +12,7 @@ import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import type { GroupChange } from '../settings/settings-store.ts';
 
-export class ListPreferences {
+export class GroupListPreferences {
   readonly #context: SessionContext;
   readonly #markAllRead: () => void;
 

@@ -16,7 +16,7 @@ import type { TraceSharing } from '../presence/trace-sharing.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { DirectChatColours } from './direct-chat-colours.ts';
-import type { ListPreferences } from './list-preferences.ts';
+import type { GroupListPreferences } from './list-preferences.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
 import type { TurnedAwayList } from './turned-away.ts';
 
@@ -25,7 +25,7 @@ export interface SessionParts {
   readonly clockOffsets: ClockOffsets;
   readonly directChat: DirectChatColours;
   readonly mailbox: MailboxSetup;
-  readonly listPreferences: ListPreferences;
+  readonly listPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
   readonly readTracker: ReadTracker;
   readonly traceSharing: TraceSharing;

@@ -18,6 +18,7 @@ import * as v from 'valibot';
 
 /** The keys of the file and of its groups that have another name in the code. */
 const NAMES_IN_CODE = {
+  group: 'origin',
   announced: 'notificationLevel',
   compared: 'verifiedKeys',
   answer: 'lastSentElsewhere',

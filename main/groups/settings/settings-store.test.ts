@@ -51,7 +51,7 @@ function record(ref: string, openedAt: number): GroupSettings {
     verifiedKeys: [],
     diverged: false,
   };
-  return { ...self, ref, group: 'aa', title: 'Ben', ...seen };
+  return { ...self, ref, origin: 'aa', title: 'Ben', ...seen };
 }
 
 test('saved state survives a restart, with the most recently opened group first', () => {

@@ -12,6 +12,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import { UserServices } from '../user-services.ts';
 import { WindowController, type WindowControllerDeps } from '../window/window-controller.ts';
 import { localViews } from './local-views.ts';
+import { DraftManager } from '../composer/draft-manager.ts';
 
 const nothing = (): void => undefined;
 const later = async (): Promise<void> => undefined;
@@ -45,8 +46,10 @@ export function createGroupFixture(
     },
     ...given,
   });
+  const drafts = new DraftManager({ manager, store });
   // It answers requests, but hears of no changes.
   const user = new UserServices({
+    drafts,
     manager,
     store,
     kind: 'computer',
@@ -59,7 +62,7 @@ export function createGroupFixture(
     notifier: { onChatInvitation: nothing },
     window: () => controller,
   });
-  const controller: WindowController = openSession(manager, store, { user, ...given });
+  const controller: WindowController = openSession(manager, store, { drafts, user, ...given });
   return { manager, user, controller };
 }
 
@@ -67,7 +70,7 @@ export function createGroupFixture(
 export function openSession(
   manager: GroupManager,
   store: SettingsStore,
-  given: Partial<WindowControllerDeps> & Pick<WindowControllerDeps, 'user'>,
+  given: Partial<WindowControllerDeps> & Pick<WindowControllerDeps, 'drafts' | 'user'>,
 ): WindowController {
   return new WindowController({
     manager,

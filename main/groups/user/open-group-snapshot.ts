@@ -24,7 +24,7 @@ export function openSnapshotOf(
   const handle = session?.context.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
   const status = reported ?? session.context.completeStatus(handle.status());
-  return { session, origin: session.phase.group, peer: handle.latestInstance, status };
+  return { session, origin: session.phase.origin, peer: handle.latestInstance, status };
 }
 
 export function allOpenSnapshots(

@@ -23,7 +23,6 @@ import type { GroupSession } from '../session/group-session.ts';
 import type { StoredJoin } from '../settings/settings-schema.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import type { UserServices } from '../user-services.ts';
-import type { DraftManager } from './draft-manager.ts';
 
 export interface StartScreenDeps {
   readonly manager: GroupManager;
@@ -38,7 +37,6 @@ export interface StartScreenDeps {
 
 /** The part of `WindowController` that the start screen uses. */
 interface OwningWindow {
-  readonly drafts: DraftManager;
   readonly selected: GroupRef | null;
   readonly select: (ref: GroupRef | null) => void;
   readonly onGroupsChanged: () => void;
@@ -132,10 +130,10 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
       return err({ field: 'invite', code: 'BAD_INVITE', message });
     }
-    const { by = '', group, name, people, relays, seeds } = invite.value;
+    const { by = '', groupId, name, people, relays, seeds } = invite.value;
     const known = this.#deps.manager.findByInvite(link)?.ref ?? null;
     return ok({
-      group: hexOf(group),
+      groupId: hexOf(groupId),
       name,
       by,
       seeds,
@@ -247,8 +245,6 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const isAnyPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
     const entered = await this.#deps.manager.addAndOpen(ref, opening, isAnyPort);
     if (!entered.ok) return entered;
-    // A group that answers at once opens before it is listed, so `WindowController.onGroupEvent` could not send its early messages.
-    this.#window.drafts.sendEarlyMessages(ref);
     this.#prefill = {};
     this.#view = { ...this.#view, invite: '', error: null };
     // If the user has selected another group meanwhile, it stays selected.

@@ -27,12 +27,13 @@ import { forwardFile } from '../forward-file.ts';
 import type { GroupListener } from '../group-manager.ts';
 import { MessageListings } from '../overview/message-listings.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import { DraftManager } from './draft-manager.ts';
-import { dropDeletedEdits, mayIncludeDeletion } from './edit-drafts.ts';
+import type { DraftManager } from '../composer/draft-manager.ts';
+import { dropDeletedEdits } from '../composer/edit-drafts.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
 
 export interface WindowControllerDeps extends StartScreenDeps {
+  readonly drafts: DraftManager;
   readonly discovery: Handlers<typeof NEARBY_REQUESTS> & Pick<AppDiscovery, 'view'>;
   /** The available update, if any. */
   readonly update: () => AvailableUpdate | null;
@@ -90,14 +91,10 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     const { store, manager, send } = deps;
     this.#deps = deps;
     this.#events = new EventBatcher(send);
-    this.drafts = new DraftManager({
-      manager,
-      store,
+    this.drafts = deps.drafts;
+    this.drafts.subscribe({
       onDraftChanged: () => this.onGroupsChanged(),
-      onEarlyMessagesChanged: () => {
-        deps.user.onEarlyMessagesChanged();
-        this.#emitAppView();
-      },
+      onEarlyMessagesChanged: () => this.#emitAppView(),
     });
     this.listings = new MessageListings({
       manager,
@@ -192,7 +189,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
       this.select(null, invitation);
       return null;
     }
-    const group = this.#deps.store.groups().find((one) => one.group === named)?.ref ?? named;
+    const group = this.#deps.store.groups().find((one) => one.origin === named)?.ref ?? named;
     if (group !== null) this.#deps.manager.get(group)?.listPreferences.onOpened();
     this.select(group);
     return null;
@@ -261,10 +258,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
    * snapshot.
    */
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
-    const { store, manager } = this.#deps;
     this.listings.onGroupEvent(event);
-    if (event.kind === 'phase-changed') this.drafts.sendEarlyMessages(ref);
-    if (mayIncludeDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
     if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);
       return;

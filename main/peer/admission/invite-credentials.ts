@@ -47,20 +47,20 @@ export class InviteCredentials {
 
   /** The group id in the invite link; null without a link. */
   get groupId(): Uint8Array | null {
-    return this.#given.invite?.group ?? null;
+    return this.#given.invite?.groupId ?? null;
   }
 
   /** The keys to offer in a KNOCK. Without an invite or a code, these are the group ids of the user's local invites. */
   async keys(): Promise<readonly Uint8Array[]> {
     const { code, invite } = this.#given;
-    if (invite !== null) return [invite.group];
+    if (invite !== null) return [invite.groupId];
     if (code !== null) {
       this.#code ??= deriveJoinCodeKeys(code);
       this.#codeKeys = await this.#code;
       return [this.#codeKeys.knock];
     }
     this.#localInvites = await this.#store.newest(KNOCK_KEYS_MAX);
-    return this.#localInvites.map(({ group }) => group);
+    return this.#localInvites.map(({ groupId }) => groupId);
   }
 
   /** The credentials for `knock`, the key from {@link keys} that the other side has accepted. */
@@ -72,7 +72,7 @@ export class InviteCredentials {
       return { kind: 'join-code', signature };
     }
     const invite =
-      this.#given.invite ?? this.#localInvites.find(({ group }) => bytesEqual(group, knock));
+      this.#given.invite ?? this.#localInvites.find(({ groupId }) => bytesEqual(groupId, knock));
     const { ticket } = must(invite, 'an accepted key belongs to an invite');
     const person = this.#given.invite?.person;
     return {
@@ -130,7 +130,7 @@ export class InviteCredentials {
       return [{ groupId: null, invite: { key, maker: '', uses: 1 } }];
     }
     const invites = invite === null ? this.#localInvites : [invite];
-    return invites.map(({ group, ticket }) => ({ groupId: group, invite: ticket.invite }));
+    return invites.map(({ groupId, ticket }) => ({ groupId, invite: ticket.invite }));
   }
 }
 

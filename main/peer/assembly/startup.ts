@@ -80,7 +80,7 @@ export class Startup {
     const { known } = group;
     if (known === null) {
       // Search by mDNS too, because the inviter's address may have changed. Don't announce this peer before it has joined.
-      if (checkedOptions.invite !== null) network.discover(checkedOptions.invite.group, null);
+      if (checkedOptions.invite !== null) network.discover(checkedOptions.invite.groupId, null);
     } else if (isFounder) {
       await this.#foundGroup(known);
     } else if (durable !== null) {

@@ -61,7 +61,9 @@ export class DirectCommands {
     const read = readInvite(invites.find(({ key }) => key === this.terms?.invite)?.link ?? '');
     // A direct chat is identified by its original group id, also after a fork.
     const origin = this.#deps.group.known?.origin;
-    return read.ok && origin !== undefined ? formatInvite({ ...read.value, group: origin }) : null;
+    return read.ok && origin !== undefined
+      ? formatInvite({ ...read.value, groupId: origin })
+      : null;
   }
 
   /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */

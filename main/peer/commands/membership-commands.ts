@@ -241,7 +241,7 @@ export class MembershipCommands {
     const relays = this.#deps.directories.mail.relays(roster);
     const people = roster.direct ? null : peopleIn(members, this.#deps.group.person);
     return formatInvite({
-      group: group.id,
+      groupId: group.id,
       origin: group.origin,
       ticket,
       person: this.#deps.group.person,

@@ -39,7 +39,7 @@ async function transfer(sizesToFetch: readonly number[]) {
     room: () => 64 * 1024,
     adjustInFlight: () => undefined,
   };
-  const fetching = new Download({ sizesToFetch }, { digest, first: 0, connections, blobs });
+  const fetching = new Download({ sizesToFetch }, { digest, firstChunk: 0, connections, blobs });
   /** Ada answers all of her requests; the other peers answer none. */
   const answerByAda = async (): Promise<void> => {
     for (let next = take(wants, ada); next !== undefined; next = take(wants, ada)) {

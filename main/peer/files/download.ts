@@ -63,7 +63,7 @@ type FileStore = Pick<BlobStore, 'begin' | 'holding' | 'put'>;
 interface DownloadOptions {
   readonly digest: string;
   /** An arbitrary starting chunk, so that concurrent downloaders hold different chunks if the sender leaves. */
-  readonly first: number;
+  readonly firstChunk: number;
   readonly connections: DownloadConnections;
   readonly blobs: FileStore;
 }
@@ -71,7 +71,7 @@ interface DownloadOptions {
 export class Download {
   readonly digest: string;
   readonly #file: Pick<KnownFile, 'sizesToFetch'>;
-  readonly #first: number;
+  readonly #firstChunk: number;
   readonly #connections: DownloadConnections;
   readonly #blobs: FileStore;
   readonly #sources = new Map<PeerId, Source>();
@@ -81,11 +81,11 @@ export class Download {
 
   constructor(
     file: Pick<KnownFile, 'sizesToFetch'>,
-    { digest, first, connections, blobs }: DownloadOptions,
+    { digest, firstChunk, connections, blobs }: DownloadOptions,
   ) {
     this.digest = digest;
     this.#file = file;
-    this.#first = first;
+    this.#firstChunk = firstChunk;
     this.#connections = connections;
     this.#blobs = blobs;
   }
@@ -210,7 +210,7 @@ export class Download {
     const count = fileChunkCount(size);
     let chosen: number | null = null;
     for (let i = 0; i < count; i++) {
-      const piece = (this.#first + i) % count;
+      const piece = (this.#firstChunk + i) % count;
       if (!bitmapHas(source.pieces, piece) || hasPiece(piece) || !mayAsk(piece)) continue;
       // Prefer chunks that only this source has, since it may leave.
       if (!others.some(({ pieces }) => bitmapHas(pieces, piece))) return piece;

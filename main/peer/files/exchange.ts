@@ -36,17 +36,17 @@ export interface FileExchangeDeps {
     'sendFrameAndWait' | 'ping' | 'sendFrame'
   > | null;
   /** The starting chunk of each {@link Download}. */
-  readonly first: number;
+  readonly firstChunk: number;
   /** Looks up a file that undeleted records reference. No other file is served. */
-  readonly known: (digest: string) => KnownFile | undefined;
+  readonly findFile: (digest: string) => KnownFile | undefined;
   /** Called when a download's progress or sources may have changed. */
-  readonly changed: (digest: string) => void;
+  readonly onProgress: (digest: string) => void;
   /** Called when a member reports whether it has the complete file. */
-  readonly heard: (digest: string, key: PeerKey, hasAll: boolean) => void;
+  readonly onHolderReport: (digest: string, key: PeerKey, hasAll: boolean) => void;
   /** Whether this user sent the file, and no other member is known to have it. */
   readonly isUndelivered: (digest: string) => boolean;
   /** Called after each PART. `failure` says why it was not stored: the disk is full, or the file was just deleted. */
-  readonly stored: (digest: string, failure: string | null) => void;
+  readonly onPartResult: (digest: string, failure: string | null) => void;
 }
 
 export class FileExchange {
@@ -104,7 +104,7 @@ export class FileExchange {
     const asked = [...this.#peers.keys()];
     const owners = await this.#replicas.holdersAmong(asked, asked.length, digest);
     for (const [id, key] of this.#peers) {
-      if (asked.includes(id) && !owners.has(id)) this.#deps.heard(digest, key, false);
+      if (asked.includes(id) && !owners.has(id)) this.#deps.onHolderReport(digest, key, false);
     }
   }
 
@@ -115,14 +115,14 @@ export class FileExchange {
 
   /** Starts a download. */
   fetch(digest: string, file: KnownFile): void {
-    const { begin, first, blobs: disk } = this.#deps;
+    const { begin, firstChunk, blobs: disk } = this.#deps;
     const blobs = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };
     const connections = {
       send: (to: PeerId, frame: FileFrame) => this.#send(to, frame),
       room: (from: PeerId) => this.#flows.room(from),
       adjustInFlight: (from: PeerId, bytes: number) => this.#flows.adjustInFlight(from, bytes),
     };
-    this.#downloads.set(digest, new Download(file, { digest, first, connections, blobs }));
+    this.#downloads.set(digest, new Download(file, { digest, firstChunk, connections, blobs }));
   }
 
   /** Stops a download. False if there was none. */
@@ -176,7 +176,7 @@ export class FileExchange {
     this.#uploader.lose(peer);
     for (const download of this.#downloads.values()) {
       download.dropSource(peer);
-      this.#deps.changed(download.digest);
+      this.#deps.onProgress(download.digest);
     }
     this.#flows.lose(peer);
   }
@@ -215,13 +215,14 @@ export class FileExchange {
     if (frame === null) return false;
     switch (frame.kind) {
       case 'find':
-        if (this.#deps.known(frame.digest) !== undefined) this.#offers.answer(from, frame.digest);
+        if (this.#deps.findFile(frame.digest) !== undefined)
+          this.#offers.answer(from, frame.digest);
         return true;
       case 'have':
         this.#onHave(from, frame.digest, frame.pieces);
         return true;
       case 'want':
-        if (this.#deps.known(frame.digest) === undefined) return true;
+        if (this.#deps.findFile(frame.digest) === undefined) return true;
         return this.#uploader.enqueue(from, frame);
       case 'part':
         void this.#store(from, frame);
@@ -230,14 +231,14 @@ export class FileExchange {
   }
 
   #onHave(from: PeerId, digest: string, pieces: Uint8Array): void {
-    const { changed, heard, known, blobs } = this.#deps;
-    const file = known(digest);
+    const { blobs, findFile, onHolderReport, onProgress } = this.#deps;
+    const file = findFile(digest);
     if (file === undefined) return;
     const count = fileChunkCount(blobs.holding(digest)?.size ?? file.size);
     const has = bitmapCount(pieces, count);
     this.#replicas.onHave(from, digest, has, has === count);
     const key = this.#peers.get(from);
-    if (key !== undefined) heard(digest, key, has === count);
+    if (key !== undefined) onHolderReport(digest, key, has === count);
     const download = this.#downloads.get(digest);
     if (download === undefined) return;
     if (!this.#withSources.includes(download)) {
@@ -247,7 +248,7 @@ export class FileExchange {
     const before = download.sources;
     // Retain no more of the bitmap than the file has chunks.
     download.onHave(from, pieces.slice(0, Math.ceil(count / 8)));
-    if (download.sources !== before) changed(digest);
+    if (download.sources !== before) onProgress(digest);
   }
 
   async #store(from: PeerId, part: Extract<FileFrame, { readonly kind: 'part' }>): Promise<void> {
@@ -255,7 +256,7 @@ export class FileExchange {
     const download = this.#downloads.get(digest);
     if (download === undefined) return;
     const failure = await download.onPart(from, part).then(() => null, String);
-    this.#deps.stored(digest, failure);
+    this.#deps.onPartResult(digest, failure);
     this.#fillWindows();
   }
 }

@@ -191,12 +191,12 @@ export class FileSharing implements QuotaTenant {
     const changed = (digest: string): void => this.#changed(digest);
     const exchange: FileExchange = new FileExchange({
       blobs,
-      changed,
+      onProgress: changed,
       begin: (digest, size, list) => downloads.begin(digest, size, list),
       connections: () => this.#deps.connections(),
-      first: Number.parseInt(this.#deps.self.slice(0, 8), 16),
-      known: (digest) => this.#index.files.get(digest),
-      heard: (digest, key, hasAll) => {
+      firstChunk: Number.parseInt(this.#deps.self.slice(0, 8), 16),
+      findFile: (digest) => this.#index.files.get(digest),
+      onHolderReport: (digest, key, hasAll) => {
         if (hasAll) this.#mailer?.onHolder(digest, key);
         if (!this.#index.files.has(digest)) return;
         const isNews = holders.track(digest, key, hasAll, this.#isOwn(digest));
@@ -205,7 +205,7 @@ export class FileSharing implements QuotaTenant {
         if (isNews || isFirst) this.#changes.add(digest, 'holders');
       },
       isUndelivered: (digest) => holders.undelivered.has(digest),
-      stored: (digest, failure) => void this.#trackStored(digest, failure),
+      onPartResult: (digest, failure) => void this.#trackStored(digest, failure),
     });
     const [known, quota] = [this.#index.files, this.#quota];
     const downloads: DownloadQueue = new DownloadQueue({

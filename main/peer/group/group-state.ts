@@ -243,7 +243,7 @@ export class GroupState {
   async saveLocalInvite({ id }: GroupIdentity): Promise<void> {
     const { identity, inviteStore, logger } = this.#deps;
     const ticket = ticketOf(identity, createInvite(identity, { until: 0, uses: 0 }));
-    const saved = await inviteStore.put({ group: id, ticket });
+    const saved = await inviteStore.put({ groupId: id, ticket });
     if (!saved.ok) logger.warn('invite-not-kept', { why: saved.error });
   }
 

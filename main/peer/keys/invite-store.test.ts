@@ -12,7 +12,7 @@ let folder = '';
 
 /** An invite to a new group. */
 function inviteTo(group = secureRandomBytes(16)): StoredInvite {
-  return { group, ticket: ticketBy(founder) };
+  return { groupId: group, ticket: ticketBy(founder) };
 }
 
 /** The invites in the form in which the store returns them. */
@@ -31,7 +31,7 @@ describe('the invite store', () => {
     const store = openInviteStore(folder);
     for (const [day, invite] of invites.entries()) {
       expect(await store.put(invite)).toEqual({ ok: true, value: null });
-      const file = join(folder, `${Buffer.from(invite.group).toString('hex')}.invite`);
+      const file = join(folder, `${Buffer.from(invite.groupId).toString('hex')}.invite`);
       await utimes(file, day, day);
     }
     const kept = asKept(invites.toReversed());
@@ -47,7 +47,7 @@ describe('the invite store', () => {
     const [left, kept] = [inviteTo(), inviteTo()];
     const store = openInviteStore(folder);
     for (const invite of [left, kept]) await store.put(invite);
-    const id = Buffer.from(left.group).toString('hex');
+    const id = Buffer.from(left.groupId).toString('hex');
     await forgetInvite(id, folder);
     await forgetInvite(id, folder);
     expect(await store.newest(9)).toEqual(asKept([kept]));
@@ -57,7 +57,7 @@ describe('the invite store', () => {
     const store = openInviteStore(folder);
     const first = inviteTo();
     await store.put(first);
-    const changed = inviteTo(first.group);
+    const changed = inviteTo(first.groupId);
     await Promise.all([store.put(changed), store.put(changed)]);
     expect(await store.newest(9)).toEqual(asKept([changed]));
     expect(await readdir(folder)).toHaveLength(1);

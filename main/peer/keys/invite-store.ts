@@ -9,7 +9,7 @@ import { fileErrorCode } from '../../util/file-error.ts';
 import { formatInvite, type ParsedInviteLink, readInvite } from './invite.ts';
 
 /** An invite without seed addresses. */
-export type StoredInvite = Pick<ParsedInviteLink, 'group' | 'ticket'>;
+export type StoredInvite = Pick<ParsedInviteLink, 'groupId' | 'ticket'>;
 
 /** At most one invite per group. */
 export interface InviteStore {
@@ -65,7 +65,7 @@ async function datedFile(path: string): Promise<{ path: string; changedMs: numbe
 
 /** Atomic: a crash leaves the old invite or the new one. */
 async function writeInvite(folder: string, invite: StoredInvite): Promise<Result<null, string>> {
-  const path = files.join(folder, `${hexOf(invite.group)}${ENDING}`);
+  const path = files.join(folder, `${hexOf(invite.groupId)}${ENDING}`);
   try {
     await files.makeSecretFolder(folder);
     await files.writeAtomically(path, `${formatInvite({ ...invite, name: '', seeds: [] })}\n`);

@@ -16,7 +16,12 @@ import { expect, test } from 'vitest';
 
 const ticket = ticketBy(founder);
 const seeds = ['1:wifi.local:6001', '[::1]:6002'];
-const invitation: ParsedInviteLink = { group: new Uint8Array(16).fill(1), ticket, name: '', seeds };
+const invitation: ParsedInviteLink = {
+  groupId: new Uint8Array(16).fill(1),
+  ticket,
+  name: '',
+  seeds,
+};
 const link = formatInvite(invitation);
 
 /** The same link as version 0.1 writes it. */

@@ -53,8 +53,7 @@ export interface Ticket {
 }
 
 export interface ParsedInviteLink {
-  /** The group's id. */
-  readonly group: Uint8Array;
+  readonly groupId: Uint8Array;
   readonly ticket: Ticket;
   /** In a device link: the person who made it. The log confirms this later. */
   readonly person?: PersonKey;
@@ -187,7 +186,16 @@ function hasAddress({ address }: SeedCandidate): boolean {
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite(invitation: ParsedInviteLink): string {
-  const { by = '', group, name, origin = group, people, relays = [], seeds, ticket } = invitation;
+  const {
+    by = '',
+    groupId,
+    name,
+    origin = groupId,
+    people,
+    relays = [],
+    seeds,
+    ticket,
+  } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const isForDevice = ticket.invite.device !== undefined;
   const fields = [
@@ -197,12 +205,14 @@ export function formatInvite(invitation: ParsedInviteLink): string {
     ...(people === undefined || isForDevice
       ? []
       : [`people=${people.count},${people.names.map(encodeName).join()}`]),
-    ...(relays.length === 0 || bytesEqual(origin, group) ? [] : [`origin=${base64UrlOf(origin)}`]),
+    ...(relays.length === 0 || bytesEqual(origin, groupId)
+      ? []
+      : [`origin=${base64UrlOf(origin)}`]),
     // A colon is legal in a query, and keeps the link short.
     ...unique.map((seed) => `seed=${encodeURIComponent(seed).replaceAll('%3A', ':')}`),
     ...relays.slice(0, RELAYS_MAX).map((relay) => `relay=${encodeRelay(relay)}`),
     // The last field has a fixed length, so that truncation and trailing text are detected.
-    `group=${base64UrlOf(group)}`,
+    `group=${base64UrlOf(groupId)}`,
   ];
   return `lockstep://${isForDevice ? 'device' : 'join'}?${fields.join('&')}`;
 }
@@ -273,7 +283,7 @@ function decodeLink(link: InviteLink): Result<ParsedInviteLink, string> {
   if (held === null) return err('the secret in the invite link is damaged or missing');
   const seeds = seedsIn(link.seeds);
   if (!seeds.ok) return seeds;
-  const group = bytesOfBase64Url(link.group);
+  const groupId = bytesOfBase64Url(link.groupId);
   const { by, name, origin, people } = link;
   const relays = relaysIn(link.relays);
   const optional = {
@@ -282,7 +292,7 @@ function decodeLink(link: InviteLink): Result<ParsedInviteLink, string> {
     ...(people && { people }),
     ...(relays.length > 0 && { relays }),
   };
-  return ok({ group, ...held, name, ...optional, seeds: seeds.value });
+  return ok({ groupId, ...held, name, ...optional, seeds: seeds.value });
 }
 
 function seedsIn(texts: readonly string[]): Result<string[], string> {

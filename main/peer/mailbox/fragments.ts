@@ -11,7 +11,7 @@ import { assert } from '../../../shared/util/assert.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { type Identity, secureRandomBytes, verifySignature } from '../keys/identity.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
-import type { OpenedEnvelope } from './envelope.ts';
+import type { OpenedEnvelope } from '../sealing/envelope.ts';
 
 const ID_BYTES = 8;
 const HEADER_BYTES = ID_BYTES + 2;

@@ -11,10 +11,10 @@ import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { finalAt, linkOf, startPeer, until, valueOf } from '../testing/peers.ts';
-import { envelopeCapacity, Sealer } from './envelope.ts';
+import { envelopeCapacity, Sealer } from '../sealing/envelope.ts';
 import { fragmentsOf, LetterAssembler } from './fragments.ts';
 import { rendezvousOf, sealJoinRequest } from './joining/join-request.ts';
-import { mailIdentityOf, signedMailKeys } from './mail-identity.ts';
+import { mailIdentityOf, signedMailKeys } from '../sealing/mail-identity.ts';
 import { finalTexts } from './scenarios/testing/world.ts';
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -75,7 +75,7 @@ async function adaAndEve() {
   const { data, peer } = await startPeer(2, { mailbox });
   const invite = async () => {
     const link = readInvite(await linkOf(peer));
-    const { group, ticket } = must(link.ok ? link.value : null, 'a link');
+    const { groupId: group, ticket } = must(link.ok ? link.value : null, 'a link');
     const { key, tag } = rendezvousOf(group, ticket.invite.key);
     await until(() => expect(ada.filter?.tags).toContain(tag));
     /** By default a joining peer has Eve's mail keys, so that its welcome is among her letters. */
@@ -124,7 +124,7 @@ async function adaAndEve() {
       sentAt: ++sentAt,
       recipients: [],
       receipt,
-      run: null,
+      segment: null,
       checkpoints: [],
       messages: [],
       fork: new Uint8Array(0),
@@ -147,7 +147,7 @@ async function adaAndEve() {
 }
 
 /** A hash chain that belongs to no log. */
-function entryRunOf(after: number, messages: readonly Message[]) {
+function segmentOf(after: number, messages: readonly Message[]) {
   const [epoch, prevHash] = [{ number: 1, leader: 2 }, new Uint8Array(32)];
   let hash: Uint8Array = prevHash;
   const entries = messages.map((message, i): Entry => {
@@ -169,7 +169,7 @@ const filesWith = (folder: string, text: string) =>
 test('entries without a checkpoint don’t make a peer decline later ones', async () => {
   const { author, letters, peer, write } = await adaAndEve();
   const hello = say(author, 'hello');
-  write({ run: entryRunOf(2 ** 40, []), messages: [hello] });
+  write({ segment: segmentOf(2 ** 40, []), messages: [hello] });
   await finalAt(peer, hello.id);
   const { receipt } = must((await letters()).at(-1), 'a letter');
   expect(receipt.seen).toBe(receipt.commit);
@@ -178,7 +178,7 @@ test('entries without a checkpoint don’t make a peer decline later ones', asyn
 test('entries without a checkpoint don’t keep the true ones from being posted', async () => {
   const { author, letters, peer, write } = await adaAndEve();
   const hello = say(author, 'hello');
-  write({ run: entryRunOf(peer.status().commit, Array(50).fill(hello)) });
+  write({ segment: segmentOf(peer.status().commit, Array(50).fill(hello)) });
   await finalAt(peer, hello.id);
   await finalAt(peer, peer.messages.sendText({ text: 'at eight' }));
   await letters((letter) => hasText(letter, 'at eight'));

@@ -25,7 +25,7 @@ import type { GroupState } from '../group/group-state.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
-import { envelopeCapacity } from './envelope.ts';
+import { envelopeCapacity } from '../sealing/envelope.ts';
 import { LETTER_OVERHEAD } from './fragments.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
@@ -90,7 +90,7 @@ export class LetterComposer {
         current.id,
         hash === undefined ? null : { seq: commit, hash },
       ),
-      run: null,
+      segment: null,
       messages: [],
       fork: this.#forkEvidence(),
       welcome: null,
@@ -143,7 +143,7 @@ export class LetterComposer {
     const overhead =
       LETTER_OVERHEAD +
       encodeLetter(blank).length +
-      RUN_OVERHEAD +
+      SEGMENT_OVERHEAD +
       (blank.pendingReads === undefined ? 0 : pendingReadsBytes(blank.pendingReads)) +
       (topology.fileServers.length > 0 ? BLOB_SECTION_BYTES : EMPTY_BLOB_SECTION_BYTES) +
       PUSH_BYTES_EACH * blank.recipients.length;
@@ -172,7 +172,7 @@ export class LetterComposer {
   }
 
   /** Consecutive committed entries with their predecessor's hash. Null if there are none, or the store is closed. */
-  async entryRunOf(entries: readonly Entry[]): Promise<LogSegment | null> {
+  async segmentOf(entries: readonly Entry[]): Promise<LogSegment | null> {
     const { group, store } = this.#deps;
     const [first] = entries;
     if (first === undefined || group.known === null) return null;
@@ -189,17 +189,17 @@ export class LetterComposer {
 
   /** Adds consecutive committed entries, and a checkpoint for the last one. */
   async withEntries(letter: Letter, entries: readonly Entry[]): Promise<Letter> {
-    const [run, last] = [await this.entryRunOf(entries), entries.at(-1)];
-    if (run === null || last === undefined) return letter;
+    const [segment, last] = [await this.segmentOf(entries), entries.at(-1)];
+    if (segment === null || last === undefined) return letter;
     const own = this.checkpointsAt(letter.groupId, last).filter(
       ({ by, seq }) => !letter.checkpoints.some((one) => one.by === by && one.seq === seq),
     );
-    return { ...letter, run, checkpoints: [...letter.checkpoints, ...own] };
+    return { ...letter, segment, checkpoints: [...letter.checkpoints, ...own] };
   }
 }
 
-/** A run's position and hash, its checkpoint, and the counts. */
-const RUN_OVERHEAD = 272;
+/** A segment's position and hash, its checkpoint, and the counts. */
+const SEGMENT_OVERHEAD = 272;
 /** Bytes per device in a push section, which may list the device in `rung` and its subscription in `held`. */
 const PUSH_BYTES_EACH = 8;
 const EMPTY_BLOB_SECTION_BYTES = 9;

@@ -3,7 +3,7 @@ import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { encodeMailKeys } from '../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../shared/record/record-types.ts';
 import type { GroupParts } from '../group/parts.ts';
-import { type MailIdentity, signedMailKeys } from './mail-identity.ts';
+import { type MailIdentity, signedMailKeys } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';

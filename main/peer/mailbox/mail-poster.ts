@@ -11,12 +11,12 @@ import { recipientOf } from '../../../shared/recipient.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
-import { envelopeCapacity, type Sealer } from './envelope.ts';
+import { envelopeCapacity, type Sealer } from '../sealing/envelope.ts';
 import type { BlobService } from './file-servers/blob-service.ts';
 import { fragmentsOf } from './fragments.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
-import type { MailIdentity } from './mail-identity.ts';
+import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { now } from './now.ts';
@@ -113,7 +113,7 @@ export class MailPoster {
     this.#flushes--;
   }
 
-  /** Whether this device's letter with this time was written in this run, so that reading it back adds nothing. */
+  /** Whether this device's letter with this time was written since startup, so that reading it back adds nothing. */
   hasWritten(sentAt: number): boolean {
     return sentAt >= this.#firstSentAt;
   }

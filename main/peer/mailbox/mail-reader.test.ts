@@ -45,7 +45,7 @@ function historyBy(identity: Identity, welcome: Letter['welcome']): ReceivedLett
     messages: [],
     fork: new Uint8Array(0),
     welcome,
-    run: { prev: POSITION_ZERO, prevHash, entries: [first] },
+    segment: { prev: POSITION_ZERO, prevHash, entries: [first] },
     checkpoints: [{ by: sender.key, seq: 1, hash: first.hash, signature }],
   };
   return { letter, nostr: '', box: '', events: [] };
@@ -93,7 +93,7 @@ test.each([
   expect(
     inputs.some(
       (input) =>
-        input.kind === 'mail' && input.mail.kind === 'checkpoint' && input.mail.run !== null,
+        input.kind === 'mail' && input.mail.kind === 'checkpoint' && input.mail.segment !== null,
     ),
   ).toBe(isAdopted);
 });

@@ -124,7 +124,7 @@ export class MailReader {
   #isIntact(letter: Letter): boolean {
     const { group } = this.#deps;
     if (group.known === null || !recordsIn(letter).every(group.isIntact)) return false;
-    return letter.run === null || this.#entries.addRun(letter.run);
+    return letter.segment === null || this.#entries.addSegment(letter.segment);
   }
 
   #ordered(messages: readonly Message[]): readonly Message[] {
@@ -167,13 +167,13 @@ export class MailReader {
    */
   #trackLetter({ events, letter, postedAt }: ReceivedLetter): void {
     const { mailStore, onLetter, runner } = this.#deps;
-    const { checkpoints, run } = letter;
-    const trusted = (run === null ? [] : checkpoints).filter(
+    const { checkpoints, segment } = letter;
+    const trusted = (segment === null ? [] : checkpoints).filter(
       ({ by }) => runner.replica?.trustsCheckpointBy(by) === true,
     );
     const final = Math.max(this.#deps.runner.commitIndex, ...trusted.map(({ seq }) => seq));
     const isNewest = mailStore.machine.onLetter(letter, events, final, now());
-    if (run !== null) this.#advanceSeen(run, final);
+    if (segment !== null) this.#advanceSeen(segment, final);
     onLetter(letter, isNewest, postedAt);
   }
 
@@ -215,8 +215,9 @@ export class MailReader {
       this.#entries.prune(commit);
       const trusted = this.#entries.checkpoints.filter(({ by }) => this.#mayExtendLog(by));
       for (const checkpoint of trusted) {
-        const run = this.#entries.runTo(checkpoint, commit);
-        if (run !== null) this.#step({ kind: 'checkpoint', ...checkpoint, promised: null, run });
+        const segment = this.#entries.segmentTo(checkpoint, commit);
+        if (segment !== null)
+          this.#step({ kind: 'checkpoint', ...checkpoint, promised: null, segment });
         if (this.#deps.runner.commitIndex > commit) break;
       }
       if (this.#deps.runner.commitIndex === commit) return;
@@ -245,7 +246,7 @@ export class MailReader {
       for (const { by, hash, seq } of letter.checkpoints) {
         if (seq < (highest.get(by)?.seq ?? 0)) continue;
         const own = by === self ? (promised ?? highest.get(by)?.promised ?? null) : null;
-        highest.set(by, { kind: 'checkpoint', by, seq, hash, promised: own, run: null });
+        highest.set(by, { kind: 'checkpoint', by, seq, hash, promised: own, segment: null });
       }
     }
     for (const mail of highest.values()) this.#step(mail);
@@ -274,7 +275,7 @@ export class MailReader {
   }
 
   /**
-   * Asks for a refill if a new record or run could not be attached to the log. Letters with nothing new cause no request, so requests
+   * Asks for a refill if a new record or segment could not be attached to the log. Letters with nothing new cause no request, so requests
    * and refills can't loop.
    */
   async #requestRefillIfNeeded(
@@ -287,8 +288,10 @@ export class MailReader {
     const { data } = mailStore;
     const seen = Math.max(runner.commitIndex, data.seen);
     const isBehind = letters.some(
-      ({ run, sender, sentAt }) =>
-        run !== null && run.prev.seq > seen && data.members[sender.key]?.letterAt === sentAt,
+      ({ segment, sender, sentAt }) =>
+        segment !== null &&
+        segment.prev.seq > seen &&
+        data.members[sender.key]?.letterAt === sentAt,
     );
     if (isDetached || (isBehind && data.receipt !== 'none')) mailStore.requireReceipt('refill');
     else if (fresh.size > 0) mailStore.requireReceipt('due');

@@ -192,7 +192,7 @@ export class Mailbox implements StatusExtension {
     const stored = this.#supervisor.mailStore?.data.checkpoint ?? null;
     if (stored === null) return;
     const { by, hash, seq } = stored;
-    const checkpoint = { by, seq, hash: bytesOfHex(hash), promised: null, run: null };
+    const checkpoint = { by, seq, hash: bytesOfHex(hash), promised: null, segment: null };
     const mail = { kind: 'checkpoint', ...checkpoint } as const;
     this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
   }

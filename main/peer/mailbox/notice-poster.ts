@@ -1,5 +1,5 @@
 /** Tells refused peers why they are refused, in unencrypted Nostr events. These are queued at the lowest priority. */
-import type { MailIdentity } from './mail-identity.ts';
+import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { postStamped, type StampedPostDeps } from './stamped-post.ts';
 

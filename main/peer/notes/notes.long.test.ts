@@ -2,7 +2,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { Peer } from '../assembly/peer.ts';
 import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
-import { x25519PublicKeyOf, NoteSealer } from './note-sealer.ts';
+import { x25519PublicKeyOf, NoteSealer } from '../sealing/note-sealer.ts';
 import { type Note, NOTE_BYTES_MAX } from './notes.ts';
 import { describe, expect, test } from 'vitest';
 

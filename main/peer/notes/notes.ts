@@ -10,7 +10,7 @@ import { lazy } from '../../../shared/util/lazy.ts';
 import { badCommand } from '../command-errors.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import type { NoteSealer } from './note-sealer.ts';
+import type { NoteSealer } from '../sealing/note-sealer.ts';
 
 export const NOTE_BYTES_MAX = 16 * 1024;
 export const NOTE_RECIPIENTS_MAX = 64;
@@ -59,7 +59,7 @@ export class Notes implements MessageListener {
   constructor(deps: NotesDeps) {
     this.#deps = deps;
     this.#sealer = lazy(async () =>
-      (await import('./note-sealer.ts')).NoteSealer.of(deps.identity),
+      (await import('../sealing/note-sealer.ts')).NoteSealer.of(deps.identity),
     );
   }
 
@@ -169,7 +169,7 @@ export class Notes implements MessageListener {
     const sealer =
       secret === undefined
         ? this.#sealer
-        : lazy(async () => new (await import('./note-sealer.ts')).NoteSealer(secret));
+        : lazy(async () => new (await import('../sealing/note-sealer.ts')).NoteSealer(secret));
     return async (message, seq) => {
       const { author, body, id, sentAt } = message;
       const record = decodeRecord(body);

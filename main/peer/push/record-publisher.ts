@@ -11,8 +11,8 @@ import { encodeSealedSubscription, type SealedSubscription } from '../../../shar
 import { PUSH } from '../../../shared/record/record-types.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
-import { Sealer } from '../mailbox/envelope.ts';
-import { mailIdentityOf } from '../mailbox/mail-identity.ts';
+import { Sealer } from '../sealing/envelope.ts';
+import { mailIdentityOf } from '../sealing/mail-identity.ts';
 import { MailTopology, type MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Outbox } from '../runtime/outbox.ts';

@@ -5,7 +5,7 @@ import type { PushSubscriber } from '../../../shared/push/ringer.ts';
 import { type SignedSubscription, subscriptionIn } from '../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../shared/push/subscription.ts';
 import type { SealedSubscription } from '../../../shared/record/push.ts';
-import type { Sealer } from '../mailbox/envelope.ts';
+import type { Sealer } from '../sealing/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
 import type { PushRecordTracker } from './record-tracker.ts';

@@ -157,7 +157,7 @@ export class CoreRunner {
       this.#lastWrite = write.number;
       if (write.urgent) this.#lastUrgentWrite = write.number;
     }
-    // Clear the stale flag only after queueing the write, because the write holds the entries that ended the staleness.
+    // Clear the stale flag only after queueing the write, because the write holds the entries with which this peer caught up.
     if (this.#metadata.current.stale && status !== null && status.stale !== true) {
       void this.#metadata.update({ stale: null });
     }

@@ -13,7 +13,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
-import { useMessage } from '../message/quote.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 import { ArchiveReader } from './archive-reader.tsx';
 import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
 import { useTask } from './use-task.ts';

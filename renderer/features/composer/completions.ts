@@ -11,7 +11,7 @@ import { REFERENCE_START } from '../../../shared/markup/word-boundaries.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isSelf } from '../../store/selectors.ts';
-import { commandsFor } from '../shell/palette-items.ts';
+import { commandsFor } from '../../store/palette-items.ts';
 
 /** A partly typed mention, emoji or command. */
 export interface CompletionQuery {

@@ -11,7 +11,7 @@ import { ok } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { parseListCommand } from '../lists/list-draft.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { previewIn, useLinkPreview } from './use-link-preview.ts';
+import { previewIn, useLinkPreview } from '../link-preview/use-link-preview.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { useStoredText } from './use-stored-text.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';

@@ -27,8 +27,8 @@ import { dayOf, formatDay, formatFull } from '../../text/dates.ts';
 import { ShowPinned } from '../group-info/pin-parts.tsx';
 import { MessageLine } from '../message/message-line.tsx';
 import { HistoryGapLine } from './history-gap-line.tsx';
-import { RowNumber } from './row-number.tsx';
-import { useSeqGap } from './use-seq-gap.ts';
+import { RowNumber } from '../message/row-number.tsx';
+import { useSeqGap } from '../message/use-seq-gap.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface ConversationRowProps extends RowWithContext {

@@ -1,6 +1,6 @@
 /**
- * The message list: a virtual list over a band of rows (virtual-range.ts). It opens at the end or at the first missed
- * message. It auto-scrolls while the user is at the end, but never past missed messages; otherwise it keeps its scroll
+ * The message list: a virtual list over a *band*, the range of rows that is laid out (virtual-range.ts). It opens at the end or at the first *missed*
+ * message, one that arrived while the user was not looking. It auto-scrolls while the user is at the end, but never past missed messages; otherwise it keeps its scroll
  * position when rows arrive above or below. Unloaded rows have an estimated height; once they are measured, the scroll
  * offset compensates for the difference.
  */
@@ -36,7 +36,7 @@ import { isAlone } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { MessagePopups } from '../message/message-popups.tsx';
 import { useSearchHighlights } from '../search/use-highlights.ts';
-import { useAnnouncement, useFocused, useIsTyping } from './conversation-hooks.ts';
+import { useAnnouncement } from './use-announcement.ts';
 import { EmptyConversation, InviteBar } from './empty-conversation.tsx';
 import { useHistoryWords } from './history-gap-line.tsx';
 import { endsOfSelection } from './text-selection.ts';
@@ -44,6 +44,8 @@ import { useCopying } from './use-copying.ts';
 import { useReadProgress } from './use-read-progress.ts';
 import { type RowVirtualizer, VirtualRows } from './virtual-rows.tsx';
 import './message-list.css';
+import { useFocused } from '../../hooks/use-focused.ts';
+import { useIsTyping } from '../../hooks/use-is-typing.ts';
 
 /** Estimated height of an unmeasured row, px: one line of text with the author's name. */
 const ROW_ESTIMATE = 44;
@@ -174,18 +176,18 @@ function JumpToLatest({ list, unseen }: { readonly list: List; readonly unseen: 
 }
 
 /** Scrolls to the end when the user sends a message. */
-function useJumpOnSending({ atEnd, jump, wanted }: List): void {
+function useJumpOnSending({ atEnd, jump, jumpTarget }: List): void {
   const lastSent = useChat((state) => state.lastSent);
   const shown = useRef(lastSent);
   useEffect(() => {
     if (lastSent === shown.current) return;
     shown.current = lastSent;
-    if (lastSent !== null && (!atEnd || wanted !== null)) jump('end');
-  }, [atEnd, jump, lastSent, wanted]);
+    if (lastSent !== null && (!atEnd || jumpTarget !== null)) jump('end');
+  }, [atEnd, jump, lastSent, jumpTarget]);
 }
 
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
-function useDestination({ jump, spot, jumpToAnchor }: List): void {
+function useDestination({ jump, currentAnchor, jumpToAnchor }: List): void {
   const destination = useChat((state) => state.destination);
   const followed = useRef<ScrollRequest | null>(null);
   const origin = useRef<ScrollAnchor | 'end' | null>(null);
@@ -193,25 +195,25 @@ function useDestination({ jump, spot, jumpToAnchor }: List): void {
     if (destination === followed.current || destination === null) return;
     followed.current = destination;
     if (destination.kind === 'row') {
-      if (!destination.keepsOrigin) origin.current = spot();
-      jumpToAnchor({ rowIndex: destination.rowIndex, below: null });
+      if (!destination.keepsOrigin) origin.current = currentAnchor();
+      jumpToAnchor({ rowIndex: destination.rowIndex, offsetTop: null });
       return;
     }
     if (origin.current === 'end') jump('end');
     else if (origin.current !== null) jumpToAnchor(origin.current);
     origin.current = null;
-  }, [destination, jump, spot, jumpToAnchor]);
+  }, [destination, jump, currentAnchor, jumpToAnchor]);
 }
 
 type List = ReturnType<typeof useList>;
 
 /** The requested jump; `landing` until its scroll event arrives; null if there is none. */
-type Jump = 'start' | 'end' | 'missed' | 'spot' | 'landing' | null;
+type Jump = 'start' | 'end' | 'missed' | 'anchor' | 'landing' | null;
 
 /** A scroll position: a row and its offset from the top of the viewport, px. A null offset centres the row. */
 interface ScrollAnchor {
   readonly rowIndex: RowIndex;
-  readonly below: number | null;
+  readonly offsetTop: number | null;
 }
 
 /**
@@ -222,18 +224,18 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
   const total = totalRowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const scroll = useScrollState(total, missed);
-  const { atEnd, band, jump, jumping, setAtEnd, setBand, setJumping, jumpToAnchor, wanted } =
+  const { atEnd, band, jump, jumping, setAtEnd, setBand, setJumping, jumpToAnchor, jumpTarget } =
     scroll;
-  const follows = atEnd && missed === null && wanted === null;
-  const rows = useRows({ scroller, conversation, band, follows });
+  const followsEnd = atEnd && missed === null && jumpTarget === null;
+  const rows = useRows({ scroller, conversation, band, followsEnd });
   const { virtualizer } = rows;
   useLoadedRange(virtualizer, { band, setBand, total, rowCount: conversation.rowCount, jumping });
-  const { keepEnd, showsEnd } = useScrollEffects(scroller, rows, { ...scroll, missed, total });
+  const { trackScroll, showsEnd } = useScrollEffects(scroller, rows, { ...scroll, missed, total });
 
   const onScroll = useCallback(() => {
-    keepEnd();
+    trackScroll();
     setJumping((now) => (now === 'landing' ? null : now));
-  }, [keepEnd, setJumping]);
+  }, [trackScroll, setJumping]);
 
   /** Stops following the end before row heights change, until the end's position is known again. */
   const leaveEnd = useCallback(() => {
@@ -243,12 +245,12 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
   }, [setAtEnd, virtualizer]);
 
   /** The current scroll position; null if there are no rows. */
-  const spot = useCallback((): ScrollAnchor | 'end' | null => {
+  const currentAnchor = useCallback((): ScrollAnchor | 'end' | null => {
     if (atEnd) return 'end';
     const top = scroller.current?.scrollTop ?? 0;
     const first = virtualizer.getVirtualItems().find(({ end }) => end > top);
     if (first === undefined) return null;
-    return { rowIndex: band.from + first.index, below: first.start - top };
+    return { rowIndex: band.from + first.index, offsetTop: first.start - top };
   }, [atEnd, band.from, virtualizer]);
 
   return {
@@ -257,12 +259,12 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
     scroller,
     atEnd,
     jumping,
-    wanted,
+    jumpTarget,
     showsEnd,
     onScroll,
     jump,
     leaveEnd,
-    spot,
+    currentAnchor,
     jumpToAnchor,
   };
 }
@@ -276,21 +278,21 @@ function useScrollState(total: number, missed: RowIndex | null) {
   const [atEnd, setAtEnd] = useState(true);
   const [jumping, setJumping] = useState<Jump>(missed === null ? 'end' : 'missed');
   /** The target of the last jump, until the user interacts with the list. */
-  const [wanted, setWanted] = useState<ScrollAnchor | null>(null);
+  const [jumpTarget, setJumpTarget] = useState<ScrollAnchor | null>(null);
   const bounded = boundBand(band, total, atEnd);
   if (bounded !== band) {
     setBand(atEnd ? opening : bounded);
     if (atEnd) {
-      setWanted(null);
+      setJumpTarget(null);
       setJumping(missed === null ? 'end' : 'missed');
     }
   }
 
   const jumpToAnchor = useCallback(
-    (spot: ScrollAnchor) => {
-      setWanted(spot);
-      setBand(bandAround(spot.rowIndex, total));
-      setJumping('spot');
+    (anchor: ScrollAnchor) => {
+      setJumpTarget(anchor);
+      setBand(bandAround(anchor.rowIndex, total));
+      setJumping('anchor');
       setAtEnd(false);
     },
     [total],
@@ -298,7 +300,7 @@ function useScrollState(total: number, missed: RowIndex | null) {
 
   const jump = useCallback(
     (where: 'start' | 'end') => {
-      setWanted(null);
+      setJumpTarget(null);
       setBand(where === 'end' ? endBand(total) : startBand(total));
       setJumping(where);
       setAtEnd(where === 'end');
@@ -313,8 +315,8 @@ function useScrollState(total: number, missed: RowIndex | null) {
     setAtEnd,
     jumping,
     setJumping,
-    wanted,
-    setWanted,
+    jumpTarget,
+    setJumpTarget,
     jumpToAnchor,
     jump,
   };
@@ -326,22 +328,23 @@ function useScrollEffects(
   { count: length, virtualizer }: ReturnType<typeof useRows>,
   scroll: ScrollState & { readonly missed: RowIndex | null; readonly total: number },
 ) {
-  const { atEnd, band, jumping, missed, setAtEnd, setJumping, setWanted, total, wanted } = scroll;
+  const { atEnd, band, jumping, missed, setAtEnd, setJumping, setJumpTarget, total, jumpTarget } =
+    scroll;
   /** Index of the first missed message in the band; past the band's end if there is none. */
-  const missedAt = missed === null ? length : Math.max(0, missed - band.from);
+  const missedIndex = missed === null ? length : Math.max(0, missed - band.from);
   const isEndBand = band.to === null;
   const showsEnd = useCallback(
     () => isEndBand && scroller.current !== null && isNearEnd(scroller.current, virtualizer),
     [isEndBand, scroller, virtualizer],
   );
-  const isPinned = useScrollPin(scroller, jumping, () => setWanted(null));
+  const isPinned = useScrollPin(scroller, jumping, () => setJumpTarget(null));
   const isTyping = useIsTyping();
   const scrollToAnchor = useCallback(
-    ({ below, rowIndex }: ScrollAnchor) => {
+    ({ offsetTop, rowIndex }: ScrollAnchor) => {
       const index = rowIndex - band.from;
       const [top = 0] = virtualizer.getOffsetForIndex(index, 'start') ?? [];
-      if (below === null) virtualizer.scrollToIndex(index, { align: 'center' });
-      else virtualizer.scrollToOffset(top + ROOM_ABOVE - below);
+      if (offsetTop === null) virtualizer.scrollToIndex(index, { align: 'center' });
+      else virtualizer.scrollToOffset(top + ROOM_ABOVE - offsetTop);
     },
     [band.from, virtualizer],
   );
@@ -350,33 +353,33 @@ function useScrollEffects(
    * further if the user has scrolled past it. Missed messages don't move the list while the user types.
    */
   const restoreScroll = useCallback(() => {
-    if (wanted !== null) {
-      scrollToAnchor(wanted);
+    if (jumpTarget !== null) {
+      scrollToAnchor(jumpTarget);
       return;
     }
-    const target = missed === null ? null : virtualizer.getOffsetForIndex(missedAt, 'start');
-    const [rowIndex] = target ?? [];
+    const target = missed === null ? null : virtualizer.getOffsetForIndex(missedIndex, 'start');
+    const [offset] = target ?? [];
     const isPast =
-      !isPinned.current && (rowIndex ?? 0) + ROOM_ABOVE < (scroller.current?.scrollTop ?? 0);
-    if (rowIndex === undefined || isPast) {
+      !isPinned.current && (offset ?? 0) + ROOM_ABOVE < (scroller.current?.scrollTop ?? 0);
+    if (offset === undefined || isPast) {
       virtualizer.scrollToEnd();
       return;
     }
-    if (!isTyping()) virtualizer.scrollToIndex(missedAt, { align: 'start' });
+    if (!isTyping()) virtualizer.scrollToIndex(missedIndex, { align: 'start' });
     setAtEnd(showsEnd());
   }, [
     isPinned,
     isTyping,
     missed,
-    missedAt,
+    missedIndex,
     scroller,
     setAtEnd,
     showsEnd,
     scrollToAnchor,
     virtualizer,
-    wanted,
+    jumpTarget,
   ]);
-  const keepEnd = useStickToEnd(scroller, virtualizer, {
+  const trackScroll = useStickToEnd(scroller, virtualizer, {
     atEnd,
     isPinned,
     setAtEnd,
@@ -393,9 +396,9 @@ function useScrollEffects(
     if (jumping === null || jumping === 'landing' || element === null) return;
     const before = element.scrollTop;
     if (jumping === 'end') virtualizer.scrollToEnd();
-    else if (jumping === 'spot' && wanted !== null) scrollToAnchor(wanted);
+    else if (jumping === 'anchor' && jumpTarget !== null) scrollToAnchor(jumpTarget);
     else if (jumping === 'start' || missed === null) virtualizer.scrollToOffset(0);
-    else virtualizer.scrollToIndex(missedAt, { align: 'start' });
+    else virtualizer.scrollToIndex(missedIndex, { align: 'start' });
     // If the position is unchanged, no scroll event will fire.
     setJumping(element.scrollTop === before ? null : 'landing');
     setAtEnd(isEndBand && (jumping === 'end' || showsEnd()));
@@ -403,17 +406,17 @@ function useScrollEffects(
     isEndBand,
     jumping,
     missed,
-    missedAt,
+    missedIndex,
     scroller,
     setAtEnd,
     setJumping,
     showsEnd,
     scrollToAnchor,
     virtualizer,
-    wanted,
+    jumpTarget,
   ]);
 
-  return { keepEnd, showsEnd };
+  return { trackScroll, showsEnd };
 }
 
 /**
@@ -429,7 +432,7 @@ function useScrollPin(
   const notify = useEffectEvent(onUnpin);
   useLayoutEffect(() => {
     if (jumping !== null && jumping !== 'landing')
-      isPinned.current = jumping === 'missed' || jumping === 'spot';
+      isPinned.current = jumping === 'missed' || jumping === 'anchor';
   }, [jumping]);
   useEffect(() => {
     const element = scroller.current;
@@ -455,9 +458,9 @@ function useRows(at: {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly conversation: ConversationState;
   readonly band: Band;
-  readonly follows: boolean;
+  readonly followsEnd: boolean;
 }) {
-  const { band, conversation, follows, scroller } = at;
+  const { band, conversation, followsEnd, scroller } = at;
   const { foldedPending, rowCount } = conversation;
   const { from } = band;
   const total = totalRowCount(conversation);
@@ -473,7 +476,7 @@ function useRows(at: {
     [from, foldedPending, rowCount],
   );
   // `estimateSize` reaches the virtualizer through a ref, because it is first called while the virtualizer is being constructed.
-  const made = useRef<RowVirtualizer>(null);
+  const virtualizerRef = useRef<RowVirtualizer>(null);
   const virtualizer = useVirtualizer<HTMLDivElement, HTMLDivElement>({
     count,
     getScrollElement: () => scroller.current,
@@ -482,7 +485,7 @@ function useRows(at: {
     estimateSize: (index): number => {
       const rowIndex = from + index;
       const id = finalRowAt(conversation, rowIndex)?.id;
-      const sizes = made.current?.itemSizeCache;
+      const sizes = virtualizerRef.current?.itemSizeCache;
       const before = id === undefined ? undefined : sizes?.get(id);
       if (before !== undefined) sizes?.set(rowIndex, before);
       return before ?? ROW_ESTIMATE;
@@ -498,18 +501,18 @@ function useRows(at: {
     ),
     // Start at the estimated end, to avoid rendering the band's first rows before the jump. A list that fits the window starts at 0,
     // because no scroll event would correct its offset.
-    initialOffset: follows && count * ROW_ESTIMATE > innerHeight ? count * ROW_ESTIMATE : 0,
+    initialOffset: followsEnd && count * ROW_ESTIMATE > innerHeight ? count * ROW_ESTIMATE : 0,
     // The first frame has only the visible rows.
     overscan: useDeferredValue(OVERSCAN, 0),
     paddingStart: 16,
     paddingEnd: 8,
     scrollPaddingStart: ROOM_ABOVE,
     anchorTo: 'end',
-    followOnAppend: follows,
-    // Disable auto-scrolling unless `follows`: a user who has scrolled up may still be within `END_THRESHOLD` of the end.
-    scrollEndThreshold: follows ? END_THRESHOLD : NEVER,
+    followOnAppend: followsEnd,
+    // Disable auto-scrolling unless `followsEnd`: a user who has scrolled up may still be within `END_THRESHOLD` of the end.
+    scrollEndThreshold: followsEnd ? END_THRESHOLD : NEVER,
   });
-  made.current = virtualizer;
+  virtualizerRef.current = virtualizer;
   // Get the items in this render, so that the virtualizer's range belongs to the current band and not to the previous one.
   return { items: virtualizer.getVirtualItems(), count, virtualizer };
 }
@@ -530,15 +533,15 @@ function useLoadedRange(
   const first = band.from + (virtualizer.range?.startIndex ?? 0);
   const last = band.from + (virtualizer.range?.endIndex ?? 0);
   // The range is stale until a jump has landed.
-  const known = virtualizer.range !== null && jumping === null;
+  const isRangeCurrent = virtualizer.range !== null && jumping === null;
   useEffect(() => {
-    if (!known || rowCount === 0) return;
+    if (!isRangeCurrent || rowCount === 0) return;
     const moved = awaitsScrollEvent(virtualizer) ? band : moveBand(band, { first, last }, total);
     // A jump may have replaced the band between the render and this effect.
     if (moved !== band) setBand((now) => (now === band ? moved : now));
     if (first > rowCount) return;
     showRange(Math.max(1, first - LOAD_AHEAD), Math.min(rowCount, last + LOAD_AHEAD));
-  }, [band, first, known, last, rowCount, setBand, showRange, total, virtualizer]);
+  }, [band, first, isRangeCurrent, last, rowCount, setBand, showRange, total, virtualizer]);
 }
 
 /** Whether a programmatic scroll of more than one viewport has not yet reached the virtualizer, so that its range is stale. */
@@ -563,10 +566,10 @@ function useStickToEnd(
   },
 ): () => void {
   const { atEnd, restoreScroll, isPinned, isEndBand, setAtEnd } = at;
-  const keeps = useRef(atEnd);
+  const isAtEndRef = useRef(atEnd);
   const top = useRef(0);
   const zoom = useRef(devicePixelRatio);
-  keeps.current = atEnd;
+  isAtEndRef.current = atEnd;
 
   // Record `scrollTop` after each render: rows that measure shorter than estimated reduce it, which would look like the user scrolling up.
   useLayoutEffect(() => {
@@ -577,7 +580,7 @@ function useStickToEnd(
     const element = scroller.current;
     if (element === null) return;
     if (isPinned.current) restoreScroll();
-    else if (!keeps.current) setAtEnd(isEndBand && isNearEnd(element, virtualizer));
+    else if (!isAtEndRef.current) setAtEnd(isEndBand && isNearEnd(element, virtualizer));
     else if (!virtualizer.isAtEnd(1)) restoreScroll();
   }, [restoreScroll, isPinned, isEndBand, scroller, setAtEnd, virtualizer]);
 
@@ -603,14 +606,14 @@ function useStickToEnd(
     if (element === null) return;
     top.current = element.scrollTop;
     // Read the element directly: this handler may run before the virtualizer's.
-    const isThere = isEndBand && isNearEnd(element, virtualizer);
+    const isAtEndNow = isEndBand && isNearEnd(element, virtualizer);
     // Zooming in also reduces `scrollTop` for the same position.
-    const isByReader = top.current < before && zoom.current === devicePixelRatio;
+    const isUserScroll = top.current < before && zoom.current === devicePixelRatio;
     zoom.current = devicePixelRatio;
     // The end moved without user input; `follow` will catch up with it.
-    if (keeps.current && isEndBand && !isThere && !isByReader) return;
-    keeps.current = isThere;
-    setAtEnd(isThere);
+    if (isAtEndRef.current && isEndBand && !isAtEndNow && !isUserScroll) return;
+    isAtEndRef.current = isAtEndNow;
+    setAtEnd(isAtEndNow);
   }, [isEndBand, scroller, setAtEnd, virtualizer]);
 }
 

@@ -12,8 +12,8 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { DeletionDialog } from '../message/deletion-dialog.tsx';
-import { useToday } from './conversation-hooks.ts';
 import './selection-bar.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 export function SelectionBar() {
   const { copyText, endSelection, openDialog } = useActions();

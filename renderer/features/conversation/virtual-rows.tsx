@@ -16,7 +16,6 @@ import {
 import { useChat } from '../../store/store-context.tsx';
 import { daysAfter } from '../../text/month.ts';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
-import { useToday } from './conversation-hooks.ts';
 import {
   RowErrorFallback,
   ConversationRow,
@@ -24,6 +23,7 @@ import {
 } from './conversation-row.tsx';
 import { useElectionRows } from './use-election-rows.ts';
 import { useRowOffset } from './use-row-offset.ts';
+import { useToday } from '../../hooks/use-today.ts';
 
 export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 

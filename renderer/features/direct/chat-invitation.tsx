@@ -9,9 +9,9 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { Avatar } from '../../ui/avatar.tsx';
 import { Button } from '../../ui/button.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
-import { NoticeBanner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../../ui/banner.tsx';
 import './direct.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 /**
  * A banner that links to the oldest invitation. An invitation's push notification opens the group that both persons share, and a

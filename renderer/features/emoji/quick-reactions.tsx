@@ -5,10 +5,10 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useMounted } from '../../hooks/use-mounted.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
-import { isTyping } from '../composer/use-type-to-focus.ts';
+import { isTyping } from '../../hooks/use-type-to-focus.ts';
 import { firstEmoji } from './best-match.ts';
 import { loadEmojis } from './emoji-data.ts';
-import '../message/reactions.css';
+import './reactions.css';
 
 export const QUICK_REACTIONS = ['👍', '❤️', '😂', '🎉', '😮', '😢', '🙏'];
 

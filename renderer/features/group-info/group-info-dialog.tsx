@@ -13,12 +13,12 @@ import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from './avatars.tsx';
 import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';
 import { PictureEditor } from './picture-editor.tsx';
 import './dialogs.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
   const { restrictInfo, run } = useActions();

@@ -9,7 +9,7 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { useMessage } from '../message/quote.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 import './info-bar.css';
 
 export function InfoBar() {

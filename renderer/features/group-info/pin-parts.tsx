@@ -7,7 +7,7 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
-import { useMessage } from '../message/quote.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 
 export function PinItem({ message }: { readonly message: MessageId }) {
   const { pinMessage } = useActions();

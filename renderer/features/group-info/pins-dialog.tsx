@@ -10,7 +10,7 @@ import { formatFull } from '../../text/dates.ts';
 import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { useMessage } from '../message/quote.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 import { MemberAvatar } from './avatars.tsx';
 import { OlderAppsHint } from './older-apps-hint.tsx';
 import './dialogs.css';

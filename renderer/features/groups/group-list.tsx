@@ -20,15 +20,15 @@ import { useReturnFocus } from '../../ui/return-focus.ts';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { OnDemand } from '../../ui/on-demand.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { InvitationLine } from '../direct/chat-invitation.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
-import type { Sidebars } from '../shell/use-sidebars.ts';
+import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { GroupMenuItems } from './group-menu.tsx';
 import { ListSearch } from './list-search.tsx';
 import { describeTimedMute } from './mark-items.tsx';
 import './group-list.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 const GroupHits = lazy(async () => ({
   default: (await import('../overview/group-hits.tsx')).GroupHits,
@@ -112,7 +112,7 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
   );
   // An accepted invitation stays in `invitations` for a moment after its group has appeared; don't list both.
   const invitations = (direct?.invitations ?? []).filter(
-    ({ chat }) => query === '' && !groups.some(({ group }) => group === chat),
+    ({ chat }) => query === '' && !groups.some(({ sharedId }) => sharedId === chat),
   );
   const archived = query === '' ? groups.filter(({ isArchived }) => isArchived === true) : [];
   return (

@@ -5,8 +5,8 @@ import { titleUnreadCount } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import type { SidebarState } from '../shell/use-sidebars.ts';
-import { BackButton } from '../touch/back-button.tsx';
+import type { SidebarState } from '../../ui/use-sidebars.ts';
+import { BackButton } from '../../ui/touch/back-button.tsx';
 
 export function GroupsButton({ side }: { readonly side: SidebarState }) {
   const hasGroups = useChat((state) => state.app.groups.length > 0);

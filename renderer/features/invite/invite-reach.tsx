@@ -1,10 +1,6 @@
-/** Invite reachability: warnings about who cannot join, and the switch that allows joining over the internet. */
-import { useState } from 'react';
+/** What the invite dialog shows while the internet can't reach this app yet. */
 import type { InviteReach } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { useCommand } from '../../hooks/use-command.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
-import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 
 /** Warns that joining over the internet does not work yet, or is blocked on this network. Disappears once it works. */
@@ -23,37 +19,5 @@ export function InternetUnreachableWarning({ isBlocked }: { readonly isBlocked: 
 export function InviteInProgress({ reach }: { readonly reach: InviteReach | null }) {
   return (
     <ProgressLine words={reach === 'elsewhere' ? t.invite.reachability.seeking : t.invite.making} />
-  );
-}
-
-/** Switch for joining over the internet, with a note on what it reveals about this computer. */
-export function InternetJoinToggle() {
-  const { setNatTraversal } = useActions();
-  const reachability = useChat((state) => state.status?.anywhere ?? 'off');
-  const { isBusy, problem, run } = useCommand();
-  const [asked, setAsked] = useState(false);
-
-  function ask(isOn: boolean): void {
-    setAsked(isOn);
-    void run(() => setNatTraversal({ isOn }));
-  }
-
-  const state = isBusy ? '' : t.invite.reachability[reachability];
-  return (
-    <div>
-      <ToggleField
-        label={t.invite.anywhere}
-        hint={t.invite.anywhereHint}
-        checked={isBusy ? asked : reachability !== 'off'}
-        disabled={isBusy}
-        onChange={ask}
-      />
-      {state !== '' && (
-        <p className="dialog-note" role="status">
-          {state}
-        </p>
-      )}
-      {problem !== null && <p role="alert">{problem}</p>}
-    </div>
   );
 }

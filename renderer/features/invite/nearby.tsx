@@ -8,8 +8,8 @@ import { groupTitle } from '../../store/selectors.ts';
 import { Button } from '../../ui/button.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { useTopDialog } from '../../ui/top-dialog.ts';
-import { PrivacyHint } from '../onboarding/privacy-hint.tsx';
-import { Banner } from '../shell/banner.tsx';
+import { PrivacyHint } from './privacy-hint.tsx';
+import { Banner } from '../../ui/banner.tsx';
 import './nearby.css';
 
 /** Lists the groups that a member has made discoverable. A click requests to join under the name in the form. */

@@ -11,7 +11,7 @@ import { invitationWith } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { defaultInviteTerms } from './use-invites.ts';
-import { NoticeBanner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../../ui/banner.tsx';
 
 const NAMES_MAX = 3;
 

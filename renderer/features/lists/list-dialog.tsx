@@ -9,7 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
-import { useMessage } from '../message/quote.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 import { labelOf } from './list-card.tsx';
 import { OptionForm } from './list-form.tsx';
 

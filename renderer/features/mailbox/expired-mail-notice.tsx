@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
-import { NoticeBanner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../../ui/banner.tsx';
 
 /** An absence concerns all groups, so one dismissal does too, until the next start. */
 const useIsDismissed = create(() => false);

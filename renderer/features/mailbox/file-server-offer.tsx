@@ -9,7 +9,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, mayChooseRelays } from './use-mailbox.ts';
-import { Banner } from '../shell/banner.tsx';
+import { Banner } from '../../ui/banner.tsx';
 
 function isUndecided({ app, status }: ChatState): boolean {
   if (status?.mailbox?.state !== 'on' || status.mailbox.fileServers !== undefined) return false;

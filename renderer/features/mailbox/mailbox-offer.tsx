@@ -8,7 +8,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { canSwitchMailboxOn, explainMailbox } from './use-mailbox.ts';
-import { Banner } from '../shell/banner.tsx';
+import { Banner } from '../../ui/banner.tsx';
 
 export function isMailboxOffered(state: ChatState): boolean {
   const isElsewhere = state.status !== null && state.status.anywhere !== 'off';

@@ -14,7 +14,6 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useModalDialog } from '../../ui/top-dialog.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { useFocused, useToday } from '../conversation/conversation-hooks.ts';
 import { thumbnailDataUrl, useReducedUrl } from '../files/file-parts.tsx';
 import {
   type AttachmentProps,
@@ -23,12 +22,14 @@ import {
   MissingPictureHint,
   useFileState,
 } from '../files/transfer.tsx';
-import { useMessage } from '../message/quote.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 import { useAnimated } from './use-animation.ts';
 import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
 import { TextWithSpoilers } from '../message-text/spoiler.tsx';
 import './lightbox.css';
+import { useFocused } from '../../hooks/use-focused.ts';
+import { useToday } from '../../hooks/use-today.ts';
 
 /** The lightbox for the conversation, which navigates to the neighbouring pictures. */
 export function ConversationLightbox({ message }: { readonly message: MessageId }) {

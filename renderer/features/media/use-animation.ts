@@ -1,8 +1,8 @@
 /** Animated pictures play only while hovered in a focused window, so at most one plays at a time. */
 import { useEffect, useState } from 'react';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { useFocused } from '../conversation/conversation-hooks.ts';
 import { isDownloaded, type AttachmentStateProps } from '../files/transfer.tsx';
+import { useFocused } from '../../hooks/use-focused.ts';
 
 type Shown = Pick<AttachmentStateProps, 'file' | 'message' | 'state'>;
 

@@ -3,7 +3,7 @@ import type { DOMAttributes } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TextRow } from '../../store/conversation/rows.ts';
 import { MessageText } from '../message-text/message-text.tsx';
-import { useMessageTouch } from '../touch/message-touch.tsx';
+import { useMessageTouch } from './message-touch.tsx';
 
 /** Gestures on the caption act on the captioned message, not on the row in which it is rendered. */
 export function AlbumCaption(props: {

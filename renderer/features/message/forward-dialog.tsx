@@ -3,9 +3,9 @@ import { useRef, useState } from 'react';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ForwardedMessage } from '../../store/chat-state.ts';
-import { forwardTargetsFor, type PaletteItem } from '../shell/palette-items.ts';
+import { forwardTargetsFor, type PaletteItem } from '../../store/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { Combobox } from '../shell/combobox.tsx';
+import { Combobox } from '../palette/combobox.tsx';
 import { isDownloaded } from '../files/transfer.tsx';
 
 export function ForwardDialog(props: {

@@ -23,23 +23,23 @@ import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { RichSentence } from '../../ui/rich-sentence.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { RowNumber } from '../conversation/row-number.tsx';
-import { SelectionCheckbox } from '../conversation/selection-checkbox.tsx';
-import { useSeqGap } from '../conversation/use-seq-gap.ts';
-import { AttachedFile } from '../files/attachment.tsx';
+import { RowNumber } from './row-number.tsx';
+import { SelectionCheckbox } from './selection-checkbox.tsx';
+import { useSeqGap } from './use-seq-gap.ts';
+import { AttachedFile } from '../attachments/attachment.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { PinMark } from '../group-info/pin-parts.tsx';
 import { ListCard } from '../lists/list-card.tsx';
 import { SavedMark } from '../overview/bookmark.tsx';
 import { TopicLabel } from '../topics/topic-parts.tsx';
-import { Bubble, TouchActions, useMessageTouch } from '../touch/message-touch.tsx';
+import { Bubble, TouchActions, useMessageTouch } from './message-touch.tsx';
 import { AlbumCaption } from './album-caption.tsx';
-import { LinkCard } from './link-preview.tsx';
+import { LinkCard } from '../link-preview/link-preview.tsx';
 import { MessageActions } from './message-actions.tsx';
 import { clickAnchorOf, useMessagePopups } from './message-popups.tsx';
-import { Quote } from './quote.tsx';
+import { Quote } from '../message-text/quote.tsx';
 import { Reactions } from './reactions.tsx';
-import '../files/album.css';
+import '../attachments/album.css';
 
 type MessageLineProps = MessageRow &
   AlbumTile & {

@@ -4,7 +4,7 @@ import type { EmojiReaction } from '../../../shared/view/row.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { authorName, canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import './reactions.css';
+import '../emoji/reactions.css';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /** More people than this are counted, not named. */

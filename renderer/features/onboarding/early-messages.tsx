@@ -16,11 +16,11 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
 import { useStoredText } from '../composer/use-stored-text.ts';
-import { useTypeToFocus } from '../composer/use-type-to-focus.ts';
-import { useToday } from '../conversation/conversation-hooks.ts';
+import { useTypeToFocus } from '../../hooks/use-type-to-focus.ts';
 import { DayDivider } from '../conversation/conversation-row.tsx';
 import { EarlyRow, type EarlyRowProps } from './early-row.tsx';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
+import { useToday } from '../../hooks/use-today.ts';
 
 export function selectEarlyMessages({ app }: ChatState): readonly EarlyMessage[] | undefined {
   return selectedGroup(app)?.early;

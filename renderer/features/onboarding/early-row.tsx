@@ -12,8 +12,8 @@ import { MessageText } from '../message-text/message-text.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { RowNumber } from '../conversation/row-number.tsx';
-import { Bubble } from '../touch/message-touch.tsx';
+import { RowNumber } from '../message/row-number.tsx';
+import { Bubble } from '../message/message-touch.tsx';
 import type { PeerKey } from '../../../shared/model.ts';
 
 export interface EarlyRowProps {

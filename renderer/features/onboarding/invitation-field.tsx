@@ -13,7 +13,7 @@ import { Field } from '../../ui/field.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import type { FieldsProps } from './start-form.ts';
 import { InvitedPeople } from './invited-people.tsx';
-import { PrivacyHint } from './privacy-hint.tsx';
+import { PrivacyHint } from '../invite/privacy-hint.tsx';
 
 export type InviteParseResult =
   | { readonly kind: 'none' }
@@ -117,7 +117,7 @@ function Found({
       {name === '' ? (
         <CircleCheck size={20} aria-hidden />
       ) : (
-        <Avatar name={name} colour={preferredColourOf(invite.group)} size="large" isGroup />
+        <Avatar name={name} colour={preferredColourOf(invite.groupId)} size="large" isGroup />
       )}
       <p>
         <strong>{name || who || t.invitation.complete}</strong>{' '}

@@ -11,7 +11,7 @@ export function InvitedHead({ invite }: { readonly invite: InviteLinkInfo }) {
   const [name, by] = [sanitizeLine(invite.name), sanitizeLine(invite.by)];
   return (
     <header className="start-head start-invited">
-      <Avatar name={name} colour={preferredColourOf(invite.group)} size="huge" isGroup />
+      <Avatar name={name} colour={preferredColourOf(invite.groupId)} size="huge" isGroup />
       <h1>
         <RichSentence of={t.invitation.invitesTo(by, <bdi>{name}</bdi>)} />
       </h1>

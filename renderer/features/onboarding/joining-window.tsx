@@ -20,17 +20,17 @@ import { formatSince } from '../../text/dates.ts';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { StartAtLoginToggle, useStayingOnline } from '../settings/staying-online.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
-import type { Sidebars } from '../shell/use-sidebars.ts';
+import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { EarlyComposer, EarlyMessages, selectEarlyMessages } from './early-messages.tsx';
 import { InvitePreviewList } from './invite-preview-list.tsx';
 import { InvitedPeople } from './invited-people.tsx';
 import { ShareTextButton } from './share-text-button.tsx';
 import './joining-window.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly sides: Sidebars }) {
   const { phase, sides } = props;

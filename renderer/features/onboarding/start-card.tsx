@@ -42,7 +42,7 @@ import {
   type StartFormValues,
   type StartMode,
 } from './start-form.ts';
-import './start-card.css';
+import '../shell/start-card.css';
 
 interface StartCardProps {
   readonly start: StartView;
@@ -250,10 +250,10 @@ function OtherModes(props: {
         <Button
           look="quiet"
           className="start-door"
-          title={t.sight.tryItHint}
+          title={t.inspector.tryItHint}
           onClick={() => void openLab()}
         >
-          {t.sight.tryIt}
+          {t.inspector.tryIt}
         </Button>
       )}
     </nav>

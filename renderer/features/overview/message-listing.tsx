@@ -8,9 +8,9 @@ import { useChat } from '../../store/store-context.tsx';
 import { formatFull, formatShortDay, isoTime } from '../../text/dates.ts';
 import { excerptOf } from '../../text/excerpt.ts';
 import { Button } from '../../ui/button.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import './message-listing.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 const MEDIA_ICONS = { file: File, picture: Image, sound: Music, video: Film };
 

@@ -18,10 +18,10 @@ import {
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { useToday } from '../../hooks/use-today.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
 const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);

@@ -10,8 +10,8 @@ import { authorName, personEntryOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatSince } from '../../text/dates.ts';
 import { messagePreviewOf } from '../../text/preview.ts';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { authorQuery } from '../search/use-search.ts';
+import { useToday } from '../../hooks/use-today.ts';
 
 /** Number of search hits scanned for the member's last message: a search by name also matches longer names. */
 const LOOKED_AT = 100;

@@ -5,7 +5,7 @@ import { viewQuorum } from '../../../shared/quorum-view.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { NoticeBanner } from '../shell/banner.tsx';
+import { NoticeBanner } from '../../ui/banner.tsx';
 
 export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   if (status === null || status.established || status.diverged || status.progress !== null)

@@ -12,7 +12,7 @@ import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
-import { Banner, NoticeBanner } from '../shell/banner.tsx';
+import { Banner, NoticeBanner } from '../../ui/banner.tsx';
 import { tryStorage } from '../../store/site-storage.ts';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
 

@@ -19,12 +19,12 @@ import { Calendar } from '../../ui/calendar.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { PopoverButton } from '../../ui/popover-button.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { describeList } from '../lists/list-summary.ts';
-import { usePlainWords } from '../touch/use-plain-words.ts';
+import { usePlainWords } from '../../ui/touch/use-plain-words.ts';
 import type { AnyHit } from './new-hits.ts';
 import { authorQuery, type Search, topicQuery, useSearch } from './use-search.ts';
 import './search-panel.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 export function SearchPanel(props: {
   /** The panel is above the conversation, for lack of room beside it. */

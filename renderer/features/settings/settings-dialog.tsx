@@ -12,7 +12,7 @@ import { ToggleField } from '../../ui/toggle.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import { DiskUsageSection } from '../files/disk-usage.tsx';
-import { InternetJoinToggle } from '../invite/invite-reach.tsx';
+import { InternetJoinToggle } from './internet-join-toggle.tsx';
 import { BrowsersToggle } from '../people/browsers-toggle.tsx';
 import { MissingNotificationPermission } from './notification-permission.ts';
 import { SettingToggle } from './setting-toggle.tsx';

@@ -15,7 +15,6 @@ import { isInClosedTopic } from '../../store/topics.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { Composer } from '../composer/composer.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { MessageList } from '../conversation/message-list.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
@@ -27,13 +26,14 @@ import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
 import { DayAndNightOffer } from '../status/day-and-night-offer.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
-import { TouchHeader } from '../touch/touch-header.tsx';
+import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsHostGone } from './connection-notice.tsx';
 import { DetailsPanel } from './details-panel.tsx';
 import { HeaderBar } from './header-bar.tsx';
 import { Notices } from './notices.tsx';
-import type { Sidebars } from './use-sidebars.ts';
+import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './chat-window.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 /** A hint from the host, such as a browser's offer to notify. It is shown above the composer. */
 export const HostHint = createContext<ReactNode>(null);
@@ -94,8 +94,8 @@ export function ChatWindow(props: {
           {!isRemoved && (
             <>
               <AlwaysOnLine health={health} />
-              <MailboxOffer key={phase.group} />
-              <FileServerOffer key={`files ${phase.group}`} />
+              <MailboxOffer key={phase.origin} />
+              <FileServerOffer key={`files ${phase.origin}`} />
               <DayAndNightOffer />
               <RecoveryOffer />
               <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>

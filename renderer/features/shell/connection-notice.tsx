@@ -5,7 +5,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isAlone, isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
-import { NoticeBanner } from './banner.tsx';
+import { NoticeBanner } from '../../ui/banner.tsx';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 

@@ -1,7 +1,7 @@
 /** Says which of the app's files were damaged. It belongs to no group, since the list of groups may be among them. */
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
-import { NoticeBanner } from './banner.tsx';
+import { NoticeBanner } from '../../ui/banner.tsx';
 
 export function DamageNotice() {
   const { dismissDamage } = useActions();

@@ -13,7 +13,7 @@ import { OpenLists } from '../lists/open-lists.tsx';
 import { PeopleTab } from '../people/people.tsx';
 import { OwnStatus } from '../status/own-status.tsx';
 import { UnderTheHood } from '../status/under-the-hood.tsx';
-import { BackButton } from '../touch/back-button.tsx';
+import { BackButton } from '../../ui/touch/back-button.tsx';
 import './details-panel.css';
 
 export function DetailsPanel(props: {

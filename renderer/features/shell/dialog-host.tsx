@@ -6,7 +6,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
 import { ManyFilesDialog } from '../composer/many-files-dialog.tsx';
 import { ShareDialog } from '../composer/share-dialog.tsx';
-import { Gallery } from '../files/gallery.tsx';
+import { Gallery } from '../attachments/gallery.tsx';
 import { ExportDialog } from '../groups/export-dialog.tsx';
 import { ForkDialog } from '../groups/fork-dialog.tsx';
 import { GroupDialog } from '../groups/group-menu.tsx';
@@ -26,7 +26,7 @@ import { UpdateDialog } from '../settings/update-dialog.tsx';
 import { AlwaysOnDialog } from '../status/always-on-dialog.tsx';
 import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
-import { CommandPalette } from './command-palette.tsx';
+import { CommandPalette } from '../palette/command-palette.tsx';
 
 const SavedDialog = lazy(async () => ({
   default: (await import('../overview/saved-dialog.tsx')).SavedDialog,

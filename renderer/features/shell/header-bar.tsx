@@ -13,7 +13,7 @@ import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { HeaderSubtitle } from './header-subtitle.tsx';
-import type { Sidebars } from './use-sidebars.ts';
+import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './header-bar.css';
 
 interface HeaderBarProps {

@@ -12,7 +12,7 @@ import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
 import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { LostVoteNotice } from '../recovery/lost-vote.tsx';
-import { Banner, NoticeBanner } from './banner.tsx';
+import { Banner, NoticeBanner } from '../../ui/banner.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
 
 export function Notices({ health }: { readonly health: GroupHealth | null }) {

@@ -7,7 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { CopiedFolderOffer } from '../recovery/copy-offer.tsx';
-import '../onboarding/start-card.css';
+import './start-card.css';
 
 /** A host's own loading screen, which is then shown in place of {@link LoadingCard}. */
 export const LoadingScreen = createContext<ReactNode>(null);

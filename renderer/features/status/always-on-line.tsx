@@ -12,7 +12,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
 import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
-import { Banner } from '../shell/banner.tsx';
+import { Banner } from '../../ui/banner.tsx';
 
 export function AlwaysOnLine({ health }: { readonly health: GroupHealth | null }) {
   const { openDialog } = useActions();

@@ -9,7 +9,7 @@ import { createChatStore } from '../../store/chat-store.ts';
 import { ChatProvider } from '../../store/store-context.tsx';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { appView, club, keyOf, settings, snapshot } from '../../testing/samples.ts';
-import { Banner } from '../shell/banner.tsx';
+import { Banner } from '../../ui/banner.tsx';
 import { DayAndNightOffer } from './day-and-night-offer.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 

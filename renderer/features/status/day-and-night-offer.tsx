@@ -11,7 +11,7 @@ import type { ChatState } from '../../store/chat-state.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
-import { Banner } from '../shell/banner.tsx';
+import { Banner } from '../../ui/banner.tsx';
 
 function isOffered({ app, status }: ChatState): boolean {
   if (app.settings.alwaysOn !== null || !app.capabilities.runsInBackground) return false;

@@ -1,11 +1,11 @@
 /** Texts of the lab and of the panel “Under the hood”. */
-import type { sight as texts } from '../en/inspector.ts';
+import type { inspector as texts } from '../en/inspector.ts';
 import { grammarOf } from '../grammar.ts';
 
 const { count } = grammarOf('de');
 
-export const sight = {
-  sight: {
+export const inspector = {
+  inspector: {
     tryIt: 'Für Neugierige: das Protokoll',
     tryItHint:
       'Drei erfundene Leute chatten auf deinem Computer, und du kannst jeden Schritt sehen.',

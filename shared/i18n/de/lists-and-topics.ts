@@ -1,10 +1,10 @@
 /** Texts of lists and topics. */
-import type { together as english } from '../en/lists-and-topics.ts';
+import type { listsAndTopics as english } from '../en/lists-and-topics.ts';
 import { grammarOf } from '../grammar.ts';
 
 const { and, count, countUpTo, plural } = grammarOf('de');
 
-export const together = {
+export const listsAndTopics = {
   lists: {
     title: 'Listen',
     add: 'Umfrage, Liste oder Thema',

@@ -3,8 +3,8 @@ import { grammarOf } from '../grammar.ts';
 
 const { count } = grammarOf('en-GB');
 
-export const sight = {
-  sight: {
+export const inspector = {
+  inspector: {
     tryIt: 'For the curious: the protocol',
     tryItHint: 'Three made-up people chat on this computer, and you can watch every step.',
     lab: 'Lockstep lab',

@@ -5,7 +5,7 @@ const { and, count, countUpTo, plural } = grammarOf('en-GB');
 
 const FIRST_PLACES = ['first', 'second', 'third', 'fourth', 'fifth'];
 
-export const together = {
+export const listsAndTopics = {
   lists: {
     title: 'Lists',
     add: 'Poll, list or topic',

@@ -77,15 +77,15 @@ export function trustsCheckpointBy(s: ReplicaState, by: PeerKey): boolean {
 }
 
 function onCheckpoint(s: ReplicaState, checkpoint: Checkpoint): void {
-  const { by, seq, hash, run } = checkpoint;
+  const { by, seq, hash, segment } = checkpoint;
   if (!trustsCheckpointBy(s, by)) return;
-  if (s.log.voterSets.length === 0 && !hasVoter(run?.entries ?? [], by)) return;
+  if (s.log.voterSets.length === 0 && !hasVoter(segment?.entries ?? [], by)) return;
   if (seq <= s.commitIndex) {
     compareWithFinal(s, checkpoint);
     return;
   }
   if (s.attempt?.kind === 'synchronising') return;
-  if (run !== null && !holds(s, seq, hash)) adoptRun(s, checkpoint, run.entries);
+  if (segment !== null && !holds(s, seq, hash)) adoptSegment(s, checkpoint, segment.entries);
   if (holds(s, seq, hash)) commitCheckpoint(s, seq);
   else (s.mail as ReplicaMailState).ahead.set(by, Math.max(seq, s.mail.ahead.get(by) ?? 0));
 }
@@ -107,7 +107,7 @@ function holds({ log }: ReplicaState, seq: Seq, hash: Uint8Array): boolean {
  * Adopts entries that chain from the commit index to the signed hash (M4). Others are ignored and prove no divergence,
  * because any member may have put them beside the checkpoint.
  */
-function adoptRun(s: ReplicaState, { seq, hash }: Checkpoint, entries: readonly Entry[]): void {
+function adoptSegment(s: ReplicaState, { seq, hash }: Checkpoint, entries: readonly Entry[]): void {
   const open = entries.filter((entry) => entry.seq > s.commitIndex);
   const last = open.at(-1);
   const prev = s.log.positionAt(s.commitIndex);
@@ -146,7 +146,7 @@ function compareWithFinal(s: ReplicaState, checkpoint: Checkpoint): void {
     if (!holds(s, seq, hash)) onContradiction(s, checkpoint);
   } else if (seq > 0) {
     const request = nextRequest(s);
-    (s.mail as ReplicaMailState).comparing.set(request, { ...checkpoint, run: null });
+    (s.mail as ReplicaMailState).comparing.set(request, { ...checkpoint, segment: null });
     read(s, { kind: 'read-entries', request, from: seq, to: seq, bytesMax: s.config.batchBytes });
   }
 }

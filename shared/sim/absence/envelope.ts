@@ -60,9 +60,17 @@ export function checkpointFor(
   if (hash === null) return null;
   const at = reader.replica?.inspect().commitIndex ?? 0;
   const { epoch, seq } = log[at - 1] ?? POSITION_ZERO;
-  const run = hasRun && at < log.length ? { prev: { epoch, seq }, entries: log.slice(at) } : null;
+  const segment =
+    hasRun && at < log.length ? { prev: { epoch, seq }, entries: log.slice(at) } : null;
   const isOwn = from.key === reader.self.key;
-  return { kind: 'checkpoint', by, seq: log.length, hash, promised: isOwn ? promised : null, run };
+  return {
+    kind: 'checkpoint',
+    by,
+    seq: log.length,
+    hash,
+    promised: isOwn ? promised : null,
+    segment,
+  };
 }
 
 /** An order for a backlog that differs from the order of arrival, and keeps each author's. */

@@ -227,7 +227,7 @@ export class Visit {
         sentAt,
       })),
     );
-    for (const entry of letter.run?.entries ?? [])
+    for (const entry of letter.segment?.entries ?? [])
       if (entry.seq > replica.log.length) this.#numbered.set(entry.seq, entry);
     for (let next; (next = this.#numbered.get(replica.log.length + 1));) {
       this.#numbered.delete(next.seq);
@@ -333,7 +333,7 @@ export class Visit {
         recipientOf,
       ),
       receipt: { commit, promised: epoch, seen: commit, heads, wantsRefill, readTo: 0 },
-      run: entries.length === 0 ? null : { prev, prevHash: NO_BYTES, entries },
+      segment: entries.length === 0 ? null : { prev, prevHash: NO_BYTES, entries },
       welcome: isWelcome ? { credentials: NO_BYTES, hasHistory: true, members: [] } : null,
     };
   }

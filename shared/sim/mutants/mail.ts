@@ -78,7 +78,7 @@ export const mailMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/mail.ts',
-        find: '  if (s.log.voterSets.length === 0 && !hasVoter(run?.entries ?? [], by)) return;',
+        find: '  if (s.log.voterSets.length === 0 && !hasVoter(segment?.entries ?? [], by)) return;',
         replace: '',
       },
     ],

@@ -26,13 +26,13 @@ export function groupNameIn(link: string | null): string {
 
 export function isLinkOfOwnGroup(link: string | null): boolean {
   const invite = findInvite(link ?? '', ok);
-  return invite.ok && hasJoined(invite.value.group);
+  return invite.ok && hasJoined(invite.value.groupId);
 }
 
 /** Tells the site's invitation page whether to lead straight to the chat the next time. */
 export function trackOutcome(link: string, isJoined: boolean): void {
   const invite = findInvite(link, ok);
-  if (invite.ok) trackJoined(invite.value.group, isJoined);
+  if (invite.ok) trackJoined(invite.value.groupId, isJoined);
 }
 
 /**

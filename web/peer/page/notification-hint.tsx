@@ -12,7 +12,7 @@ import { Button } from '../../../renderer/ui/button.tsx';
 import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
 import { pageTexts } from '../i18n/texts.ts';
 import { FORWARDER, useNotificationState } from './notifications.ts';
-import { Banner } from '../../../renderer/features/shell/banner.tsx';
+import { Banner } from '../../../renderer/ui/banner.tsx';
 
 interface Props {
   readonly onAccept: () => void;

@@ -9,10 +9,7 @@ import {
 } from '../../../main/groups/settings/settings-store.ts';
 import { SuspendablePeers } from '../../../main/groups/peer-handle/suspendable-peer.ts';
 import { answerRequest, type RequestHandlers } from '../../../main/groups/window/request-router.ts';
-import {
-  WindowController,
-  type WindowControllerDeps,
-} from '../../../main/groups/window/window-controller.ts';
+import { WindowController } from '../../../main/groups/window/window-controller.ts';
 import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
@@ -42,7 +39,7 @@ import { PushSubscriptions } from './push-subscriptions.ts';
 import { createSystemHandlers, readFile } from './system-requests.ts';
 import type { UserServices } from '../../../main/groups/user-services.ts';
 import { describeBrowser } from './browser-name.ts';
-import { assembleGroups } from '../../../main/groups/assemble.ts';
+import { type AssembledGroups, assembleGroups } from '../../../main/groups/assemble.ts';
 
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
@@ -120,7 +117,7 @@ export class BrowserHost {
       folder: store.folder,
       logger: this.#logger,
     });
-    const { manager, peers, user } = this.#openGroups(storage, quota, pageInfo);
+    const { drafts, manager, peers, user } = this.#openGroups(storage, quota, pageInfo);
     this.#manager = manager;
     this.#user = user;
     manager.subscribe(this.#push);
@@ -133,6 +130,7 @@ export class BrowserHost {
           .map((session) => (this.#push.needsPage(session) ? 'needed' : demandOf(session))),
     });
     const controller = new WindowController({
+      drafts,
       user,
       manager,
       store,
@@ -271,7 +269,7 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageInfo,
-  ): Pick<WindowControllerDeps, 'manager' | 'user'> & {
+  ): AssembledGroups & {
     peers: SuspendablePeers;
   } {
     const [store, logger, mailbox] = [this.#store, this.#logger, this.#mailbox];
@@ -320,7 +318,7 @@ export class BrowserHost {
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
     const views = new ViewClient(logger);
-    const { manager, user } = assembleGroups({
+    const groups = assembleGroups({
       openPeerHandle,
       views,
       store,
@@ -334,7 +332,7 @@ export class BrowserHost {
       capabilities: { listens: false, retention },
       window: () => this.#window,
     });
-    return { manager, peers, user };
+    return { ...groups, peers };
   }
 
   /** Waits for the page's first snapshot of an open group. All groups share this thread, so opening the others sooner would delay it. */
@@ -352,7 +350,8 @@ export class BrowserHost {
       return this.#window.startScreen.joinWithName(invite, acceptedAs);
     if (invite !== null) return this.#window.startScreen.showInvite(invite);
     const groups = this.#store.groups();
-    const known = groups.find(({ group, ref }) => tapped === ref || tapped === group) ?? groups[0];
+    const known =
+      groups.find(({ origin, ref }) => tapped === ref || tapped === origin) ?? groups[0];
     const first = known ?? this.#store.joins()[0];
     if (first === undefined) return this.#window.startScreen.showForm({});
     this.#window.select(first.ref);

@@ -24,7 +24,7 @@ export function showInvitation(isOnPhone: boolean): void {
     refuse('#damaged', isOnPhone);
     return;
   }
-  if (hasJoined(invite.value.group)) {
+  if (hasJoined(invite.value.groupId)) {
     document.body.hidden = true;
     openChat(invite.value);
     return;
@@ -117,8 +117,8 @@ function showPeople({ count, names: raw }: InvitePeople): void {
 }
 
 /** Shows the group's avatar as the app's group list will. */
-function showFace({ group, name }: InviteLink): void {
-  const id = Array.from(bytesOf(group), (byte) => byte.toString(16).padStart(2, '0')).join('');
+function showFace({ groupId, name }: InviteLink): void {
+  const id = Array.from(bytesOf(groupId), (byte) => byte.toString(16).padStart(2, '0')).join('');
   const face = find('#face');
   face.textContent = initialsOf(sanitizeLine(name), 2);
   face.style.setProperty('--face', `var(--face-${preferredColourOf(id)})`);

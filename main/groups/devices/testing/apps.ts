@@ -17,18 +17,19 @@ import {
   until,
   valueOf,
 } from '../../../peer/testing/peers.ts';
-import { GroupManager } from '../../group-manager.ts';
+import type { GroupManager } from '../../group-manager.ts';
 import { type DesktopNotification, Notifier } from '../../notifier.ts';
 import { SuspendablePeers } from '../../peer-handle/suspendable-peer.ts';
 import type { GroupSession } from '../../session/group-session.ts';
 import { openSettingsStore, type SettingsStore } from '../../settings/settings-store.ts';
 import { openSession } from '../../testing/group-fixture.ts';
 import { localViews } from '../../testing/local-views.ts';
-import { UserServices } from '../../user-services.ts';
+import type { UserServices } from '../../user-services.ts';
 import type { WindowController } from '../../window/window-controller.ts';
 import type { LazyDeviceService } from '../lazy-device-service.ts';
 import { cpSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
+import { assembleGroups } from '../../assemble.ts';
 
 const HOST = '127.0.0.1';
 
@@ -82,17 +83,14 @@ export class TestApp {
       show: (shown) => this.ringing.set(shown.isSummary ? null : shown.group, shown),
       hide: (group) => this.ringing.delete(group),
     });
-    const base = { openPeerHandle, store, logger: SILENT, site: () => null };
-    const manager = new GroupManager({
-      ...base,
+    const { drafts, manager, user } = assembleGroups({
+      openPeerHandle,
+      store,
+      logger: SILENT,
+      site: () => null,
       views: localViews,
       notifier,
       forgetInvite: async () => {},
-    });
-    const user = new UserServices({
-      ...base,
-      manager,
-      notifier,
       kind: 'computer',
       defaultName: this.name,
       host: HOST,
@@ -100,11 +98,10 @@ export class TestApp {
       pages: null,
       window: () => this.session,
     });
-    manager.subscribe(user);
     const { devices } = user;
     const direct = { ...user.direct, view: () => user.view().direct ?? null };
     const recovery = { ...user.recovery, view: () => user.view().recovery ?? null };
-    const session = openSession(manager, store, { user });
+    const session = openSession(manager, store, { drafts, user });
     Object.assign(this, { store, manager, devices, direct, recovery, session });
     this.#kill = async () => {
       isDead = true;

@@ -83,6 +83,6 @@ export function untilChatting(a: TestApp, b: TestApp, texts: readonly string[]):
       expect(app.texts(name).toSorted()).toEqual(texts);
       expect(app.group(name).snapshot().pending).toEqual([]);
     }
-    expect(a.card(b.name).group).toBe(b.card(a.name).group);
+    expect(a.card(b.name).sharedId).toBe(b.card(a.name).sharedId);
   });
 }

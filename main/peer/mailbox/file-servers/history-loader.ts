@@ -6,7 +6,7 @@ import { type HistoryOffer, offerIdOf } from '../../../../shared/mailbox/blob-se
 import { isHashChain, type VerifiedCheckpoint } from '../../../../shared/mailbox/entry-buffer.ts';
 import {
   checkpointSignedBytes,
-  decodeRun,
+  decodeSegment,
   type LogSegment,
   type Letter,
 } from '../../../../shared/mailbox/letter.ts';
@@ -126,7 +126,7 @@ export class HistoryLoader {
   }
 
   /** Reads a part from the spool, or else from a server. */
-  async #runAt({ key, parts }: HistoryOffer, index: number): Promise<LogSegment | Failure> {
+  async #segmentAt({ key, parts }: HistoryOffer, index: number): Promise<LogSegment | Failure> {
     const { client, isClosed, topology, spool } = this.#deps;
     const hash = parts[index] ?? '';
     const spooled = await spool.read(hash);
@@ -135,7 +135,7 @@ export class HistoryLoader {
     if (typeof part === 'string') return part;
     if (spooled === null) await spool.write(hash, part);
     const content = openPart(bytesOfHex(key), { index, isLast: index === parts.length - 1 }, part);
-    return (content && decodeRun(content)) ?? 'useless';
+    return (content && decodeSegment(content)) ?? 'useless';
   }
 
   async #verify(offer: HistoryOffer): Promise<Verified | Failure> {
@@ -150,17 +150,17 @@ export class HistoryLoader {
     const voters = new Set<PeerKey>();
     let last: Entry | undefined;
     for (const index of offer.parts.keys()) {
-      const run = await this.#runAt(offer, index);
-      if (typeof run === 'string') return run;
-      const records = run.entries.filter(({ kind }) => kind === 'message');
+      const segment = await this.#segmentAt(offer, index);
+      if (typeof segment === 'string') return segment;
+      const records = segment.entries.filter(({ kind }) => kind === 'message');
       const follows =
         last === undefined
-          ? run.prev.seq <= this.#deps.runner.commitIndex
-          : bytesEqual(last.hash, run.prevHash);
-      last = run.entries.at(-1);
-      if (last === undefined || !follows || !isHashChain(chainHash, run)) return 'useless';
+          ? segment.prev.seq <= this.#deps.runner.commitIndex
+          : bytesEqual(last.hash, segment.prevHash);
+      last = segment.entries.at(-1);
+      if (last === undefined || !follows || !isHashChain(chainHash, segment)) return 'useless';
       if (!records.every((one) => group.isIntact(one))) return 'useless';
-      for (const one of run.entries.filter(({ kind }) => kind === 'voters')) {
+      for (const one of segment.entries.filter(({ kind }) => kind === 'voters')) {
         voterSets.set(one.seq, hexOf(one.hash));
         for (const { key } of votersIn(one)) voters.add(key);
       }
@@ -204,10 +204,10 @@ export class HistoryLoader {
       let open: readonly Entry[] = [];
       for (const [index, end] of ends.entries()) {
         if (end <= runner.commitIndex || runner.commitIndex >= received.trustedTo) continue;
-        const run = await this.#runAt(received.offer, index);
-        if (typeof run === 'string' || isClosed()) return;
+        const segment = await this.#segmentAt(received.offer, index);
+        if (typeof segment === 'string' || isClosed()) return;
         const commit = this.#deps.runner.commitIndex;
-        open = [...open, ...run.entries].filter(
+        open = [...open, ...segment.entries].filter(
           ({ seq }) => seq > commit && seq <= received.trustedTo,
         );
         if (this.#commitEntries(open) === 'refused') return;
@@ -236,8 +236,8 @@ export class HistoryLoader {
     if (by === undefined) return 'no-voter';
     const prev = log.entryAt(log.commitIndex) ?? POSITION_ZERO;
     const { hash, seq } = last;
-    const run = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
-    const mail = { kind: 'checkpoint', by, seq, hash, promised: null, run } as const;
+    const segment = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
+    const mail = { kind: 'checkpoint', by, seq, hash, promised: null, segment } as const;
     runner.queueAndSchedule({ kind: 'mail', mail });
     runner.drain();
     return this.#deps.runner.commitIndex >= seq ? 'committed' : 'refused';

@@ -9,7 +9,7 @@ import {
   offerIdOf,
   type StoredCheckpoint,
 } from '../../../../shared/mailbox/blob-section.ts';
-import { encodeRun, type Letter } from '../../../../shared/mailbox/letter.ts';
+import { encodeSegment, type Letter } from '../../../../shared/mailbox/letter.ts';
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
@@ -37,7 +37,7 @@ const CHECKPOINT_MS = 60_000;
 const JOB = 'history';
 
 export interface HistorySenderDeps extends BlobContext, Pick<ServiceParts, 'runner' | 'store'> {
-  readonly composer: Pick<LetterComposer, 'entryRunOf' | 'snapshot'>;
+  readonly composer: Pick<LetterComposer, 'segmentOf' | 'snapshot'>;
   readonly spool: PartSpool;
   readonly uploader: BlobUploader;
 }
@@ -217,10 +217,14 @@ export class HistorySender {
     const parts: string[] = [];
     while (from <= seq && parts.length < HISTORY_PARTS_MAX) {
       const entries = await store.readEntries({ from, to: seq, bytesMax: FILE_CHUNK_BYTES });
-      const run = await composer.entryRunOf(entries);
-      if (run === null || isClosed()) return false;
+      const segment = await composer.segmentOf(entries);
+      if (segment === null || isClosed()) return false;
       from += entries.length;
-      const part = sealPart(key, { index: parts.length, isLast: from > seq }, encodeRun(run));
+      const part = sealPart(
+        key,
+        { index: parts.length, isLast: from > seq },
+        encodeSegment(segment),
+      );
       const hash = await hashOfPart(part);
       await spool.write(hash, part);
       parts.push(hash);

@@ -15,7 +15,7 @@ import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, type Identity, verifySignature } from '../../keys/identity.ts';
 import type { Ticket } from '../../keys/invite.ts';
 import type { OutgoingEvent } from '../../network/nostr-relays.ts';
-import { openWithKey, sealWithKey } from '../envelope.ts';
+import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
 
 function derive({ privateKey }: Ticket, purpose: string): Uint8Array {
   return hmac(privateKey, encodeUtf8(`lockstep teaser ${purpose}\0`));

@@ -60,9 +60,9 @@ export class WaitingGuests {
   #waiting: readonly Guest[] | null = null;
 
   constructor(deps: WaitingGuestsDeps) {
-    const { group, relays = [], ticket } = deps.invite;
+    const { groupId, relays = [], ticket } = deps.invite;
     this.#deps = deps;
-    this.#rendezvous = rendezvousOf(group, ticket.invite.key);
+    this.#rendezvous = rendezvousOf(groupId, ticket.invite.key);
     this.#filter = { relays, authors: [], tags: [this.#rendezvous.tag] };
     const changed = (): void => this.#alarm.within(BATCH_MS);
     this.#subscription = deps.relays.subscribe(this.#filter, {
@@ -118,7 +118,7 @@ export class WaitingGuests {
     });
     this.#guests.set(who, {
       requestedAt: createdAt,
-      welcomeTag: welcomeTagOf(invite.group, keys.box),
+      welcomeTag: welcomeTagOf(invite.groupId, keys.box),
       greetings,
       subscription: signed === undefined ? null : subscriptionIn(signed),
     });

@@ -39,7 +39,7 @@ import { TEXT } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../../util/bytes.ts';
 import { hmac, verifySignature } from '../../keys/identity.ts';
-import { openWithKey, sealWithKey } from '../envelope.ts';
+import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
 
 /** A longer subscription is left out. */
 const SUBSCRIPTION_BYTES_MAX = 2_048;

@@ -9,7 +9,7 @@ import { Alarm, monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { Greetings } from '../../commands/greetings.ts';
 import type { PeerNetwork } from '../../group/network.ts';
 import type { OutgoingEvent, Relays } from '../../network/nostr-relays.ts';
-import { type MailIdentity, signedMailKeys } from '../mail-identity.ts';
+import { type MailIdentity, signedMailKeys } from '../../sealing/mail-identity.ts';
 import type { MailStore } from '../mail-store.ts';
 import { postStamped } from '../stamped-post.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';

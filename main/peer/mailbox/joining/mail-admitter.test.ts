@@ -1,7 +1,7 @@
 /** When a member answers a join request. */
 import { createIdentity } from '../../keys/identity.ts';
 import { admissionFor, createInvite, ticketOf } from '../../keys/invite.ts';
-import { mailIdentityOf, signedMailKeys } from '../mail-identity.ts';
+import { mailIdentityOf, signedMailKeys } from '../../sealing/mail-identity.ts';
 import { rendezvousOf, sealJoinRequest } from './join-request.ts';
 import { MailAdmitter } from './mail-admitter.ts';
 import { expect, test, vi } from 'vitest';

@@ -5,7 +5,7 @@ import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { createIdentity } from '../../keys/identity.ts';
 import { createInvite, ticketOf } from '../../keys/invite.ts';
 import { sealInvitePreview } from '../invite-preview/sealed-preview.ts';
-import { mailIdentityOf } from '../mail-identity.ts';
+import { mailIdentityOf } from '../../sealing/mail-identity.ts';
 import { MailJoiner } from './mail-joiner.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
@@ -33,7 +33,7 @@ function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   const joiner = new MailJoiner({
     joinPushes: { ring },
     greetings: { addQueued: vi.fn(), markPosted: () => [], markUnposted: vi.fn() },
-    stage: { kind: 'invited', invite: { group: new Uint8Array(32), relays, ticket } },
+    stage: { kind: 'invited', invite: { groupId: new Uint8Array(32), relays, ticket } },
     keys: mailIdentityOf(createIdentity()),
     relays: {
       subscribe,

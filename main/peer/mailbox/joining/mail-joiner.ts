@@ -70,7 +70,7 @@ export class MailJoiner {
     const onChange = (): void => this.#trackChange();
     this.#deps = deps;
     this.#invite = invite;
-    this.refusalTag = invite && refusalTagOf(invite.group);
+    this.refusalTag = invite && refusalTagOf(invite.groupId);
     this.#previewReader = invite && new InvitePreviewReader(relays, invite, onChange);
     const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
@@ -118,8 +118,8 @@ export class MailJoiner {
   /** Returns false if the event is not a refusal notice. */
   receive({ content, tag }: RelayEvent): boolean {
     if (this.#invite === null || tag !== this.refusalTag) return false;
-    const { group, ticket } = this.#invite;
-    const refusalId = refusalIdOf(group, ticket.invite.key, this.#deps.keys.identity.publicKey);
+    const { groupId, ticket } = this.#invite;
+    const refusalId = refusalIdOf(groupId, ticket.invite.key, this.#deps.keys.identity.publicKey);
     this.#hasRefusalNotice ||= listsRefusal(content, refusalId);
     return true;
   }
@@ -213,7 +213,7 @@ function requestTermsOf({
     const { admission, group } = stage;
     return { admission, deadline: 0, groupId: group.id, origin: group.origin };
   }
-  const { group: groupId, origin = groupId, ticket } = stage.invite;
+  const { groupId, origin = groupId, ticket } = stage.invite;
   const admission = admissionFor(ticket, keys.identity);
   return { admission, deadline: ticket.invite.until, groupId, origin };
 }

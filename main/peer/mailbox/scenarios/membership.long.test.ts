@@ -3,7 +3,7 @@ import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { Outbox } from '../../runtime/outbox.ts';
 import { linkOf, until, valueOf } from '../../testing/peers.ts';
-import { signedMailKeys } from '../mail-identity.ts';
+import { signedMailKeys } from '../../sealing/mail-identity.ts';
 import {
   DAY_MS,
   finalTexts,

@@ -5,7 +5,7 @@ import { secureRandomBytes } from '../../keys/identity.ts';
 import type { OutgoingEvent } from '../../network/nostr-relays.ts';
 import type { WebRtcOptions } from '../../network/webrtc/peer-connections.ts';
 import type { Answerer, OutgoingOffer, Signalling } from '../../network/webrtc/signalling.ts';
-import { sealWithKey } from '../envelope.ts';
+import { sealWithKey } from '../../sealing/envelope.ts';
 import { liveListener, OfferResponder, type SignallingDeps } from './offer-responder.ts';
 import { encodeOffer, offerKeyOf, openAnswer } from './signals.ts';
 

@@ -13,8 +13,8 @@ import type {
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
 import type { Answerer } from '../../network/webrtc/signalling.ts';
-import { openWithKey, type Sealer } from '../envelope.ts';
-import type { MailIdentity } from '../mail-identity.ts';
+import { openWithKey, type Sealer } from '../../sealing/envelope.ts';
+import type { MailIdentity } from '../../sealing/mail-identity.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
 import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
 

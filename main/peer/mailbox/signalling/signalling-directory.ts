@@ -43,7 +43,7 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
     memberTag: () => (group.known === null ? null : memberTagOf(group.known.id)),
     ownInvite: () =>
       group.known === null && invite !== null
-        ? rendezvousOf(invite.group, invite.ticket.invite.key)
+        ? rendezvousOf(invite.groupId, invite.ticket.invite.key)
         : null,
     openInvites: () => {
       const { known, roster } = group;

@@ -1,9 +1,9 @@
 /** Signalling over relays in memory, on a fake clock. */
 import { identityFromPrivateKey } from '../../keys/identity.ts';
 import type { RelayEvent, RelayListener, Relays } from '../../network/nostr-relays.ts';
-import { Sealer } from '../envelope.ts';
+import { Sealer } from '../../sealing/envelope.ts';
 import { rendezvousOf } from '../joining/join-request.ts';
-import { mailIdentityOf } from '../mail-identity.ts';
+import { mailIdentityOf } from '../../sealing/mail-identity.ts';
 import { MailSignalling } from './mail-signalling.ts';
 import type { SignallingDirectory } from './signalling-directory.ts';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';

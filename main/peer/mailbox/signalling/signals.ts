@@ -11,7 +11,7 @@ import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { hmac } from '../../keys/identity.ts';
-import { openWithKey, sealWithKey } from '../envelope.ts';
+import { openWithKey, sealWithKey } from '../../sealing/envelope.ts';
 import type { Rendezvous } from '../joining/join-request.ts';
 
 /** A description with a dozen candidates has 2 kB. */

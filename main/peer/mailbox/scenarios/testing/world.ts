@@ -21,8 +21,8 @@ import {
   until,
   valueOf,
 } from '../../../testing/peers.ts';
-import { Sealer } from '../../envelope.ts';
-import { type MailIdentity, mailIdentityOf } from '../../mail-identity.ts';
+import { Sealer } from '../../../sealing/envelope.ts';
+import { type MailIdentity, mailIdentityOf } from '../../../sealing/mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
 import { createRelayPool } from '../../nostr/pool.ts';
 import { expect, onTestFinished, vi } from 'vitest';

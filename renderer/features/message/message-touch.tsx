@@ -6,7 +6,7 @@ import type { TextRow } from '../../store/conversation/rows.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isInClosedTopic } from '../../store/topics.ts';
-import { SHEET_ANCHOR, useMessagePopups } from '../message/message-popups.tsx';
+import { SHEET_ANCHOR, useMessagePopups } from './message-popups.tsx';
 import { useRowGestures } from './use-row-gestures.ts';
 
 /** A long press opens the message's sheet, and a swipe replies. Both are off for a null message. */

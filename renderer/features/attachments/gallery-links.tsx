@@ -11,9 +11,9 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMonth, formatShortDay } from '../../text/dates.ts';
 import { BrowserLink } from '../message-text/message-text.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { useHits } from '../search/use-search.ts';
-import { thumbnailDataUrl } from './file-parts.tsx';
+import { thumbnailDataUrl } from '../files/file-parts.tsx';
+import { useToday } from '../../hooks/use-today.ts';
 
 /** Messages per request. */
 const PAGE_SIZE = 100;

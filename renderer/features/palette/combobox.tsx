@@ -7,7 +7,7 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { shortcutsOf } from '../../../shared/ui-commands.ts';
 import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
-import type { PaletteItem, PaletteSection } from './palette-items.ts';
+import type { PaletteItem, PaletteSection } from '../../store/palette-items.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { ComboboxOption } from '../../ui/combobox-option.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -7,7 +7,7 @@ import { BrowserLink } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { thumbnailDataUrl } from '../files/file-parts.tsx';
-import type { OfferedPreview } from '../composer/use-link-preview.ts';
+import type { OfferedPreview } from './use-link-preview.ts';
 import './link-preview.css';
 
 /** Card height and range of thumbnail widths, pixels. */

@@ -1,5 +1,5 @@
 /**
- * A window's unsent text: the draft of each group and topic, and early messages, which the user writes before being
+ * The user's unsent text: the draft of each group and topic, and early messages, which the user writes before being
  * admitted. A text stays in the draft until the peer has persisted it, so a crash cannot lose it.
  */
 import { t } from '../../../shared/i18n/texts.ts';
@@ -17,22 +17,40 @@ import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { draftKey } from '../settings/draft-keys.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { dropDeletedEdits } from './edit-drafts.ts';
+import { dropDeletedEdits, mayIncludeDeletion } from './edit-drafts.ts';
+
+export interface DraftListener {
+  readonly onDraftChanged?: () => void;
+  /** The user has written or deleted an early message. */
+  readonly onEarlyMessagesChanged: () => void;
+}
 
 export interface DraftManagerDeps {
-  readonly manager: Pick<GroupManager, 'get'>;
+  readonly manager: Pick<GroupManager, 'get' | 'subscribe'>;
   readonly store: SettingsStore;
-  readonly onDraftChanged: () => void;
-  readonly onEarlyMessagesChanged: () => void;
 }
 
 export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   readonly #deps: DraftManagerDeps;
+  readonly #listeners = new Set<DraftListener>();
   /** By {@link draftKey}. */
   readonly #drafts = new Map<string, ComposerDraft>();
 
   constructor(deps: DraftManagerDeps) {
+    const { manager, store } = deps;
     this.#deps = deps;
+    manager.subscribe({
+      // A new group that answers at once is open before it is listed.
+      onAdded: (ref) => this.#sendEarlyMessages(ref),
+      onGroupEvent: (ref, event) => {
+        if (event.kind === 'phase-changed') this.#sendEarlyMessages(ref);
+        if (mayIncludeDeletion(event)) void dropDeletedEdits(store, manager.get(ref));
+      },
+    });
+  }
+
+  subscribe(listener: DraftListener): void {
+    this.#listeners.add(listener);
   }
 
   async sendText({
@@ -54,19 +72,19 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
   /** Queues a message until the user is admitted, which may have happened while the request was in flight. */
   queueEarlyMessage({ group: ref, text }: Args<'queueEarlyMessage'>): null {
     this.#deps.manager.get(ref)?.earlyMessages.add(text);
-    this.#deps.onEarlyMessagesChanged();
-    this.sendEarlyMessages(ref);
+    for (const listener of this.#listeners) listener.onEarlyMessagesChanged();
+    this.#sendEarlyMessages(ref);
     return null;
   }
 
   deleteEarlyMessage({ group: ref, index }: Args<'deleteEarlyMessage'>): null {
     this.#deps.manager.get(ref)?.earlyMessages.delete(index);
-    this.#deps.onEarlyMessagesChanged();
+    for (const listener of this.#listeners) listener.onEarlyMessagesChanged();
     return null;
   }
 
   /** Sends the queued texts if the group is open. Each moves into the draft first, so a crash neither loses nor repeats it. */
-  sendEarlyMessages(ref: GroupRef): void {
+  #sendEarlyMessages(ref: GroupRef): void {
     const session = this.#deps.manager.get(ref);
     if (session?.phase.kind !== 'open') return;
     session.earlyMessages.drain((text) => void this.sendText({ group: ref, text, replyTo: null }));
@@ -79,13 +97,13 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
     // The renderer saves as the user types, so this also drives the typing indicator.
     session.presence.setTyping(text !== '');
     this.#draftOf(ref, topic).setText(text);
-    this.#deps.onDraftChanged();
+    for (const listener of this.#listeners) listener.onDraftChanged?.();
     return null;
   }
 
   returnToDraft({ group: ref, text, topic }: Args<'returnToDraft'>): null {
     if (this.#deps.manager.get(ref) !== null) this.#draftOf(ref, topic).restoreUnsent(text);
-    this.#deps.onDraftChanged();
+    for (const listener of this.#listeners) listener.onDraftChanged?.();
     return null;
   }
 

@@ -5,7 +5,7 @@ import { err, ok } from '../../../shared/util/result.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import { EVENT_BYTES_MAX } from '../network/nostr-relays.ts';
 import { envelopeCapacity, Sealer } from './envelope.ts';
-import { fragmentsOf, LetterAssembler } from './fragments.ts';
+import { fragmentsOf, LetterAssembler } from '../mailbox/fragments.ts';
 import { type MailIdentity, mailIdentityOf } from './mail-identity.ts';
 import { createRequire } from 'node:module';
 import { describe, expect, test } from 'vitest';
@@ -99,7 +99,7 @@ describe('fragments', () => {
     sentAt: 5,
     receipt,
     recipients: [7],
-    run: null,
+    segment: null,
     checkpoints: [],
     messages: [],
     fork: new Uint8Array(2_500),

@@ -16,13 +16,13 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatFull, formatMonth, formatShortDay } from '../../text/dates.ts';
 import { AttachedFile } from './attachment.tsx';
-import { useToday } from '../conversation/conversation-hooks.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { thumbnailDataUrl } from './file-parts.tsx';
+import { thumbnailDataUrl } from '../files/file-parts.tsx';
 import { useHits } from '../search/use-search.ts';
 import { Lightbox } from '../media/lightbox.tsx';
 import { GalleryLinks } from './gallery-links.tsx';
 import './gallery.css';
+import { useToday } from '../../hooks/use-today.ts';
 
 const TABS = {
   pictures: ['picture', 'video'],

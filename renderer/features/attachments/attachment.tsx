@@ -9,8 +9,8 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { FileLine } from './file-line.tsx';
-import { thumbnailDataUrl, mediaFrameStyle, useReducedUrl } from './file-parts.tsx';
+import { FileLine } from '../files/file-line.tsx';
+import { thumbnailDataUrl, mediaFrameStyle, useReducedUrl } from '../files/file-parts.tsx';
 import { AudioAttachment } from '../media/audio-player.tsx';
 import {
   type AttachmentProps,
@@ -20,9 +20,9 @@ import {
   PictureProgress,
   TileUpload,
   useFileState,
-} from './transfer.tsx';
-import { useDragOut } from './use-drag-out.ts';
-import { useDrawn } from './use-drawn.ts';
+} from '../files/transfer.tsx';
+import { useDragOut } from '../files/use-drag-out.ts';
+import { useDrawn } from '../files/use-drawn.ts';
 import { useHoverPlayback } from '../media/use-animation.ts';
 import { Video } from '../media/video.tsx';
 import { archiveTitleIn } from '../../../shared/files/archive-name.ts';

@@ -1,6 +1,6 @@
 /** Decides whether the touch UI hides technical terms. */
 import { useChat } from '../../store/store-context.tsx';
-import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { useIsTouch } from './touch-context.ts';
 
 /** Whether message numbers and technical terms stay hidden: in touch mode, unless the user has asked for the details. */
 export function usePlainWords(): boolean {

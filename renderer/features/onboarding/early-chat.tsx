@@ -15,11 +15,11 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import { EarlyComposer, EarlyMessages } from '../onboarding/early-messages.tsx';
+import { EarlyComposer, EarlyMessages } from './early-messages.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
-import type { Sidebars } from '../shell/use-sidebars.ts';
-import { PartnerAvatar } from './chat-invitation.tsx';
-import './direct.css';
+import type { Sidebars } from '../../ui/use-sidebars.ts';
+import { PartnerAvatar } from '../direct/chat-invitation.tsx';
+import '../direct/direct.css';
 
 export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
   const chat = useChat(shownDirectChat);

@@ -1,7 +1,7 @@
 /** The command palette: one search field for groups, members and commands. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { paletteSectionsFor } from './palette-items.ts';
-import type { PaletteItem } from './palette-items.ts';
+import { paletteSectionsFor } from '../../store/palette-items.ts';
+import type { PaletteItem } from '../../store/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Combobox } from './combobox.tsx';
 import { authorQuery } from '../search/use-search.ts';

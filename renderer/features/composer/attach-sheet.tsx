@@ -6,7 +6,7 @@ import { useActions } from '../../store/store-context.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
-import { CreateMenuItems } from '../composer/create-menu.tsx';
+import { CreateMenuItems } from './create-menu.tsx';
 
 /** `accept` and `capture` decide which picker the phone opens. */
 const SOURCES = [

@@ -1,6 +1,6 @@
 /** The arrow at the start of a screen's header. It does what the back gesture does. */
 import { ArrowLeft } from 'lucide-react';
-import { IconButton } from '../../ui/icon-button.tsx';
+import { IconButton } from '../icon-button.tsx';
 
 export function BackButton(props: {
   readonly label: string;

@@ -1,5 +1,5 @@
 /**
- * Encrypts and decrypts the content of NOTE records. That content is a mailbox envelope (main/peer/mailbox/envelope.ts) around
+ * Encrypts and decrypts the content of NOTE records. That content is a mailbox envelope (main/peer/sealing/envelope.ts) around
  * one channel byte and the note's bytes. It uses the devices' Ed25519 keys, converted to X25519 as by libsodium's
  * `crypto_sign_ed25519_pk_to_curve25519`. So a recipient need not publish an encryption key, and the record does not name its
  * recipients.
@@ -7,7 +7,7 @@
 import type { PeerKey } from '../../../shared/model.ts';
 import { bytesOfHex, concatBytes, hexOf } from '../../util/bytes.ts';
 import type { Identity } from '../keys/identity.ts';
-import { Sealer } from '../mailbox/envelope.ts';
+import { Sealer } from './envelope.ts';
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 
 /** Every member stores a note permanently, so it gets less padding than mail. */

@@ -13,9 +13,9 @@ import { MenuItem } from '../../ui/menu-item.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
-import { TraceSubscribersButton } from '../shell/header-bar.tsx';
-import { HeaderSubtitle } from '../shell/header-subtitle.tsx';
-import type { Sidebars } from '../shell/use-sidebars.ts';
+import { TraceSubscribersButton } from './header-bar.tsx';
+import { HeaderSubtitle } from './header-subtitle.tsx';
+import type { Sidebars } from '../../ui/use-sidebars.ts';
 
 /** Extra items for the header's menu. The web app provides its “Add to Home Screen” here. */
 export const HostMenuItems = createContext<ReactNode>(null);

@@ -1,6 +1,6 @@
 /** Redirects typing outside any input to the composer. */
 import type { RefObject } from 'react';
-import { useListener } from '../../hooks/use-listener.ts';
+import { useListener } from './use-listener.ts';
 
 /** Focuses `field` when the user types elsewhere, and keeps clicks on buttons from taking its focus. */
 export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): void {

@@ -1,72 +1,13 @@
-/** Hooks of the message list: window focus, typing, the current day, and screen reader announcements. */
-import { useCallback, useEffect, useRef, useState, useSyncExternalStore } from 'react';
+/** Announces new messages to screen readers. */
+import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { PersonKey } from '../../../shared/model.ts';
-import { useListener } from '../../hooks/use-listener.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { totalRowCount } from '../../store/conversation/rows.ts';
 import { authorName, knownAuthorName } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
-import { dayOf } from '../../text/dates.ts';
-
-export function useFocused(): boolean {
-  return useSyncExternalStore(subscribeFocus, isFocused);
-}
-
-function isFocused(): boolean {
-  return document.visibilityState === 'visible' && document.hasFocus();
-}
-
-function subscribeFocus(onChange: () => void): () => void {
-  window.addEventListener('focus', onChange);
-  window.addEventListener('blur', onChange);
-  document.addEventListener('visibilitychange', onChange);
-  return () => {
-    window.removeEventListener('focus', onChange);
-    window.removeEventListener('blur', onChange);
-    document.removeEventListener('visibilitychange', onChange);
-  };
-}
-
-/** The user counts as typing for this long after a key. */
-const TYPING_MS = 5_000;
-
-/** Returns a stable function that reports whether the user is typing a message. It reports false once sending has emptied the input. */
-export function useIsTyping(): () => boolean {
-  const typed = useRef<{ readonly field: HTMLTextAreaElement; readonly at: number }>(null);
-  useListener(document, 'input', ({ target }) => {
-    if (target instanceof HTMLTextAreaElement)
-      typed.current = { field: target, at: performance.now() };
-  });
-  return useCallback(() => {
-    const { current } = typed;
-    return (
-      current !== null && current.field.value !== '' && performance.now() - current.at < TYPING_MS
-    );
-  }, []);
-}
-
-/**
- * Polling interval for the current day, milliseconds. A timer set for midnight would pause during system sleep and miss
- * changes of the clock or time zone.
- */
-const DAY_POLL_MS = 10_000;
-
-/** Start of the current local day. Re-renders when the day or the time zone changes. */
-export function useToday(): number {
-  return useSyncExternalStore(subscribeClock, today);
-}
-
-function today(): number {
-  return dayOf(Date.now());
-}
-
-function subscribeClock(onChange: () => void): () => void {
-  const timer = setInterval(onChange, DAY_POLL_MS);
-  return () => clearInterval(timer);
-}
 
 /** Larger batches of new messages are announced as a count. */
 const ANNOUNCED_MAX = 3;

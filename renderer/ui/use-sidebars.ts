@@ -4,12 +4,12 @@
  * screen of its own, and the back gesture leads from the details to the conversation, and from there to the groups.
  */
 import { useEffect, useState } from 'react';
-import { useListener } from '../../hooks/use-listener.ts';
-import { useMediaQuery } from '../../hooks/use-media-query.ts';
-import { useSettings } from '../../hooks/use-settings.ts';
-import { useChat } from '../../store/store-context.tsx';
-import { useBackGesture } from '../../ui/touch/back-stack.ts';
-import { useIsTouch } from '../../ui/touch/touch-context.ts';
+import { useListener } from '../hooks/use-listener.ts';
+import { useMediaQuery } from '../hooks/use-media-query.ts';
+import { useSettings } from '../hooks/use-settings.ts';
+import { useChat } from '../store/store-context.tsx';
+import { useBackGesture } from './touch/back-stack.ts';
+import { useIsTouch } from './touch/touch-context.ts';
 
 /** Wide enough for the group list and the conversation. */
 const GROUPS_QUERY = '(min-width: 760px)';

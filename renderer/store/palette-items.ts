@@ -1,13 +1,13 @@
 /** The command palette's items for a query: groups, members, commands and a full-text search. Pure. */
-import { t } from '../../../shared/i18n/texts.ts';
-import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
-import type { PersonKey } from '../../../shared/model.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { UI_COMMANDS, type UiCommand } from '../../../shared/ui-commands.ts';
-import { nameMatches } from '../../../shared/view/search-text.ts';
-import type { ChatState } from '../../store/chat-state.ts';
-import { otherGroups, peopleOf, unreadIn } from '../../store/selectors.ts';
-import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { t } from '../../shared/i18n/texts.ts';
+import type { GroupCard, GroupRef } from '../../shared/ipc/contract.ts';
+import type { PersonKey } from '../../shared/model.ts';
+import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
+import { UI_COMMANDS, type UiCommand } from '../../shared/ui-commands.ts';
+import { nameMatches } from '../../shared/view/search-text.ts';
+import type { ChatState } from './chat-state.ts';
+import { otherGroups, peopleOf, unreadIn } from './selectors.ts';
+import { isCommandEnabled } from './ui-commands.ts';
 
 export type PaletteItem =
   | {

@@ -1,0 +1,37 @@
+/** Switch for joining over the internet, with a note on what it reveals about this computer. */
+import { useState } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+
+export function InternetJoinToggle() {
+  const { setNatTraversal } = useActions();
+  const reachability = useChat((state) => state.status?.anywhere ?? 'off');
+  const { isBusy, problem, run } = useCommand();
+  const [asked, setAsked] = useState(false);
+
+  function ask(isOn: boolean): void {
+    setAsked(isOn);
+    void run(() => setNatTraversal({ isOn }));
+  }
+
+  const state = isBusy ? '' : t.invite.reachability[reachability];
+  return (
+    <div>
+      <ToggleField
+        label={t.invite.anywhere}
+        hint={t.invite.anywhereHint}
+        checked={isBusy ? asked : reachability !== 'off'}
+        disabled={isBusy}
+        onChange={ask}
+      />
+      {state !== '' && (
+        <p className="dialog-note" role="status">
+          {state}
+        </p>
+      )}
+      {problem !== null && <p role="alert">{problem}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,23 @@
+/** The current day, for components that show dates. */
+import { useSyncExternalStore } from 'react';
+import { dayOf } from '../text/dates.ts';
+
+/**
+ * Polling interval for the current day, milliseconds. A timer set for midnight would pause during system sleep and miss
+ * changes of the clock or time zone.
+ */
+const DAY_POLL_MS = 10_000;
+
+/** Start of the current local day. Re-renders when the day or the time zone changes. */
+export function useToday(): number {
+  return useSyncExternalStore(subscribeClock, today);
+}
+
+function today(): number {
+  return dayOf(Date.now());
+}
+
+function subscribeClock(onChange: () => void): () => void {
+  const timer = setInterval(onChange, DAY_POLL_MS);
+  return () => clearInterval(timer);
+}
