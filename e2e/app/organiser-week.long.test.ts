@@ -108,7 +108,9 @@ test.runIf(process.platform === 'linux')(
     const cleo = await greet(await joinInChromium('Cleo', url, true), 'Hello from Cleo', 1);
     const mia = await greet(await joinInWebKit('Mia', url), 'Hello from Mia', 1);
 
-    await expect.poll(ben.rings).toEqual(['Cleo: Hello from Cleo', 'Mia: Hello from Mia']);
+    await expect
+      .poll(ben.rings)
+      .toEqual(['Cleo (guest): Hello from Cleo', 'Mia (guest): Hello from Mia']);
     await ben.open();
     await ben.reads('Hello from Mia');
     await ben.say('Anybody here?');

@@ -15,7 +15,7 @@ import {
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 test('a group has the same colour for all members, whatever other groups they are in', () => {
-  const lake = { group: 'c0ffee00c0ffee00', name: 'Lake weekend' };
+  const lake = { sharedId: 'c0ffee00c0ffee00', name: 'Lake weekend' };
   const [ann, ben] = ['a', 'b'].map((ref) => groupCard({ ...lake, ref }));
   const lab = groupCard({ ref: 'lab', sharedId: '0123456789abcdef' });
   const colour = (ref: string, ...groups: Parameters<typeof groupColours>[0]) =>

@@ -27,6 +27,7 @@ export class Deliveries {
   }
 
   accepted(message: Message): void {
+    if (this.#has(message)) return;
     this.#records.push(ownRecordOf(message));
     if (this.#records.length > RECORDS_MAX) this.#records.shift();
   }
@@ -35,11 +36,16 @@ export class Deliveries {
   restore(pending: readonly Message[]): void {
     const records = this.#records;
     for (const message of pending.slice(-RECORDS_MAX)) {
-      if (records.some(({ id }) => id === message.id)) continue;
+      if (this.#has(message)) continue;
       const before = records.findLastIndex(({ id }) => id < message.id);
       records.splice(before + 1, 0, ownRecordOf(message));
     }
     records.splice(0, records.length - RECORDS_MAX);
+  }
+
+  /** Ids sort by time, so a new message is found missing at once. */
+  #has({ id }: Message): boolean {
+    return this.#records.findLast((one) => one.id <= id)?.id === id;
   }
 
   committed({ id, seq }: Entry): void {

@@ -21,6 +21,7 @@ export const INVITE_PREVIEW_BYTES = 28_000;
 const JOIN_PUSHES_BYTES_MAX = 16_000;
 /** In UTF-16 units. */
 const PIN_LENGTH_MAX = 1_000;
+const INTRO_TEXT_LENGTH_MAX = 4_000;
 /** Pins leave this much room, which suffices for an intro without texts. */
 const INTRO_BYTES_MIN = 512;
 const LIST_LENGTH_MAX = 255;
@@ -38,7 +39,7 @@ export function isEmptyInvitePreview({ description, intro, pins }: InvitePreview
   return description === '' && pins.length === 0 && intro === undefined;
 }
 
-/** Always {@link INVITE_PREVIEW_BYTES} long. Long pins are shortened, and the oldest pins and texts are left out if they don't fit. */
+/** Always {@link INVITE_PREVIEW_BYTES} long. Long texts are shortened, and the oldest pins and texts are left out if they don't fit. */
 export function encodeInvitePreview({
   joinPushes,
   preview,
@@ -94,12 +95,14 @@ function writeIntro(w: ByteWriter, { colour, isWhole, name, texts }: Intro): voi
     writeIntroText,
     INVITE_PREVIEW_BYTES - w.length - 1,
   );
-  w.u8(isWhole && count === texts.length ? 1 : 0);
+  const isCut =
+    count < texts.length || texts.some(({ text }) => text.length > INTRO_TEXT_LENGTH_MAX);
+  w.u8(isWhole && !isCut ? 1 : 0);
 }
 
 function writeIntroText(w: ByteWriter, { sentAt, text }: Intro['texts'][number]): void {
   w.u53(sentAt);
-  writeText(w, text);
+  writeText(w, truncateWithEllipsis(text, INTRO_TEXT_LENGTH_MAX));
 }
 
 function readIntro(r: ByteReader): Intro {

@@ -17,8 +17,8 @@ const [ada, ben, cleo] = [1, 2, 3].map((id) => {
 const text = (n) => ({ ...messageOf(n, 1, n - 1 || null), author: ada.member.key });
 
 /** Ada's machine, while Ben is away. */
-function adaWith({ commit = 0, devices = [ada, ben], addressOf = String } = {}) {
-  const state = freshState(START);
+function adaWith({ commit = 0, devices = [ada, ben], addressOf = String, cursors = {} } = {}) {
+  const state = { ...freshState(START), cursors };
   const machine = new MailMachine(state);
   const absent = devices.slice(1);
   const group = { self: ada.member.key, commit, devices, absent, relays: RELAYS, addressOf };
@@ -422,15 +422,18 @@ test.each([
 );
 
 test.each([
-  ['from before the absence', 30, { canRing: true, held: [] }, false],
-  ['from the middle of the absence', 20, { canRing: true, held: [] }, true],
-  ['from before the absence, beside an older app', 30, undefined, true],
-])('the warning of expired mail, when a relay has an own letter %s', (_, days, push, isShown) => {
-  const { hear, machine, now, plan } = adaWith();
-  hear({ sentAt: now.wall, push: push && { ...push, subscriptions: [] } });
+  ['two of three relays have letters from before it', [30, 30, 1], true, false],
+  ['one of three relays has', [30, 14, 14], true, true],
+  ['all have, beside an older app', [30, 30, 30], false, true],
+])('the warning of expired mail after 30 days, if %s', (_, ages, hasPush, isShown) => {
+  const cursor = { at: START, keys: [], sweptAt: 0, newest: { 22222222: START } };
+  const { hear, machine, now, plan } = adaWith({ cursors: { a: cursor, b: cursor, c: cursor } });
+  hear({ sentAt: now.wall, ...(hasPush && { push: { held: [], subscriptions: [] } }) });
   now.wall += 30 * DAY_MS;
-  const createdAt = now.wall - days * DAY_MS;
-  machine.onServed('a', { id: 'own', author: ada.nostr, createdAt, tag: null }, now);
+  for (const [at, relay] of RELAYS.entries()) {
+    const createdAt = now.wall - ages[at] * DAY_MS;
+    machine.onServed(relay, { id: relay, author: ben.nostr, createdAt, tag: null }, now);
+  }
   plan();
   expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
 });

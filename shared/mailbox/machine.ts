@@ -103,8 +103,8 @@ export class MailMachine {
   #lastContactAt: number;
   /** The length of the long absence that has ended since startup; Infinity if none has. */
   #absenceMs = Infinity;
-  /** The age of this device's oldest event that a relay has served since startup. */
-  #keptMs = 0;
+  /** For each relay that had letters at the last read: the age of the oldest letter that it has served since startup. */
+  readonly #keptMs: Map<string, number>;
 
   /** Changes `state` in place, which the host persists. */
   constructor(state: MailState) {
@@ -112,6 +112,10 @@ export class MailMachine {
     this.cursors = new Cursors(state);
     this.deliveries = new Deliveries(state.own);
     this.#deposits = new Deposits(state);
+    const used = Object.entries(state.cursors).filter(
+      ([, { newest }]) => Object.keys(newest).length > 0,
+    );
+    this.#keptMs = new Map(used.map(([relay]) => [relay, 0]));
     this.#lastContactAt = Math.max(
       state.postedAt,
       ...Object.values(state.cursors).map(({ at }) => at),
@@ -158,10 +162,10 @@ export class MailMachine {
     const device = this.#group.devices.find(({ nostr }) => nostr === author);
     if (device === undefined) return;
     this.#deposits.served(relay, id, createdAt, now);
-    if (device.member.key === this.#group.self) {
-      this.onStored(createdAt);
-      this.#keptMs = Math.max(this.#keptMs, now.wall - createdAt);
-    } else if (tag === null) this.#progressOf(device).isIn = true;
+    const keptMs = this.#keptMs.get(relay);
+    if (keptMs !== undefined) this.#keptMs.set(relay, Math.max(keptMs, now.wall - createdAt));
+    if (device.member.key === this.#group.self) this.onStored(createdAt);
+    else if (tag === null) this.#progressOf(device).isIn = true;
     else this.#trackRequest(device, relay, createdAt, now);
   }
 
@@ -357,14 +361,15 @@ export class MailMachine {
   }
 
   /**
-   * Whether the relays have shown that they keep letters for as long as this device was away. That says nothing about the letters of
-   * older apps, which ask for less, and have no push section.
+   * Whether the relays have shown that they keep letters for as long as this device was away. One may fail to, since each letter is on two.
+   * That says nothing about the letters of older apps, which ask for less, and have no push section.
    */
   #hasMailOutlastedAbsence(): boolean {
+    const keeping = [...this.#keptMs.values()].filter((ms) => ms + HOUR_MS > this.#absenceMs);
     const senders = this.#group.absent.map((device) => this.#progressOf(device));
     return (
-      this.#keptMs + HOUR_MS > this.#absenceMs &&
-      senders.every(({ letterAt, push }) => letterAt === 0 || push !== null)
+      keeping.length >= Math.max(1, this.#keptMs.size - 1) &&
+      senders.every(({ isIn, push }) => !isIn || push !== null)
     );
   }
 

@@ -7,6 +7,7 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { bidiIsolate, sanitizeLine } from '../util/sanitize-line.ts';
 import type { DirectNews, Ring, TextAlert } from './ringer.ts';
 import type { Subscription } from './subscription.ts';
+import { t } from '../i18n/texts.ts';
 
 /** The most that fits the 4,096 bytes which every push service accepts (RFC 8291, section 4). */
 export const PAYLOAD_BYTES_MAX = 3_993;
@@ -72,6 +73,12 @@ export function directPush(
     { ...subscription, navigate: address, tag: news.chat, notice: previews ? words : notice },
     { groupName: '', author: previews ? author : '', text, isDirect: true },
   );
+}
+
+/** The push about a guest's greeting. Guests choose their own names, so the author is marked as one. */
+export function greetingPush(subscription: Subscription, greeting: PushedMessage): Uint8Array {
+  const author = `${truncateToLength(greeting.author, NAME_LENGTH / 2)} (${t.joining.early.guest})`;
+  return declarativePush(subscription, { ...greeting, author });
 }
 
 export function declarativePush(

@@ -16,7 +16,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
   const peer = { notes, status: () => status };
   const group = {
     ref: 'ref',
-    phase: { kind: 'open', group: 'id' },
+    phase: { kind: 'open', origin: 'id' },
     context: {
       peerHandle: { latestInstance: peer, status: peer.status },
       completeStatus: (same) => same,

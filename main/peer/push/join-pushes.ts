@@ -6,7 +6,7 @@ import type { PeerKey } from '../../../shared/model.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
 import { JOIN_PUSHES_MAX, type JoinPush, tokenExpiries } from '../../../shared/push/join-push.ts';
-import { declarativePush } from '../../../shared/push/notification.ts';
+import { declarativePush, greetingPush } from '../../../shared/push/notification.ts';
 import { originOf } from '../../../shared/push/services.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
@@ -77,7 +77,7 @@ export function createJoinPushes({
     ring: async (pushes) => (await client?.ring(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
     async ringGuests(guests, greeting) {
       const wanting = guests.filter((one) => one.level === 'all' && !isMutedForNow(one, wallNow()));
-      await client?.send(wanting.map((one) => pushRequestFor(one, declarativePush(one, greeting))));
+      await client?.send(wanting.map((one) => pushRequestFor(one, greetingPush(one, greeting))));
     },
   };
 }

@@ -190,9 +190,9 @@ test('waiting guests ring each other once for a greeting, unless they want only 
   };
   const [ben, cleo] = [await wait(1, 'Ben'), await wait(2, 'Cleo', { level: 'calls' })];
   const mia = await world.person(3, 'Mia').start({ ...asPhone, early: earlyStore('Hello') });
-  await until(() => expect(ben()).toEqual(['Mia: Hello']));
+  await until(() => expect(ben()).toEqual(['Mia (guest): Hello']));
   await mia.push.publish(subscriptionOf(await service.newTarget()));
   await mia.mailbox.flush();
   await mia.stop();
-  expect([ben(), cleo()]).toEqual([['Mia: Hello'], []]);
+  expect([ben(), cleo()]).toEqual([['Mia (guest): Hello'], []]);
 });

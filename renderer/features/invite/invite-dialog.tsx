@@ -188,7 +188,7 @@ function ShareableInvite(props: {
     <>
       {isLocal && <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>}
       <TermsLine invite={invite} onChange={onChange} />
-      <CopyButton link={link} worksRemotely={!isLocal} onCopy={onCopy} />
+      <CopyButton invite={invite} worksRemotely={!isLocal} onCopy={onCopy} />
       {!isByMail && (
         <div className="invite-hosts">
           <p>
@@ -212,12 +212,13 @@ function Hosts({ link, self }: { readonly link: string; readonly self: PeerId })
 }
 
 function CopyButton(props: {
-  readonly link: string;
+  readonly invite: OwnInvite;
   /** The link works from another computer. */
   readonly worksRemotely: boolean;
   readonly onCopy: () => void;
 }) {
-  const { worksRemotely, link, onCopy } = props;
+  const { invite, onCopy, worksRemotely } = props;
+  const { link } = invite;
   const { copyText } = useActions();
   const download = useChat(({ app }) => app.download ?? null);
   const [copied, setCopied] = useState<'no' | 'yes' | 'failed'>('no');
@@ -241,7 +242,7 @@ function CopyButton(props: {
         {copied === 'yes' && (isLanOnlyLink(link) ? t.invite.copiedNear : t.invite.copied)}
         {copied === 'failed' && t.invite.notCopied}
       </p>
-      <TrustLine link={link} />
+      <TrustLine invite={invite} />
     </div>
   );
 }

@@ -17,7 +17,7 @@ import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { PreviewOffer } from './preview-offer.tsx';
 import { TrustLine } from './trust-line.tsx';
-import { useInvites } from './use-invites.ts';
+import { type OwnInvite, useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
 export function PageInviteDialog({ onClose }: { readonly onClose: () => void }) {
@@ -55,7 +55,7 @@ function Invitations() {
       {own !== null && (
         <div className="page-invite">
           {isLanOnlyLink(own.link) && <p>{t.browser.invite.near}</p>}
-          <ShareButton key={own.link} link={own.link} onShare={markCopied} />
+          <ShareButton key={own.link} invite={own} onShare={markCopied} />
           <TermsLine invite={own} onChange={make} />
           {isMailLink(own.link) && hint}
           {/* Guests on the same LAN are near enough to scan. */}
@@ -75,7 +75,14 @@ function urlOf(link: string): string {
   return isSiteLink(link) ? link : `${location.origin}${location.pathname}#${link}`;
 }
 
-function ShareButton({ link, onShare }: { readonly link: string; readonly onShare: () => void }) {
+function ShareButton({
+  invite,
+  onShare,
+}: {
+  readonly invite: OwnInvite;
+  readonly onShare: () => void;
+}) {
+  const { link } = invite;
   // The Web Share API is unavailable on plain http.
   const canShare = 'share' in navigator;
   const { Icon, isCopied, share } = useShare(canShare);
@@ -92,7 +99,7 @@ function ShareButton({ link, onShare }: { readonly link: string; readonly onShar
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}
       </Button>
-      <TrustLine link={link} outcome={isCopied === null ? null : outcome} />
+      <TrustLine invite={invite} outcome={isCopied === null ? null : outcome} />
       <PreviewOffer link={link} />
     </div>
   );

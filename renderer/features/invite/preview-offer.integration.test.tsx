@@ -70,6 +70,12 @@ describe.each([
     expect(offer()).toBeNull();
   });
 
+  test('the invite that brought the first guest still names the founder’s messages', async () => {
+    const [self, guest] = status().members;
+    await invite({ members: [self, { ...guest, invitedWith: inviteView().key }] });
+    screen.getByText(t.mailbox.invite.trustWithIntro);
+  });
+
   test('the offer stays after copying, and closing the editor keeps the draft', async () => {
     await invite();
     await press(t.invite.copy);

@@ -3,17 +3,28 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { isMailLink } from '../../text/invite-link.ts';
 import { previewKindOf } from './preview-offer.tsx';
+import type { OwnInvite } from './use-invites.ts';
+import type { ChatState } from '../../store/chat-state.ts';
+import { personKeyOf } from '../../../shared/persons.ts';
+
+/** Such an invite was made while the founder was alone, so its preview keeps the intro. */
+function hasAdmittedFirstGuest({ status }: ChatState, { key, maker }: OwnInvite): boolean {
+  const guests = (status?.members ?? []).filter((one) => personKeyOf(one) !== maker);
+  const [first] = guests.toSorted((a, b) => (a.admittedAt ?? 0) - (b.admittedAt ?? 0));
+  return first?.invitedWith === key;
+}
 
 export function TrustLine(props: {
-  readonly link: string;
+  readonly invite: OwnInvite;
   /** The result of copying, announced before the sentence; null until there is one. */
   readonly outcome?: string | null;
 }) {
-  const { link, outcome } = props;
+  const { invite, outcome } = props;
   const { trust, trustWithIntro, trustWithoutPreview } = t.mailbox.invite;
-  const byMail = { intro: trustWithIntro, info: trust, empty: trustWithoutPreview }[
-    useChat(previewKindOf)
-  ];
+  const kind = useChat((state) =>
+    hasAdmittedFirstGuest(state, invite) ? 'intro' : previewKindOf(state),
+  );
+  const byMail = { intro: trustWithIntro, info: trust, empty: trustWithoutPreview }[kind];
   return (
     <p className="field-hint" role={outcome === undefined ? undefined : 'status'}>
       {typeof outcome === 'string' && (
@@ -22,7 +33,7 @@ export function TrustLine(props: {
           <br />
         </>
       )}
-      {isMailLink(link) ? byMail : t.invite.trust}
+      {isMailLink(invite.link) ? byMail : t.invite.trust}
     </p>
   );
 }

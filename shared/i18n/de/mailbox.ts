@@ -102,7 +102,7 @@ export const mailbox = {
       trust:
         'Wer den Link hat, sieht Beschreibung und angeheftete Nachrichten, kann beitreten und alles lesen.',
       trustWithIntro:
-        'Wer den Link hat, sieht deine Nachrichten sofort, kann beitreten und alles lesen.',
+        'Wer den Link hat, sieht Beschreibung, angeheftete und deine ersten Nachrichten, kann beitreten und alles lesen.',
       trustWithoutPreview: 'Wer den Link hat, kann beitreten und alles lesen.',
       welcome: 'Begrüßung für Gäste schreiben',
       nextStep: 'Als Nächstes: Nimm die Gruppe mit',

@@ -102,7 +102,7 @@ export const mailbox = {
       trust:
         'Whoever has the link sees the description and the pins, and can join and read everything.',
       trustWithIntro:
-        'Whoever has the link sees your messages at once, and can join and read everything.',
+        'Whoever has the link sees the description, the pins and your first messages, and can join and read everything.',
       trustWithoutPreview: 'Whoever has the link can join and read everything.',
       welcome: 'Write a welcome for guests',
       nextStep: 'Next: take the group with you',

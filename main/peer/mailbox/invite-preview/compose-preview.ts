@@ -77,11 +77,14 @@ async function recordsBefore(
   const count = Math.min(commit, first.seq - 1);
   const from = Math.max(1, count - INTRO_ENTRIES_MAX + 1);
   const entries = await history.entries(from, count - from + 1);
-  return [...entries.filter(({ kind }) => kind === 'message'), ...uncommitted].filter(
-    ({ author, body, sentAt }) =>
-      group.personOf(author) === group.personOf(group.self) &&
-      sentAt < first.sentAt &&
-      payloadOf(body).kind === 'text',
+  // Only the log's order proves that a message is older than the admission.
+  const pending = first.sentAt === Infinity ? uncommitted : [];
+  return [...entries.filter(({ kind }) => kind === 'message'), ...pending].filter(
+    (one) =>
+      group.personOf(one.author) === group.personOf(group.self) &&
+      one.sentAt < first.sentAt &&
+      payloadOf(one.body).kind === 'text' &&
+      history.hasValidSignature(one),
   );
 }
 

@@ -49,14 +49,16 @@ test('the largest keeps the description and the latest pins, at the size of the 
   });
 });
 
-test('an intro that is too long keeps its newest texts, and is not whole', () => {
+test.each([
+  ['many texts', Array(8).fill(4_000), 6],
+  ['the longest text', [65_536], 1],
+])('an intro of %s keeps the newest, and is not whole', (_, lengths, kept) => {
   const ticket = newTicket();
-  const texts = [1, 2, 3].map((sentAt) => ({ sentAt, text: 'a'.repeat(10_000) }));
+  const texts = lengths.map((length, sentAt) => ({ sentAt, text: 'a'.repeat(length) }));
   const intro = { name: 'Ada', colour: 3, texts, isWhole: true };
   const { content } = sealInvitePreview({ ...dated, preview: { ...preview, intro } }, ticket, ada);
-  expect(openInvitePreview(content, ticket)?.preview.intro).toEqual({
-    ...intro,
-    texts: texts.slice(1),
+  expect(openInvitePreview(content, ticket)?.preview.intro).toMatchObject({
     isWhole: false,
+    texts: texts.slice(-kept).map(({ sentAt }) => ({ sentAt })),
   });
 });

@@ -95,6 +95,10 @@ export class WaitingGuests {
     this.#alarm.clear();
   }
 
+  get #unwelcomed(): readonly Guest[] {
+    return [...this.#guests.values()].filter(({ welcomeTag }) => !this.#welcomed.has(welcomeTag));
+  }
+
   /** The greetings and the subscription need no signature check: the Nostr event's signature covers them, and the guest has signed the event's key. */
   #addRequest({ author, content, createdAt }: RelayEvent): void {
     const { invite, self } = this.#deps;
@@ -103,7 +107,7 @@ export class WaitingGuests {
     const { admission, keys, signed } = request;
     const { who } = admission;
     const known = this.#guests.get(who);
-    if (who === self || (known === undefined && this.#guests.size >= GUESTS_MAX)) return;
+    if (who === self || (known === undefined && this.#unwelcomed.length >= GUESTS_MAX)) return;
     if (createdAt <= (known?.requestedAt ?? 0)) return;
     if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
@@ -130,9 +134,7 @@ export class WaitingGuests {
     const isDone = (relay: string): boolean =>
       this.#synced.has(relay) || isRelayUnavailable(relays.statusOf(relay));
     if (this.#synced.size === 0 || !this.#filter.relays.every(isDone)) return;
-    const waiting = [...this.#guests.values()].filter(
-      ({ welcomeTag }) => !this.#welcomed.has(welcomeTag),
-    );
+    const waiting = this.#unwelcomed;
     const tags = [this.#rendezvous.tag, ...waiting.map(({ welcomeTag }) => welcomeTag)];
     if (tags.every((tag) => this.#filter.tags.includes(tag))) {
       this.#waiting = waiting;
