@@ -17,6 +17,21 @@ const source = join(root, 'web', 'site');
 /** @typedef {{ readonly site: string | null, readonly releases: string | null, readonly relays?: readonly string[], readonly fileServers?: readonly string[], readonly forwarder?: string | null }} Addresses */
 
 /**
+ * The site's code, which is the same for all addresses. Tests build many sites.
+ * @type {ReturnType<typeof compile> | undefined}
+ */
+let compiled;
+
+/** @returns {Promise<[{ script: string, style: string }, { module: { pagesOf: (build: object) => ReadonlyMap<string, string> } }]>} */
+async function compile() {
+  const pages = join(source, 'pages', 'index.tsx');
+  return [
+    await buildBrowserPart(),
+    await runnerImport(pages, { configFile: false, logLevel: 'warn' }),
+  ];
+}
+
+/**
  * @param {string} folder the output folder; its contents are replaced
  * @param {Addresses} addresses without `relays`, the browser peer cannot create groups; without `forwarder`, it cannot send push
  *   notifications
@@ -27,17 +42,12 @@ export async function buildSite(
   { fileServers = [], forwarder = null, relays = [], releases, site },
   stunServers = null,
 ) {
-  const { script, style } = await buildBrowserPart();
+  const [{ script, style }, { module }] = await (compiled ??= compile());
   const policy = [
     `default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'`,
     `script-src ${hashOf(script)}; style-src ${hashOf(style)}`,
   ].join('; ');
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  /** @type {{ readonly module: { readonly pagesOf: (build: object) => ReadonlyMap<string, string> } }} */
-  const { module } = await runnerImport(join(source, 'pages', 'index.tsx'), {
-    configFile: false,
-    logLevel: 'warn',
-  });
   const startsGroups = relays.length > 0;
   const pages = module.pagesOf({ site, releases, startsGroups, version, script, style, policy });
   rmSync(folder, { recursive: true, force: true });

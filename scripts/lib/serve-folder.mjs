@@ -1,4 +1,5 @@
 /** A static web server on loopback. It sends only the headers that a plain static host would. */
+import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -19,6 +20,17 @@ const TYPES = {
   '.webp': 'image/webp',
 };
 
+/** By the hash of the content. @type {Map<string, Buffer>} */
+const compressed = new Map();
+
+/** Compressing the page's files takes half a second, and tests load them many times. @param {Buffer} bytes */
+function gzipOnce(bytes) {
+  const key = hash('sha1', bytes);
+  const body = compressed.get(key) ?? gzipSync(bytes);
+  compressed.set(key, body);
+  return body;
+}
+
 /**
  * @param {string} folder
  * @param {number} port 0 for a free one
@@ -31,7 +43,7 @@ export async function serveFolder(folder, port) {
     const path = (URL.parse(url, 'http://localhost')?.pathname ?? '').replace(/\/$/, '/index.html');
     readFile(join(folder, path)).then(
       (bytes) => {
-        const body = gzipSync(bytes);
+        const body = gzipOnce(bytes);
         sent.push([path, body.length]);
         response.writeHead(200, {
           'content-type': TYPES[extname(path)] ?? 'application/octet-stream',
