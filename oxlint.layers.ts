@@ -38,12 +38,13 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   'main/': [
     ['util/'],
     ['peer/'],
+    ['view/'],
     ['groups/', 'platform/'],
     ['export/', 'lab/', 'link-preview/'],
     ['app/', 'cli/'],
   ],
   'main/peer/': [
-    ['keys/', 'command-errors.ts', 'idle-status.ts', 'peer-event.ts'],
+    ['keys/', 'command-errors.ts', 'idle-status.ts', 'note.ts', 'peer-event.ts'],
     ['record/'],
     ['network/', 'storage/'],
     ['admission/', 'files/', 'sealing/'],
@@ -54,7 +55,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['services/'],
     ['commands/', 'group-info/'],
     ['mailbox/'],
-    ['notes/', 'push/', 'view/'],
+    ['notes/', 'push/'],
     ['assembly/'],
   ],
   'main/groups/': [
@@ -75,6 +76,28 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   ],
 };
 
+/**
+ * What `main/groups/` and `main/view/` may import from `main/peer/`: its API, its libraries (the entries below `runtime/`), and the clients
+ * of relays and file servers, which all groups share. The parts of a running peer are private.
+ */
+const PEER_LAYERS = LAYERS['main/peer/'] ?? [];
+const PUBLIC_IN_PEER = [
+  'assembly/peer.ts',
+  ...PEER_LAYERS.slice(
+    0,
+    PEER_LAYERS.findIndex((layer) => layer.includes('runtime/')),
+  ).flat(),
+  'mailbox/nostr/',
+  'mailbox/file-servers/blossom-client.ts',
+];
+const PRIVATE_IN_PEER = {
+  group: [
+    '**/peer/**',
+    ...PUBLIC_IN_PEER.map((entry) => `!**/peer/${entry.replace(/\/$/, '/**')}`),
+  ],
+  message: 'This part of the peer is private: see PUBLIC_IN_PEER in oxlint.layers.ts.',
+};
+
 /** The imports that the files at `path` must not have: in each folder that contains it, the entries on its own line and on later ones. */
 function forbiddenFor(path: string): string[] {
   return Object.entries(LAYERS).flatMap(([folder, layers]) => {
@@ -93,7 +116,10 @@ function overridesFor(path: string): OxlintOverride[] {
   const isFolder = path.endsWith('/');
   // A folder's own files, which start with `./`, may have the name of an entry.
   const regex = `^${isFolder ? '(\\.\\./)+' : '[./]+'}(${forbidden.join('|')})`;
-  const patterns = [{ regex, message: 'This import points up or sideways: see oxlint.layers.ts.' }];
+  const patterns = [
+    { regex, message: 'This import points up or sideways: see oxlint.layers.ts.' },
+    ...(/^main\/(groups|view)\//.test(path) ? [PRIVATE_IN_PEER] : []),
+  ];
   return [
     {
       files: [isFolder ? `${path}**` : path],
@@ -104,7 +130,13 @@ function overridesFor(path: string): OxlintOverride[] {
 
 const config: OxlintConfig = {
   plugins: [],
-  ignorePatterns: ['**/*.test.{ts,tsx}', '**/*.acceptance.ts', '**/testing/**'],
+  // The platform's interfaces name the messages of the workers, which lie in later layers.
+  ignorePatterns: [
+    '**/*.test.{ts,tsx}',
+    '**/*.acceptance.ts',
+    '**/testing/**',
+    'main/peer/platform/',
+  ],
   categories: { correctness: 'off' },
   // The last match counts, so a subfolder's entry follows its parent's.
   overrides: Object.entries(LAYERS).flatMap(([folder, layers]) =>

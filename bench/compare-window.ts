@@ -14,7 +14,7 @@ import { freePort } from '../e2e/free-port.ts';
 import { lastOf, type makeAppData } from '../e2e/long-history.ts';
 import { processorMsOfAll, untilIdle } from '../e2e/usage.ts';
 import { DATABASE_FILE } from '../main/peer/storage/file-names.ts';
-import { removeView, VIEW_FILE } from '../main/peer/view/view-file.ts';
+import { removeView, VIEW_FILE } from '../main/view/view-file.ts';
 import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { root } from '../scripts/lib/paths.mjs';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';

@@ -3,7 +3,7 @@
  */
 import './set-up.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
-import { withPending } from '../main/peer/view/export-source.ts';
+import { withPending } from '../main/view/export-source.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { idOf, keyOf } from '../shared/protocol/testing/entries.ts';
 import { foldPending } from '../shared/view/changes.ts';

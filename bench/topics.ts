@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
-import { ViewDatabase } from '../main/peer/view/view-database.ts';
+import { ViewDatabase } from '../main/view/view-database.ts';
 import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import type { Entry } from '../shared/protocol/types.ts';
 import { TOPIC_ASSIGNMENT, TEXT } from '../shared/record/record-types.ts';

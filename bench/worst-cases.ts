@@ -10,7 +10,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter } from '../main/peer/record/record-writer.ts';
 import { packEntries } from '../main/peer/storage/write-codec.ts';
-import { Projector } from '../main/peer/view/projector.ts';
+import { Projector } from '../main/view/projector.ts';
 import { must } from '../shared/util/assert.ts';
 import { parseText } from '../shared/markup/parse-text.ts';
 import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.ts';

@@ -86,7 +86,7 @@ import { WindowController } from './groups/window/window-controller.ts';
 import { forgetInvite } from './peer/keys/invite-store.ts';
 import type { Logger } from './util/logger.ts';
 import { openPeer } from './peer/assembly/peer.ts';
-import { ViewClient } from './peer/view/view-client.ts';
+import { ViewClient } from './view/view-client.ts';
 import { withTimeout } from './util/with-timeout.ts';
 import { accountName } from './platform/account-name.ts';
 import { makePrivateFolder } from './platform/fs/private-folder.ts';
@@ -373,7 +373,7 @@ function openGroups(
   discovery.applySettings();
   const readClipboard = async (): Promise<string> => clipboard.readText();
   const firstStep = runStartupAction({ manager, controller, store, readClipboard }, line);
-  controller.wait(withTimeout(firstStep, FIRST_GROUP_TIMEOUT_MS));
+  controller.deferFirstScreenUntil(withTimeout(firstStep, FIRST_GROUP_TIMEOUT_MS));
   return {
     manager,
     discovery,
@@ -392,7 +392,7 @@ function openGroups(
 function openPages(store: SettingsStore, manager: () => GroupManager): PhonePages {
   const host = new PageHost({ folder: join(dist, 'web'), publicOrigin: null, logger });
   const membersOf = (group: GroupRef): PeerStatus['members'] =>
-    manager().get(group)?.context.peerHandle?.status().members ?? [];
+    manager().get(group)?.peerHandle?.status().members ?? [];
   return new PhonePages({ host, store, membersOf, logger });
 }
 

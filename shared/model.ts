@@ -66,12 +66,12 @@ export const NAME_BYTES_MAX = 64;
 /** Largest voter set; its longest encoding stays below 64 KiB, and so within {@link BODY_BYTES_MAX}. */
 export const VOTERS_MAX = 128;
 
-/** An admitted member, as shown to users. */
-export interface MemberView {
+/** A peer that was admitted to the group: one device of a person. Votes and ACKs count by (id, key) together. */
+export interface Member {
   readonly id: PeerId;
   readonly key: PeerKey;
   readonly name: string;
-  /** `host:port`, IPv6 in brackets; several, separated by commas, when the peer listens on all interfaces. */
+  /** Where others dial it: `host:port`, IPv6 in brackets; several, separated by commas, when the peer listens on all interfaces. */
   readonly address: string;
 }
 
@@ -141,8 +141,8 @@ export interface PictureView extends Attribution {
 /** A bit set of the features that an app supports. */
 export type Features = number;
 
-/** One device of a member, online or offline. `name` and `since` are those of its person. */
-export interface MemberDevice extends MemberView {
+/** A member with all that is known of it, online or offline. `name` and `since` are those of its person. */
+export interface MemberDevice extends Member {
   /** The owner of a linked device; absent for a person's first device. */
   readonly person?: PersonKey;
   /** The device whose invite has linked this one. */

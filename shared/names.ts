@@ -9,7 +9,7 @@ import {
   APP_FOUNDER_ID,
   isFormerMember,
   type MemberDevice,
-  type MemberView,
+  type Member,
   type Mention,
   type PersonKey,
 } from './model.ts';
@@ -28,7 +28,7 @@ export const MENTION_BYTES_MAX = 96;
 const EVERYBODY = { name: 'all', who: null } as const satisfies Mention;
 
 /** A member's name without disambiguation. */
-export function plainName({ id, name }: Pick<MemberView, 'id' | 'name'>): string {
+export function plainName({ id, name }: Pick<Member, 'id' | 'name'>): string {
   return sanitizeLine(name) || `Peer ${id}`;
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import { verifyFile } from '../../main/cli/commands/verify.ts';
-import { bodyOf, textOf } from '../../main/peer/view/stored-row.ts';
+import { bodyOf, textOf } from '../../main/view/stored-row.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { lastOf, makeAppData } from '../long-history.ts';
 import { freePort } from '../free-port.ts';

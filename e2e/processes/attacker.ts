@@ -31,7 +31,6 @@ import { decodeMessage, encodeVoters } from '../../shared/protocol/wire/codec.ts
 import type { Heartbeat, ProtocolMessage } from '../../shared/protocol/messages.ts';
 import {
   type Entry,
-  type Member,
   type Message,
   messageOf,
   type PeerKey,
@@ -45,6 +44,7 @@ import {
   SALT_BYTES,
 } from '../../shared/record/record.ts';
 import type { PeerProcess } from './peer-process.ts';
+import type { Member } from '../../shared/model.ts';
 
 /** The first bytes of a TLS handshake that never completes. */
 const HALF_A_HELLO = Buffer.from('16030100c8010000c40303', 'hex');

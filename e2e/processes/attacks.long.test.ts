@@ -9,7 +9,7 @@ import type { RawPeer } from '../../main/peer/network/testing/raw-peer.ts';
 import { chainHash } from '../../main/peer/record/verification.ts';
 import { encodeEphemeral } from '../../shared/protocol/ephemeral.ts';
 import type { ProtocolMessage } from '../../shared/protocol/messages.ts';
-import type { Member, Message } from '../../shared/protocol/types.ts';
+import type { Message } from '../../shared/protocol/types.ts';
 import {
   acknowledged,
   forgedRemoval,
@@ -36,6 +36,7 @@ import {
   expectServing,
   expectUnharmed,
 } from './fixtures/attacks.ts';
+import type { Member } from '../../shared/model.ts';
 
 describe('with an old invite', () => {
   test.each<[string, ProtocolMessage]>([

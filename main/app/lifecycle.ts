@@ -20,7 +20,7 @@ import type { AppDiscovery } from '../groups/discovery.ts';
 import type { GroupManager } from '../groups/group-manager.ts';
 import type { WindowController } from '../groups/window/window-controller.ts';
 import { withTimeout } from '../util/with-timeout.ts';
-import type { ViewClient } from '../peer/view/view-client.ts';
+import type { ViewClient } from '../view/view-client.ts';
 import type { Notifications } from './system/notifications.ts';
 import type { TrayIcon } from './system/tray.ts';
 import type { Updates } from './updates/updates.ts';

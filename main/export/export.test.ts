@@ -18,7 +18,7 @@ import { createGroup } from '../peer/keys/group-id.ts';
 import { createIdentity } from '../peer/keys/identity.ts';
 import { Author, logOf } from '../peer/storage/testing/conversation.ts';
 import { packEntries } from '../peer/storage/write-codec.ts';
-import { ExportInterrupted, type ExportSource } from '../peer/view/export-source.ts';
+import { ExportInterrupted, type ExportSource } from '../view/export-source.ts';
 import { writeFileAtomically } from '../platform/fs/atomic-write.ts';
 import { jsonExportOf } from './json.ts';
 import { sourceOfLog } from './log-source.ts';

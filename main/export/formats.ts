@@ -1,6 +1,6 @@
 /** The export formats. */
 import type { ExportFormat } from '../../shared/ipc/contract.ts';
-import type { ExportSource } from '../peer/view/export-source.ts';
+import type { ExportSource } from '../view/export-source.ts';
 import { jsonExportOf } from './json.ts';
 import { plainTextOf } from './plain-text.ts';
 import { webPageOf } from './web-page.ts';

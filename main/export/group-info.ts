@@ -3,7 +3,7 @@ import { pictureTypeOf } from '../../shared/group-info/picture-format.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
-import { type ExportSource, NO_SEQ } from '../peer/view/export-source.ts';
+import { type ExportSource, NO_SEQ } from '../view/export-source.ts';
 import { escapeExportHtml, markupToHtml } from './html.ts';
 import { exportedFileLabel, exportedName, exportedRowText } from './row-text.ts';
 

@@ -8,7 +8,7 @@ import { isOfFirstRelease } from '../../shared/record/record.ts';
 import { parseJson } from '../../shared/util/parse-json.ts';
 import { GROUP_ID_BYTES } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
-import { readExportEntries, type ExportSource } from '../peer/view/export-source.ts';
+import { readExportEntries, type ExportSource } from '../view/export-source.ts';
 import { entryFields } from './entry-fields.ts';
 import { LinkedAuthors } from './linked-authors.ts';
 import * as v from 'valibot';

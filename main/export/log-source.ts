@@ -6,7 +6,7 @@ import { GroupInfo } from '../../shared/group-info/group-info.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import type {
   MemberDevice,
-  MemberView,
+  Member,
   PeerKey,
   PersonKey,
   Seq,
@@ -23,12 +23,12 @@ import { TopicDirectory } from '../../shared/record/topic-directory.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { orderDecodedBacklog } from '../../shared/view/backlog-order.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
-import { type PictureReaders, readStoredPicture } from '../peer/group-info/picture-readers.ts';
-import { forkPointsOf, type GroupIdentity, isChatRoots } from '../peer/keys/group-id.ts';
+import { type PictureReaders, readStoredPicture } from '../peer/files/picture-readers.ts';
+import { forkPointsOf, type GroupIdentity, isDirectChatRoots } from '../peer/keys/group-id.ts';
 import { verifySignature } from '../peer/keys/identity.ts';
 import { RecordVerifier } from '../peer/record/verification.ts';
-import { type ExportSource, readExportEntries, withPending } from '../peer/view/export-source.ts';
-import { ViewDatabase } from '../peer/view/view-database.ts';
+import { type ExportSource, readExportEntries, withPending } from '../view/export-source.ts';
+import { ViewDatabase } from '../view/view-database.ts';
 import { hexOf } from '../util/bytes.ts';
 
 /** The log of a group. */
@@ -106,7 +106,7 @@ class MembersFromLog {
   readonly #roster: Roster;
   readonly #topics: TopicDirectory;
   readonly #info: GroupInfo;
-  readonly #members = new Map<string, MemberView>();
+  readonly #members = new Map<string, Member>();
   readonly #pendingNames = new Map<PersonKey, string>();
 
   constructor({ origin, roots }: GroupIdentity) {
@@ -116,7 +116,7 @@ class MembersFromLog {
     this.#topics = new TopicDirectory(hasValidSignature);
     this.#info = new GroupInfo(hasValidSignature);
     const checks = { hasValidSignature, verify: verifySignature };
-    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isDirectChatRoots(roots));
   }
 
   track(entry: Entry): void {

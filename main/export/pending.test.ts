@@ -1,6 +1,6 @@
 /** Messages that are not final, in the exports for people. */
 import { idOf, keyOf } from '../../shared/protocol/testing/entries.ts';
-import { withPending } from '../peer/view/export-source.ts';
+import { withPending } from '../view/export-source.ts';
 import { plainTextOf } from './plain-text.ts';
 import { webPageOf } from './web-page.ts';
 import { expect, test, vi } from 'vitest';

@@ -9,7 +9,7 @@ import {
   type ExportSource,
   NO_SEQ,
   readExportRows,
-} from '../peer/view/export-source.ts';
+} from '../view/export-source.ts';
 import { infoParagraphsOf } from './group-info.ts';
 import {
   exportedName,

@@ -7,7 +7,7 @@ import {
   type ExportSource,
   NO_SEQ,
   readExportRows,
-} from '../peer/view/export-source.ts';
+} from '../view/export-source.ts';
 import { infoHtmlOf, pictureClassOf, pictureRulesOf } from './group-info.ts';
 import { escapeExportHtml, markupToHtml } from './html.ts';
 import {

@@ -13,8 +13,8 @@ import { joinRouteOf } from './attempt/join-route.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './attempt/open-params.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
-import { compareInList, type ListPosition, listPositionOf } from './session/list-preferences.ts';
-import { type UnreplicatedCounts, unreplicatedMessagesOf } from './session/unreplicated.ts';
+import { compareInList } from './session/list-preferences.ts';
+import type { UnreplicatedCounts } from './session/unreplicated.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 
 /** Receives the events of all groups. */
@@ -53,7 +53,7 @@ export class GroupManager {
   /** Groups that are being added to the list or removed from it. */
   readonly #unlisted = new Set<GroupSession>();
   readonly #listeners = new Set<GroupListener>();
-  #ended = false;
+  #isShutDown = false;
 
   constructor(deps: GroupManagerDeps) {
     this.#deps = deps;
@@ -68,15 +68,13 @@ export class GroupManager {
   }
 
   /** True after `shutDown`: no group opens, and listeners get no more card updates. */
-  get hasEnded(): boolean {
-    return this.#ended;
+  get isShutDown(): boolean {
+    return this.#isShutDown;
   }
 
   /** The groups in the order of the group list. */
   list(): readonly GroupSession[] {
-    const positionOf = ({ context, earlyMessages }: GroupSession): ListPosition =>
-      listPositionOf(context.settings, earlyMessages.read());
-    return [...this.#listed.values()].sort((a, b) => compareInList(positionOf(a), positionOf(b)));
+    return [...this.#listed.values()].sort((a, b) => compareInList(a.listPosition, b.listPosition));
   }
 
   /** Null if the user is no longer in the group. */
@@ -92,11 +90,7 @@ export class GroupManager {
   /** The groups with unposted welcomes, or with messages or files of the user that no other peer has yet, with their counts. */
   get unreplicated(): readonly UnreplicatedCounts[] {
     return this.list()
-      .map((session) => ({
-        name: session.card().name,
-        ...unreplicatedMessagesOf(session.context),
-        files: session.undeliveredFiles,
-      }))
+      .map(({ unreplicated }) => unreplicated)
       .filter(({ files, messages, unwelcomed = 0 }) => files + messages + unwelcomed > 0);
   }
 
@@ -128,12 +122,12 @@ export class GroupManager {
     };
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
     for (const join of store.joins()) await this.#openIdle(join.ref, resumeJoinParams(join));
-    if (!this.#ended) await removeMarkedFolders(store.folder, logger);
+    if (!this.#isShutDown) await removeMarkedFolders(store.folder, logger);
   }
 
   async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const session = this.#listed.get(ref);
-    if (!this.#ended && session?.opener.isIdle === true)
+    if (!this.#isShutDown && session?.opener.isIdle === true)
       await withTimeout(session.opener.open(opening), OPEN_SLOT_MS);
   }
 
@@ -146,7 +140,7 @@ export class GroupManager {
     opening: OpenParams,
     isAnyPort: boolean,
   ): Promise<Result<null, FormError>> {
-    if (this.#ended) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
+    if (this.#isShutDown) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
     const session = this.#newGroup(ref);
     this.#unlisted.add(session);
     let opened = await session.opener.open(opening);
@@ -168,7 +162,7 @@ export class GroupManager {
     const session = this.get(join.ref);
     if (session?.phase.kind !== 'joining') return null;
     return session.opener.stopPeer().then(() => {
-      if (this.#ended || this.get(join.ref) === null) return ok(null);
+      if (this.#isShutDown || this.get(join.ref) === null) return ok(null);
       this.#deps.store.rememberJoin(join);
       return session.opener.open(resumeJoinParams(join));
     });
@@ -180,7 +174,7 @@ export class GroupManager {
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
     const isFor = ({ origin, ref }: GroupSettings): boolean =>
-      origin === id || this.get(ref)?.context.lastStatus?.groupId === id;
+      origin === id || this.get(ref)?.lastStatus?.groupId === id;
     const known = this.#deps.store
       .groups()
       .filter(isFor)
@@ -223,12 +217,12 @@ export class GroupManager {
 
   /** Notifies the listeners that a card or app-wide state may have changed. */
   changed(): void {
-    if (!this.#ended) for (const listener of this.#listeners) listener.onGroupsChanged?.();
+    if (!this.#isShutDown) for (const listener of this.#listeners) listener.onGroupsChanged?.();
   }
 
   /** Stops all peers concurrently, each with a graceful leave. The manager is unusable afterwards. */
   async shutDown(): Promise<void> {
-    this.#ended = true;
+    this.#isShutDown = true;
     this.#deps.notifier.close();
     const writing = [...this.#listeners].flatMap((listener) => listener.beforeShutdown?.() ?? []);
     if (writing.length > 0) await withTimeout(Promise.all(writing), SHUTDOWN_WAIT_MS);

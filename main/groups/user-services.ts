@@ -102,7 +102,7 @@ export class UserServices implements GroupListener, DraftListener {
     if (event.kind === 'deliveries-changed' || event.kind === 'status-changed')
       this.#direct.loaded?.onProgress(ref);
     if (event.kind !== 'status-changed') return;
-    const peer = this.#manager.get(ref)?.context.peerHandle?.latestInstance;
+    const peer = this.#manager.get(ref)?.peerHandle?.latestInstance;
     if (peer === undefined) return;
     const [before, summary] = [this.#summaries.get(peer), summaryOf(event.payload)];
     if (summary === before) return;
@@ -122,8 +122,8 @@ export class UserServices implements GroupListener, DraftListener {
     const isShown =
       service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
     if (service.loaded === null && !isShown) await this.#afterFirstScreen();
-    if (!this.#manager.hasEnded) await untilNeeded?.();
-    if (!this.#manager.hasEnded) (await service.tryLoad(this.#logger))?.reconcile();
+    if (!this.#manager.isShutDown) await untilNeeded?.();
+    if (!this.#manager.isShutDown) (await service.tryLoad(this.#logger))?.reconcile();
   }
 
   /** No event reports a sent draft or a finished catch-up, so a service that is waiting for one of them has to reconcile after every change. */

@@ -74,7 +74,7 @@ export interface PeerOptions {
   readonly name: string | null;
   /** The name of a new group; ignored unless this peer founds one. */
   readonly groupName?: string | null;
-  /** A group that this peer founds is a direct chat: see `isChatRoots`. */
+  /** A group that this peer founds is a direct chat: see `isDirectChatRoots`. */
   readonly isDirect?: boolean;
   /** Forks the group before this peer starts: see fork.ts. */
   readonly fork?: ForkRequest;
@@ -183,7 +183,7 @@ export const DEFAULT_PORT = 6001;
 export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerError> {
   const wrong = idPortOrNameError(options);
   if (wrong !== null) return err({ code: 'BAD_OPTION', ...wrong, fatal: true });
-  const invite = invitationIn(options);
+  const invite = inviteLinkIn(options);
   if (invite?.ok === false) return badOption(invite.error);
   const code = options.code === null ? null : parseJoinCode(options.code);
   if (code === null && options.code !== null) {
@@ -211,7 +211,7 @@ export function checkOptions(options: PeerOptions): Result<CheckedOptions, PeerE
   });
 }
 
-function invitationIn({
+function inviteLinkIn({
   code,
   deviceLink = null,
   invite,

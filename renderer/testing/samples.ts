@@ -4,7 +4,7 @@ import { NOBODY_NEARBY } from '../../shared/ipc/contract.ts';
 import { DEFAULT_SETTINGS } from '../../shared/ipc/contract.ts';
 import type {
   AppView,
-  ConversationView,
+  ConversationRows,
   GroupCard,
   GroupPhase,
   RowsChange,
@@ -15,7 +15,7 @@ import type {
 import type {
   SafetyNumber,
   InviteView,
-  MemberView,
+  Member,
   PeerId,
   PeerKey,
   PeerView,
@@ -34,7 +34,7 @@ export function keyOf(id: PeerId): PeerKey {
   return id.toString(16).padStart(2, '0').repeat(32);
 }
 
-export function member(id: PeerId): MemberView {
+export function member(id: PeerId): Member {
   const name = NAMES[(id - 1) % NAMES.length] ?? '';
   return { id, key: keyOf(id), name, address: `192.168.1.${id + 10}:6001` };
 }
@@ -131,8 +131,8 @@ export function protocolRun(
 /** A conversation that ends with the last of these rows. */
 export function conversationOf(
   rows: readonly Row[],
-  part: Partial<ConversationView> = {},
-): ConversationView {
+  part: Partial<ConversationRows> = {},
+): ConversationRows {
   const last = rows.at(-1);
   const ends = { seq: last?.seq ?? 0, rowCount: last?.rowIndex ?? 0 };
   return { rowGeneration: 1, ...ends, trailingProtocol: null, rows, ...part };

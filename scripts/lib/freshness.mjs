@@ -13,7 +13,7 @@ const inputsOf = {
   server: ['main', 'shared'],
   preload: ['preload', 'shared'],
   renderer: ['renderer', 'teaching', 'shared'],
-  web: ['web/peer', 'main/groups', 'main/peer', 'main/util', 'renderer', 'shared'],
+  web: ['web/peer', 'main/groups', 'main/peer', 'main/util', 'main/view', 'renderer', 'shared'],
   playground: ['teaching', 'renderer', 'shared'],
 };
 /** Inputs of every target. */

@@ -43,7 +43,7 @@ export function archivedName(name: string): string {
   return truncateToLength(line.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim(), NAME_LENGTH_MAX).trim();
 }
 
-/** The message, as several if its text is longer than an archive allows. */
+/** Splits a message whose text exceeds the archive's limit. */
 export function splitToLimit(message: ArchivedMessage): readonly ArchivedMessage[] {
   const parts: ArchivedMessage[] = [];
   let rest = message;

@@ -373,7 +373,7 @@ export function isStuck({ joinFailure = 'silent', isLocalProblem }: JoiningPhase
 }
 
 /** The extent of a conversation's final part, and some of its rows. */
-export interface ConversationView {
+export interface ConversationRows {
   /**
    * Generation id of the row positions: they are valid only while it stays the same. A new generation comes with its
    * own snapshot.
@@ -432,7 +432,7 @@ export interface GroupSnapshot {
   readonly phase: GroupPhase;
   readonly status: PeerStatus | null;
   /** Includes the newest rows. */
-  readonly conversation: ConversationView;
+  readonly conversation: ConversationRows;
   /** The pending messages, in their current order. */
   readonly pending: readonly PendingMessage[];
   readonly presence: PresenceView;
@@ -504,7 +504,7 @@ export const DEFAULT_SETTINGS: Settings = {
 /**
  * The conversation's current state with its new and changed rows. Of a large batch only the newest rows are included.
  */
-export interface RowsChange extends ConversationView {
+export interface RowsChange extends ConversationRows {
   /** Messages that were pending and are now final. */
   readonly finalized: readonly MessageId[];
   /** New messages from other members that are omitted from `rows`; null if there are none. */

@@ -222,11 +222,11 @@ export const DEVICE_REQUESTS = {
    * Opens a pairing link or device links, and asks the user to confirm that they come from a device of their own. Makes
    * no connection.
    */
-  openDeviceLink: ask({ link }, formOutcome<null>),
-  /** Accepts the link that `openDeviceLink` has shown, and names this device. */
-  acceptDeviceLink: ask({ name: line }, done),
+  beginLinking: ask({ link }, formOutcome<null>),
+  /** Accepts the link that `beginLinking` has shown, and names this device. */
+  acceptLinking: ask({ name: line }, done),
   /** Cancels the linking in progress, or dismisses its result, on either device. */
-  endDeviceLink: ask({}, done),
+  endLinking: ask({}, done),
   /** Gives the user's other devices the groups that this one had before it was linked. */
   shareGroups: ask({}, done),
   renameDevice: ask({ name: line }, done),

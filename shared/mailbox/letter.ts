@@ -4,13 +4,13 @@
  *
  *     group 16 · sender · time 8 · recipients · receipt · entries · checkpoints · messages · fork · welcome · push · blobs · reads
  */
-import { type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
+import { type Member, type MessageId, type PeerKey, type Seq, TIME_MAX } from '../model.ts';
 import {
   type PendingReads,
   readPendingReads,
   writePendingReads,
 } from '../protocol/pending-reads.ts';
-import type { Entry, Epoch, Member, Message, Position } from '../protocol/types.ts';
+import type { Entry, Epoch, Message, Position } from '../protocol/types.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import {

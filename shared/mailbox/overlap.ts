@@ -39,7 +39,7 @@ export function relayListsOf(
   );
 }
 
-/** The current relays, and the replaced ones that another device or an open invite's link may still use. */
+/** The current relays, plus replaced relays that an absent device or an open invite still points to. */
 export function relaysInUse(state: MailState, group: MailGroup): RelayList {
   const others = group.devices.filter(({ member }) => member.key !== group.self);
   const lists = others.flatMap((device) => relayListsOf(state, group, device));

@@ -30,7 +30,7 @@ export interface MailGroup {
   readonly relays: readonly string[];
   /** Oldest first. */
   readonly replaced: readonly ReplacedRelays[];
-  /** The time of a member's invite. Its link names the relays of that time, or later ones. */
+  /** When a member's invite was made. Tells which relays that member may be reading: those of that time, or later ones. */
   readonly invitedAt: (member: PeerKey) => number;
   /** The time of the oldest open invite; Infinity if there is none. */
   readonly oldestInviteAt: number;

@@ -3,7 +3,8 @@
  * sender, recipient and purpose of each. codec.ts encodes and strictly decodes them; the preceding handshake belongs to
  * the network layer.
  */
-import type { Entry, Epoch, Member, Message, MessageId, PeerId, Position, Seq } from './types.ts';
+import type { Entry, Epoch, Message, MessageId, PeerId, Position, Seq } from './types.ts';
+import type { Member } from '../model.ts';
 
 /** A voter set as sent in election messages: only ids and keys. */
 export type VoterIds = readonly Pick<Member, 'id' | 'key'>[];

@@ -7,7 +7,7 @@
  * write, so `sends` may always go out at once; frames to one peer keep their order. `wakeAt` is the time of the next
  * `tick`.
  */
-import type { ReplicaStatus } from '../model.ts';
+import type { Member, ReplicaStatus } from '../model.ts';
 import type { ProtocolConfig } from './config.ts';
 import type { ProtocolMessage } from './messages.ts';
 import type { RoleState } from './roles.ts';
@@ -15,7 +15,6 @@ import type {
   ChainHash,
   Entry,
   Epoch,
-  Member,
   VoterSet,
   Message,
   MessageId,

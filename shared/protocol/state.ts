@@ -4,7 +4,7 @@
  * Each part of the state is owned by one file, which alone changes it through named functions. All other files see it
  * as readonly.
  */
-import { TIME_MAX } from '../model.ts';
+import { type Member, TIME_MAX } from '../model.ts';
 import { assert } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
 import type { ProtocolConfig } from './config.ts';
@@ -26,7 +26,6 @@ import {
   type ChainHash,
   EPOCH_ZERO,
   type Epoch,
-  type Member,
   type VoterSet,
   type MessageId,
   type PeerId,

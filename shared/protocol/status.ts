@@ -1,5 +1,5 @@
 /** Derives a replica's public status, as plain data, from its state on demand. */
-import type { ReplicaStatus, PeerView, Role, MemberDevice, Takeover } from '../model.ts';
+import type { Member, MemberDevice, PeerView, ReplicaStatus, Role, Takeover } from '../model.ts';
 import { leadWaitMs } from './config.ts';
 import { leaderOf } from './election/heartbeat.ts';
 import type { PeerState } from './peers.ts';
@@ -12,7 +12,7 @@ import {
   newestVoterSet,
   wallNow,
 } from './state.ts';
-import type { Member, PeerKey } from './types.ts';
+import type { PeerKey } from './types.ts';
 
 export function statusOf(s: ReplicaState): ReplicaStatus {
   const { role } = s;

@@ -13,14 +13,8 @@ import {
   isQuorumAlone,
   wallNow,
 } from './state.ts';
-import {
-  EPOCH_ZERO,
-  type Epoch,
-  type Member,
-  type PeerId,
-  type PeerKey,
-  compareEpochs,
-} from './types.ts';
+import { EPOCH_ZERO, type Epoch, type PeerId, type PeerKey, compareEpochs } from './types.ts';
+import type { Member } from '../model.ts';
 
 /** More elections than there will ever be. */
 const EPOCHS_MAX = 2 ** 32;

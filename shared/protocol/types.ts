@@ -2,7 +2,7 @@
  * The protocol's core data types (member, epoch, message, entry) and their ordering. Values are immutable. Payloads and
  * hashes are bytes, so nothing here depends on a text encoding; the UI-facing types are in shared/model.ts.
  */
-import type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
+import type { Member, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 
 export type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 
@@ -35,15 +35,6 @@ export const POSITION_ZERO: Position = { epoch: EPOCH_ZERO, seq: 0 };
 /** Orders logs by how up-to-date they are: by their last (epoch, seq) (Raft §3.6.1). */
 export function comparePositions(a: Position, b: Position): number {
   return compareEpochs(a.epoch, b.epoch) || a.seq - b.seq;
-}
-
-/** A peer admitted to the group. Votes and ACKs count by (id, key) together. */
-export interface Member {
-  readonly id: PeerId;
-  readonly key: PeerKey;
-  readonly name: string;
-  /** Where others dial it: `host:port`, IPv6 in brackets; comma-separated when there are several. */
-  readonly address: string;
 }
 
 /** What an author submits: the fields of an entry that do not depend on its log position. */

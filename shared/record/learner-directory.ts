@@ -1,7 +1,7 @@
 /** The state that follows from the records about learners (learner.ts). */
-import type { MessageId, PeerId, PeerKey, Seq } from '../model.ts';
+import type { Member, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 import type { Learner } from '../protocol/ready.ts';
-import type { Member, Message } from '../protocol/types.ts';
+import type { Message } from '../protocol/types.ts';
 import type { BrowserPolicy, LearnerStatement } from './learner.ts';
 import { type SignatureCheck, type Payload, verifiedPayloadOf } from './payload.ts';
 import { BROWSER_POLICY, LEARNER } from './record-types.ts';

@@ -4,10 +4,10 @@
  *     learner    member, without an address · is a learner 1
  *     browsers   are allowed 1
  */
-import type { Member } from '../protocol/types.ts';
 import { decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { readMember, writeMember } from '../protocol/wire/entry-codec.ts';
+import type { Member } from '../model.ts';
 
 /** Says whether a member is a learner, and under which id. */
 export interface LearnerStatement {

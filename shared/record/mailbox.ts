@@ -5,8 +5,7 @@
  *     mailbox key   member · Nostr key 32 · X25519 key 32 · signature of the member 64; empty to withdraw the author's keys
  *     checkpoint    seq 8 · hash 32
  */
-import type { Seq } from '../model.ts';
-import type { Member } from '../protocol/types.ts';
+import type { Member, Seq } from '../model.ts';
 import { ByteReader, decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
 import { HASH_BYTES, readMember, readText, writeMember } from '../protocol/wire/entry-codec.ts';

@@ -3,13 +3,12 @@
  * kind: mutated, replayed and fabricated. All of them pass the recipient's decoder. It receives no votes, so it never
  * wins an election.
  */
-import { PEER_ID_MAX } from '../model.ts';
+import { type Member, PEER_ID_MAX } from '../model.ts';
 import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../protocol/messages.ts';
 import type { Inspection } from '../protocol/ready.ts';
 import {
   type Entry,
   type Epoch,
-  type Member,
   type Message,
   type MessageId,
   type PeerId,

@@ -10,7 +10,6 @@ import {
   type ChainHash,
   type Entry,
   type Epoch,
-  type Member,
   type Message,
   type MessageId,
   type PeerId,
@@ -24,6 +23,7 @@ import type { SimDepartures } from './departures.ts';
 import { type Disk, membersOf } from './disk.ts';
 import type { Host } from './host.ts';
 import { violated } from './violation.ts';
+import type { Member } from '../model.ts';
 
 /** A message submitted by a simulated user. */
 export interface SubmittedMessage {

@@ -2,7 +2,7 @@
  * The simulator's interface to the protocol core. The core is a parameter of every run, so that the simulator can also
  * run mutants and show that its checkers catch them.
  */
-import type { ReplicaStatus } from '../model.ts';
+import type { Member, ReplicaStatus } from '../model.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type {
   Disconnect,
@@ -13,7 +13,7 @@ import type {
   Ready,
   ReplicaStart,
 } from '../protocol/ready.ts';
-import type { ChainHash, Entry, Member, MessageId, PeerId, PeerKey } from '../protocol/types.ts';
+import type { ChainHash, Entry, MessageId, PeerId, PeerKey } from '../protocol/types.ts';
 
 /** One running replica. */
 export interface ReplicaUnderTest {

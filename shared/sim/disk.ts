@@ -10,7 +10,6 @@ import {
   type Entry,
   EPOCH_ZERO,
   type Epoch,
-  type Member,
   type VoterSet,
   type Message,
   type MessageId,
@@ -23,6 +22,7 @@ import {
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { framedBytes } from '../protocol/wire/entry-codec.ts';
 import { violated } from './violation.ts';
+import type { Member } from '../model.ts';
 
 /** One peer's durable state. */
 export class Disk {

@@ -8,7 +8,6 @@ import type { Disconnect, KnownPeer, ConnectedPeer } from '../protocol/ready.ts'
 import {
   type Epoch,
   EPOCH_ZERO,
-  type Member,
   type PeerId,
   type PeerKey,
   type Seq,
@@ -21,6 +20,7 @@ import type { SimDeparture } from './departures.ts';
 import type { Disk, DiskQueue } from './disk.ts';
 import type { Timed } from './event-queue.ts';
 import { ForkDetector } from './fork-detection.ts';
+import type { Member } from '../model.ts';
 
 /** An item in the event queue. */
 export interface Actor extends Timed {

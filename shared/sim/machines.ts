@@ -16,7 +16,7 @@ import type {
   ReplicaStart,
   WriteOp,
 } from '../protocol/ready.ts';
-import type { ChainHash, Member, Message, MessageId, PeerId } from '../protocol/types.ts';
+import type { ChainHash, Message, MessageId, PeerId } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import type { CheckerVerdict, PeerTraceEvent, TraceListener } from '../trace/events.ts';
 import {
@@ -51,6 +51,7 @@ import {
 import { type FrameObserver, SimNetwork, type NetworkBehaviour } from './network.ts';
 import type { SimOptions } from './options.ts';
 import { violated } from './violation.ts';
+import type { Member } from '../model.ts';
 
 /** Wall clock at the start of a run. */
 const WALL_START = 1_800_000_000_000;

@@ -7,7 +7,6 @@ import type { CoreEvent, Input, Ready, ReplicaStart } from '../protocol/ready.ts
 import {
   EPOCH_ZERO,
   type Entry,
-  type Member,
   type MessageId,
   type PeerId,
   type PeerKey,
@@ -25,6 +24,7 @@ import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
 import { SimCluster } from './machines.ts';
 import { LEAD_AT_ONCE_MS } from './options.ts';
 import { violated } from './violation.ts';
+import type { Member } from '../model.ts';
 
 /** The legitimate refusal reasons for each kind of data folder. */
 const EXPECTED: Readonly<Record<FolderKind, readonly RefusalReason[]>> = {

@@ -2,10 +2,10 @@
  * Translates the protocol core's inputs and outputs into trace events. A traced host calls these functions at each
  * step; they do not affect the protocol.
  */
-import type { ReplicaStatus } from '../model.ts';
+import type { Member, ReplicaStatus } from '../model.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { DurableState, Input, Ready, WriteOp } from '../protocol/ready.ts';
-import type { Entry, Epoch, Member, Message } from '../protocol/types.ts';
+import type { Entry, Epoch, Message } from '../protocol/types.ts';
 import { decodeVoters } from '../protocol/wire/codec.ts';
 import { assertNever } from '../util/assert.ts';
 import type {

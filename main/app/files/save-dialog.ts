@@ -9,7 +9,7 @@ import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { EXPORT_FORMATS } from '../../export/formats.ts';
-import { ExportInterrupted } from '../../peer/view/export-source.ts';
+import { ExportInterrupted } from '../../view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { quarantine } from '../../platform/fs/quarantine.ts';
 

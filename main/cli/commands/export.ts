@@ -19,7 +19,7 @@ import { RecordVerifier } from '../../peer/record/verification.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Staleness } from '../../peer/storage/log-store.ts';
 import { openSqliteLogStore } from '../../peer/storage/sqlite-log-store.ts';
-import { ExportInterrupted } from '../../peer/view/export-source.ts';
+import { ExportInterrupted } from '../../view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { queryControlSocket } from '../../platform/control-socket.ts';
 import { pendingIn } from '../log-batch.ts';

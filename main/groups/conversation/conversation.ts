@@ -4,7 +4,7 @@
  * already final, so that it never disappears from the screen.
  */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
-import type { ConversationView, ListNotice, RowsChange } from '../../../shared/ipc/contract.ts';
+import type { ConversationRows, ListNotice, RowsChange } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { type PendingMessage, pendingMessageOf } from '../../../shared/record/payload.ts';
@@ -14,8 +14,8 @@ import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arri
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
-import type { TopicChange, ViewChange } from '../../peer/view/view-messages.ts';
-import type { View, ViewClient, ViewOptions } from '../../peer/view/view-client.ts';
+import type { TopicChange, ViewChange } from '../../view/view-messages.ts';
+import type { View, ViewClient, ViewOptions } from '../../view/view-client.ts';
 import {
   IncomingMessages,
   type IncomingMessagesDeps,
@@ -28,7 +28,7 @@ import { UnreadTracker, type UnreadTrackerDeps } from './unread-tracker.ts';
 const CACHED_ROWS_MAX = 200;
 
 /** The view before any row is loaded. */
-export const EMPTY_CONVERSATION_VIEW: ConversationView = {
+export const NO_CONVERSATION_ROWS: ConversationRows = {
   rowGeneration: 0,
   seq: 0,
   rowCount: 0,
@@ -68,16 +68,16 @@ export class Conversation {
   readonly unread: UnreadTracker;
   readonly #deps: ConversationDeps;
   readonly #incoming: IncomingMessages;
-  readonly #view: View;
+  readonly #projection: View;
   readonly #pending: PendingList;
-  #allTopics = EMPTY_CONVERSATION_VIEW;
+  #allTopics = NO_CONVERSATION_ROWS;
   /**
    * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
    * During a catch-up the last row may be missing: `#allTopics.rows` is then empty, and the rows wait here until it arrives.
    */
   #emitted: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */
-  #topic: ConversationView | null = null;
+  #topic: ConversationRows | null = null;
   /** Topic assignments that arrived before their messages. */
   readonly #topicAssignments: TopicAssignments = {};
   /** See {@link RowsChange.missedTo}. */
@@ -93,7 +93,7 @@ export class Conversation {
     this.unread = new UnreadTracker(deps, {
       pending: this.#pending,
       topic: () => this.#topic?.topic,
-      view: () => this.#view,
+      view: () => this.#projection,
     });
     this.#incoming = new IncomingMessages(deps, {
       unread: this.unread,
@@ -108,7 +108,15 @@ export class Conversation {
       arrivals: this.#arrivalContext,
       readTo: this.unread.unreadAfterSeq,
     });
-    this.#view = views.open({ folder, origin, wasTruncated, selfPerson, read, onChange, onFailed });
+    this.#projection = views.open({
+      folder,
+      origin,
+      wasTruncated,
+      selfPerson,
+      read,
+      onChange,
+      onFailed,
+    });
   }
 
   /**
@@ -119,7 +127,7 @@ export class Conversation {
     const { commit } = this.#deps;
     this.unread.applyPendingMarks(pending);
     for (const message of pending) this.#pending.set(this.#registerArrival(message));
-    this.#view.commitTo(commit);
+    this.#projection.commitTo(commit);
     this.#applyPendingDeletions(pending);
     while (this.#allTopics.seq < commit && this.#closing === null) {
       await new Promise<void>((resolve) => {
@@ -144,7 +152,7 @@ export class Conversation {
     const last = entries.at(-1);
     if (last === undefined) return;
     if (this.#deps.isBehind()) this.#missedTo = last.seq;
-    this.#view.commitTo(last.seq);
+    this.#projection.commitTo(last.seq);
   }
 
   /**
@@ -175,7 +183,7 @@ export class Conversation {
     const deletions = pending.flatMap(({ author, payload }) =>
       payload.kind === 'deletion' ? [{ ...payload, author }] : [],
     );
-    if (deletions.length > 0) this.#view.erase(deletions);
+    if (deletions.length > 0) this.#projection.erase(deletions);
   }
 
   /** Corrects a newly seen message's time and assigns its topic. */
@@ -223,18 +231,19 @@ export class Conversation {
   }
 
   /** The newest final rows of all topics. */
-  get allTopics(): ConversationView {
+  get allTopics(): ConversationRows {
     return this.#allTopics;
   }
 
   /** The newest final rows of the selected topic, or of all topics if none is selected. */
-  get shown(): ConversationView {
+  get shown(): ConversationRows {
     return this.#topic ?? this.#allTopics;
   }
 
   /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
   async show(topic: TopicId | null): Promise<void> {
-    if (topic !== null || this.#topic !== null) await this.#view.query({ kind: 'show', topic });
+    if (topic !== null || this.#topic !== null)
+      await this.#projection.query({ kind: 'show', topic });
   }
 
   /** The pending and detached messages, in the order in which they are shown. */
@@ -253,19 +262,20 @@ export class Conversation {
 
   /** Queries the projection of the final rows. */
   get query(): View['query'] {
-    return this.#view.query;
+    return this.#projection.query;
   }
 
   /** Idempotent. No callback is called afterwards. */
   close(): Promise<void> {
     this.unread.close();
-    this.#closing ??= this.#view.close();
+    this.#closing ??= this.#projection.close();
     this.#onProjected();
     return this.#closing;
   }
 
   async #authorOf(id: MessageId): Promise<PersonKey | null> {
-    const known = this.#pending.get(id) ?? (await this.#view.query({ kind: 'find', ids: [id] }))[0];
+    const known =
+      this.#pending.get(id) ?? (await this.#projection.query({ kind: 'find', ids: [id] }))[0];
     return known?.author ?? null;
   }
 

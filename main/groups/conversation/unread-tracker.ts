@@ -4,8 +4,8 @@ import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.t
 import type { PendingMessage } from '../../../shared/record/payload.ts';
 import type { PendingMessageRow } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, UNREAD_MAX } from '../../../shared/view/row.ts';
-import type { SentElsewhere } from '../../peer/view/view-messages.ts';
-import type { View } from '../../peer/view/view-client.ts';
+import type { SentElsewhere } from '../../view/view-messages.ts';
+import type { View } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingList } from './pending-list.ts';
 

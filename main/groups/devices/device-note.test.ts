@@ -1,9 +1,9 @@
 /** The notes between a user's devices, at their limits. */
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { NOTE_BYTES_MAX } from '../../peer/notes/notes.ts';
 import { decodeNote, encodeNote } from '../user/note-format.ts';
 import { deviceNote, notesWithOffers } from './device-note.ts';
 import { expect, test } from 'vitest';
+import { NOTE_BYTES_MAX } from '../../peer/note.ts';
 
 test('the offers of 300 groups are split over notes that each fit, and all arrive', () => {
   const invite = `lockstep://device?ticket=${'x'.repeat(600)}`;

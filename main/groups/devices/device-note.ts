@@ -2,11 +2,12 @@
 import { DEVICE_KINDS, type DeviceId } from '../../../shared/ipc/devices.ts';
 import { integer, key, line, link, message, topic } from '../../../shared/ipc/schemas.ts';
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
-import { NOTE_BYTES_MAX } from '../../peer/notes/notes.ts';
 import { groupSchema } from '../settings/settings-schema.ts';
 import { encodeNote } from '../user/note-format.ts';
 import { syncedMutesSchema } from './synced-mutes.ts';
 import * as v from 'valibot';
+import type { Inferred } from '../../../shared/util/inferred.ts';
+import { NOTE_BYTES_MAX } from '../../peer/note.ts';
 
 /** An Ed25519 public key: see device-key.ts. */
 export const deviceId = key;
@@ -64,7 +65,7 @@ export const groupOfferSchema = v.object({
 });
 
 /** What a device needs to join one of the user's groups. */
-export type GroupOffer = v.InferOutput<typeof groupOfferSchema>;
+export type GroupOffer = Inferred<typeof groupOfferSchema>;
 
 /** Caps the length of `offeredBy`. Otherwise the thief of a device could pad it until the offer exceeds the size limit of a note. */
 export const OFFERED_BY_MAX = 16;
@@ -99,7 +100,7 @@ export const deviceNote = v.variant('kind', [
   v.object({ kind: v.literal('done') }),
 ]);
 
-export type DeviceNote = v.InferOutput<typeof deviceNote>;
+export type DeviceNote = Inferred<typeof deviceNote>;
 
 /** Packs offers into as few notes as possible. An oversized offer loses its marks and mutes, which a later `state` note brings. */
 export function notesWithOffers(offers: readonly GroupOffer[]): readonly DeviceNote[] {

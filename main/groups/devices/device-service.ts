@@ -93,7 +93,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */
   renewId(): void {
-    Object.assign(this.#store.state, newSelf(this.#deps, this.#deps.defaultName));
+    this.#store.setIdentity(newSelf(this.#deps, this.#deps.defaultName));
     this.#commit();
   }
 
@@ -107,31 +107,29 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return null;
   }
 
-  openDeviceLink({ link }: Args<'openDeviceLink'>): Answer<'openDeviceLink'> {
+  beginLinking({ link }: Args<'beginLinking'>): Answer<'beginLinking'> {
     return this.linking.open(link);
   }
 
-  async acceptDeviceLink({ name }: Args<'acceptDeviceLink'>): Promise<null> {
+  async acceptLinking({ name }: Args<'acceptLinking'>): Promise<null> {
     await this.linking.accept(this.#nameFrom(name));
     return null;
   }
 
-  async endDeviceLink(): Promise<null> {
+  async endLinking(): Promise<null> {
     await this.linking.end();
     return null;
   }
 
   shareGroups(): null {
-    this.#store.state.withheld = [];
+    this.#store.setWithheld([]);
     void this.linking.end();
     this.#commit();
     return null;
   }
 
   renameDevice(args: Args<'renameDevice'>): null {
-    const name = this.#nameFrom(args.name);
-    const { self } = this.#store.state;
-    this.#store.state.self = { ...self, name, version: (self.version ?? 0) + 1 };
+    this.#store.renameSelf(this.#nameFrom(args.name));
     this.#commit();
     return null;
   }
@@ -144,7 +142,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   retireSelf({ isOn }: Args<'retireSelf'>): null {
-    this.#store.state.isMoving = isOn;
+    this.#store.setMoving(isOn);
     this.#retirement.stopRetiringSelf();
     this.#commit();
     return null;
@@ -157,9 +155,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Forgets a group that was removed from the list. A device that has handed over its last group gets a fresh identity. */
   forget(ref: GroupRef): void {
+    this.#store.forgetGroup(ref);
     const { state } = this.#store;
-    delete state.groups[ref];
-    state.withheld = state.withheld.filter((each) => each !== ref);
     const isKept = ({ hasMembershipEnded, ref }: GroupSession): boolean =>
       !hasMembershipEnded && !state.withheld.includes(ref);
     if (state.isMoving && !this.#deps.manager.list().some(isKept))

@@ -7,6 +7,7 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 import {
   claimSchema,
   deviceId,
+  type GroupOffer,
   groupOfferSchema,
   profileSchema,
   readMarksSchema,
@@ -15,6 +16,8 @@ import {
 import { DEVICES_FILE } from './device-service-deps.ts';
 import { syncedMutesSchema, NO_MUTES } from './synced-mutes.ts';
 import * as v from 'valibot';
+import type { Inferred } from '../../../shared/util/inferred.ts';
+import type { DeviceId } from '../../../shared/ipc/devices.ts';
 
 const knownDeviceSchema = v.object({
   ...vouchedSchema.entries,
@@ -68,8 +71,12 @@ const stateSchema = v.object({
   isMoving: v.boolean(),
 });
 
-export type DeviceState = v.InferOutput<typeof stateSchema>;
-export type SharedGroup = v.InferOutput<typeof groupStateSchema>;
+export type DeviceState = Inferred<typeof stateSchema>;
+export type SharedGroup = Inferred<typeof groupStateSchema>;
+type KnownDevice = Inferred<typeof knownDeviceSchema>;
+
+/** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
+const SPENT_MAX = 1_000;
 
 /** This device, with its private key. */
 export type LocalDevice = Pick<DeviceState, 'secret' | 'self'>;
@@ -89,7 +96,7 @@ export function freshDeviceState({ secret, self }: LocalDevice): DeviceState {
   };
 }
 
-/** Callers change `state` in place, and then call {@link save}. */
+/** The only writer of the device state. Changes take effect at once, and are on disk after {@link save}. */
 export class DeviceStore extends JsonDocument<DeviceState> {
   /**
    * Without a readable file, the device starts with the new identity `self`. It keeps its group keys, so the other devices find it again.
@@ -111,16 +118,94 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     return this.data;
   }
 
-  /** Replaces the state in place, and returns the previous one. */
+  #update(fields: Partial<DeviceState>): void {
+    Object.assign(this.data, fields);
+  }
+
+  /** Replaces the state, and returns the previous one. */
   replace(state: DeviceState): DeviceState {
     const before = { ...this.data };
-    Object.assign(this.data, state);
+    this.#update(state);
     return before;
   }
 
+  setIdentity({ secret, self }: LocalDevice): void {
+    this.#update({ secret, self });
+  }
+
+  renameSelf(name: string): void {
+    const { self } = this.data;
+    this.#update({ self: { ...self, name, version: (self.version ?? 0) + 1 } });
+  }
+
+  setMoving(isMoving: boolean): void {
+    this.#update({ isMoving });
+  }
+
+  setWithheld(withheld: readonly GroupRef[]): void {
+    this.#update({ withheld });
+  }
+
+  /** Adds another of the user's devices, or replaces what is known of it. */
+  putDevice(device: KnownDevice): void {
+    this.#update({ devices: { ...this.data.devices, [device.id]: device } });
+  }
+
+  /** This device never counts as retired here. */
+  addRetired(ids: readonly DeviceId[]): void {
+    const { retired, self } = this.data;
+    this.#update({ retired: [...new Set([...retired, ...ids])].filter((id) => id !== self.id) });
+  }
+
+  addLeaving(keys: readonly string[]): void {
+    this.#update({ leaving: [...new Set([...this.data.leaving, ...keys])] });
+  }
+
+  removeLeaving(key: string): void {
+    this.#update({ leaving: this.data.leaving.filter((one) => one !== key) });
+  }
+
+  /** A group's newer offer replaces its older one. */
+  queueOffer(offer: GroupOffer): void {
+    this.#update({ arrivals: { ...this.data.arrivals, [offer.group]: offer } });
+  }
+
+  /** Does nothing if a newer offer has replaced this one. */
+  dropOffer(offer: GroupOffer): void {
+    const others = Object.entries(this.data.arrivals).filter(([, one]) => one !== offer);
+    this.#update({ arrivals: Object.fromEntries(others) });
+  }
+
+  spendInvite(key: string): void {
+    this.#update({ spent: [...new Set([...this.data.spent, key])].slice(-SPENT_MAX) });
+  }
+
+  allowInvitesAgain(keys: readonly string[]): void {
+    this.#update({ spent: this.data.spent.filter((key) => !keys.includes(key)) });
+  }
+
+  /** A group's state, created if missing. The object stays the same, and shows later updates. */
   group(ref: GroupRef): SharedGroup {
+    const known = this.data.groups[ref];
+    if (known !== undefined) return known;
     const told = { keys: [], version: 0, choices: NO_MUTES, marks: { readTo: 0 }, activeAt: 0 };
     const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], choices: NO_MUTES, told };
-    return (this.state.groups[ref] ??= fresh);
+    this.#update({ groups: { ...this.data.groups, [ref]: fresh } });
+    return fresh;
+  }
+
+  /** `state` is what {@link group} has returned. If the group was forgotten since, the update is not stored. */
+  updateGroup(state: SharedGroup, fields: Partial<SharedGroup>): void {
+    Object.assign(state, fields);
+  }
+
+  /** The first claim to a key wins. */
+  addClaim(state: SharedGroup, key: string, claim: SharedGroup['keys'][string]): void {
+    this.updateGroup(state, { keys: { ...state.keys, [key]: state.keys[key] ?? claim } });
+  }
+
+  forgetGroup(ref: GroupRef): void {
+    const { [ref]: _forgotten, ...groups } = this.data.groups;
+    this.#update({ groups, withheld: this.data.withheld.filter((one) => one !== ref) });
   }
 }

@@ -40,7 +40,7 @@ export class DeviceSync {
       taskTimeoutMs: TASK_MAX_MS,
       logger,
     });
-    this.#notes = new NoteBus({
+    this.#notes = new NoteBus<DeviceNote>({
       channel: 'devices',
       schema: deviceNote,
       cursorOf: ({ session }) => {
@@ -50,7 +50,7 @@ export class DeviceSync {
       onRead: ({ session }, { fork, from }) => {
         // The settings hold the read marks from these notes, and must be durable before the cursor.
         store.flush();
-        Object.assign(deviceStore.group(session.ref), { fork, notesFrom: from });
+        deviceStore.updateGroup(deviceStore.group(session.ref), { fork, notesFrom: from });
         deviceStore.save();
       },
       handle: ({ session }, note) => this.#onNote(session.ref, note),
@@ -59,7 +59,7 @@ export class DeviceSync {
   }
 
   scheduleReconcile(delayMs = RECONCILE_DEBOUNCE_MS): void {
-    if (!this.#deps.manager.hasEnded) this.#reconcileDue.within(delayMs);
+    if (!this.#deps.manager.isShutDown) this.#reconcileDue.within(delayMs);
   }
 
   /** Runs `work` in the reconciler's queue, one task at a time, so that no invite is made twice. */
@@ -87,7 +87,7 @@ export class DeviceSync {
   async #reconcile(): Promise<void> {
     const deps = this.#deps;
     const { deviceStore, manager, syncedGroups } = deps;
-    if (manager.hasEnded) return;
+    if (manager.isShutDown) return;
     await this.#notes.listen(syncedGroups.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(syncedGroups.all());
     await this.#followLeaving();
@@ -98,7 +98,7 @@ export class DeviceSync {
     await inviteMissingDevices(deps, syncedGroups.all());
     await Promise.all(syncedGroups.all().map((one) => sendStateIfDue(deps, one, false)));
     const unsent = syncedGroups.all().filter((one) => hasUnsentReadMarks(deps, one));
-    if (unsent.length > 0 && !manager.hasEnded) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
+    if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.state.isMoving) return;
     await this.#retirement.handOver(syncedGroups.all());
     const isAnyConnected = syncedGroups.all().some(({ session }) => session.hasConnectedPeer);
@@ -116,7 +116,7 @@ export class DeviceSync {
     if (author === undefined)
       return status.members.some((one) => one.key === key) ? 'done' : 'later';
     if (syncedGroups.trust().retired.has(author.device)) return 'done';
-    if (note.kind === 'state') trackClaim(membership, key, note);
+    if (note.kind === 'state') trackClaim(this.#deps, membership, key, note);
     // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
     if (!syncedGroups.trust().trusts(key)) return 'later';
     if (note.kind === 'state') applyStateNote(this.#deps, membership, { ...parsed, content: note });
@@ -125,8 +125,7 @@ export class DeviceSync {
         this.#deps,
         note.groups.map((offer) => withProvenance(author.device, offer)),
       );
-    else if (note.kind === 'left')
-      deviceStore.state.leaving = [...new Set([...deviceStore.state.leaving, ...note.keys])];
+    else if (note.kind === 'left') deviceStore.addLeaving(note.keys);
     deviceStore.save();
     manager.changed();
     return 'done';
@@ -151,7 +150,7 @@ export class DeviceSync {
     for (const { session, status } of syncedGroups.all()) {
       if (!deviceStore.state.leaving.includes(status.key)) continue;
       await manager.leavePermanently(session);
-      deviceStore.state.leaving = deviceStore.state.leaving.filter((key) => key !== status.key);
+      deviceStore.removeLeaving(status.key);
     }
   }
 

@@ -42,7 +42,9 @@ export async function makeOffers(
         const { peer, stored, state, status } = membership;
         const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
         if (!made.ok) return [];
-        state.issued[made.value.key] = device.id;
+        deps.deviceStore.updateGroup(state, {
+          issued: { ...state.issued, [made.value.key]: device.id },
+        });
         const keys = { ...state.keys, [status.key]: ownClaimIn(deps, membership) };
         const { origin, name } = stored;
         const { offeredBy } = state;

@@ -14,13 +14,13 @@ describe('linking', () => {
     for (const name of ['Choir', 'Family']) await tab.startGroup(name);
     const { leftOut, text } = await tab.devices.makeLinks();
     expect(leftOut).toEqual([]);
-    const cut = await icon.devices.requests.openDeviceLink({
+    const cut = await icon.devices.requests.beginLinking({
       link: text.slice(0, text.lastIndexOf('ticket=') + 50),
     });
     expect(cut).toMatchObject({ error: { message: t.devices.request.damaged } });
     await icon.session.startScreen.showInvite(text);
     expect([icon.view.request?.kind, icon.manager.list()]).toEqual(['question', []]);
-    await icon.devices.requests.acceptDeviceLink({ name: 'Icon' });
+    await icon.devices.requests.acceptLinking({ name: 'Icon' });
     await untilInStep(tab, icon);
     expect([icon.people('Choir'), icon.people('Family')]).toEqual([['Ada'], ['Ada']]);
     await until(() => expect(tab.deviceNames).toEqual(['Tab', 'Icon']));
@@ -104,14 +104,12 @@ describe('linking', () => {
       expect(await ada.session.startScreen.joinGroup({ ...form, invite })).toMatchObject(refusal);
       await ada.session.startScreen.showInvite(invite);
       expect(ada.view.request).toEqual({ kind: 'question', usesInternet: false });
-      await ada.devices.requests.endDeviceLink();
+      await ada.devices.requests.endLinking();
       expect([ada.view.request, ada.manager.list()]).toEqual([null, []]);
     }
     expect(trickster.view.offer?.kind).toBe('waiting');
     expect(mallory.status().members).toHaveLength(1);
-    expect(
-      await ada.devices.requests.openDeviceLink({ link: await linkOf(mallory) }),
-    ).toMatchObject({
+    expect(await ada.devices.requests.beginLinking({ link: await linkOf(mallory) })).toMatchObject({
       error: { message: t.devices.request.isInvitation },
     });
   });

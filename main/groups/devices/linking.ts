@@ -152,7 +152,7 @@ export class Linking {
   withholdGroups(): boolean {
     if (this.#isLinked) return false;
     const withheld = this.#presentGroups();
-    this.#deps.deviceStore.state.withheld = withheld;
+    this.#deps.deviceStore.setWithheld(withheld);
     if (withheld.length > 0) this.#notice = { kind: 'sharing' };
     return true;
   }
@@ -211,7 +211,7 @@ export class Linking {
       const { trusts } = syncedGroups.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = route === 'wifi';
-      devices[device.id] = { ...device, linkedAt: wallNow(), isVouched: true, isAtPage };
+      deviceStore.putDevice({ ...device, linkedAt: wallNow(), isVouched: true, isAtPage });
       const made = await makeOffers(this.#deps, device, syncedGroups.all());
       deviceStore.save();
       // Parsing drops the fields that are local to this device, such as `isAtPage`.

@@ -10,25 +10,22 @@ import { revokeIssued } from './group-offers.ts';
 import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
 
-/** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
-const SPENT_MAX = 1_000;
-
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
 export function addOffers(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
-  const { state } = deps.deviceStore;
+  const { deviceStore } = deps;
   for (const offer of offers) {
     const link = parseDeviceLink(offer.invite);
-    if (link.ok && !state.spent.includes(link.value.ticket.invite.key))
-      state.arrivals[offer.group] = offer;
+    if (link.ok && !deviceStore.state.spent.includes(link.value.ticket.invite.key))
+      deviceStore.queueOffer(offer);
   }
 }
 
 /** Like {@link addOffers}, but also accepts invites that were used here before: a recovery file can be restored twice. */
 export function addOffersAllowingReuse(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
-  const { state } = deps.deviceStore;
   const links = offers.map(({ invite }) => parseDeviceLink(invite));
-  const keys = new Set(links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])));
-  state.spent = state.spent.filter((key) => !keys.has(key));
+  deps.deviceStore.allowInvitesAgain(
+    links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])),
+  );
   addOffers(deps, offers);
 }
 
@@ -39,9 +36,8 @@ export async function advanceOffers(deps: DeviceDeps, all: readonly SyncedGroup[
     const link = parseDeviceLink(offer.invite);
     const here = all.filter(({ stored }) => stored.origin === offer.group);
     if (link.ok && !(await advance(deps, offer, link.value, here))) continue;
-    if (link.ok) spend(deps, link.value);
-    if (deviceStore.state.arrivals[offer.group] === offer)
-      delete deviceStore.state.arrivals[offer.group];
+    if (link.ok) deviceStore.spendInvite(link.value.ticket.invite.key);
+    deviceStore.dropOffer(offer);
     deviceStore.save();
   }
 }
@@ -59,7 +55,7 @@ async function advance(
   const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
   if (membership !== undefined) {
     for (const [key, claim] of Object.entries(offer.keys ?? {}))
-      if (isValidClaim(claim, offer.group, key)) membership.state.keys[key] ??= claim;
+      if (isValidClaim(claim, offer.group, key)) deviceStore.addClaim(membership.state, key, claim);
     if (!isTrusted) return true;
     adoptMarksAndMutes(deps, membership, offer);
     for (const earlier of here)
@@ -96,15 +92,10 @@ async function join(
   const route = joinRouteOf({ invite, isDevice: true });
   const opening = joinParams(requested, route);
   store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
-  deviceStore.group(ref).offeredBy = offeredBy;
-  spend(deps, link);
+  deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
+  deviceStore.spendInvite(link.ticket.invite.key);
   deviceStore.save();
   if ((await manager.addAndOpen(ref, opening, true)).ok) onJoining(ref);
-}
-
-function spend(deps: DeviceDeps, { ticket }: ParsedInviteLink): void {
-  const { state } = deps.deviceStore;
-  state.spent = [...new Set([...state.spent, ticket.invite.key])].slice(-SPENT_MAX);
 }
 
 /** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */

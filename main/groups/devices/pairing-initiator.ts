@@ -10,7 +10,7 @@ import type { LinkOfferStep, LinkOfferView, LinkRoute } from '../../../shared/ip
 import type { PeerError, PeerKey } from '../../../shared/model.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { formatInvite, readInvite } from '../../peer/keys/invite.ts';
+import { formatInvite, parseInviteAllowingNoSeeds } from '../../peer/keys/invite.ts';
 import { Alarm, wallNow } from '../../util/clock.ts';
 import { rejectionText, notReady } from '../error-text.ts';
 import {
@@ -105,7 +105,7 @@ export class PairingInitiator {
     if (!chosen.ok) return chosen;
     const made = await peer.membership.makeInvite({ until, uses: 1 });
     if (!made.ok) return made;
-    const read = readInvite(made.value.link ?? '');
+    const read = parseInviteAllowingNoSeeds(made.value.link ?? '');
     if (!read.ok) return notReady(read.error);
     return ok(pairingLinkOf(formatInvite({ ...read.value, name: '', by: '', relays })));
   }

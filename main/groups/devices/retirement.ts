@@ -8,7 +8,6 @@ import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
-import { unreplicatedMessagesOf } from '../session/unreplicated.ts';
 import { personCountOf } from '../user/open-group-snapshot.ts';
 import { type DeviceDeps, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';
 import { sendStateIfDue } from './state-notes.ts';
@@ -33,12 +32,14 @@ export class Retirement {
    */
   async retire(ids: readonly DeviceId[]): Promise<readonly SyncedGroup[]> {
     const { deviceStore, syncedGroups } = this.#deps;
-    const { devices, retired, self } = deviceStore.state;
-    deviceStore.state.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
+    deviceStore.addRetired(ids);
     const all = syncedGroups.allIncludingUnshared();
     // The user was asked about each device that is not vouched for, and chose to keep the remaining ones, so they are vouched for now.
-    for (const { device } of all.flatMap(({ siblings }) => siblings))
-      if (devices[device] !== undefined && !ids.includes(device)) devices[device].isVouched = true;
+    for (const { device } of all.flatMap(({ siblings }) => siblings)) {
+      const known = deviceStore.state.devices[device];
+      if (known !== undefined && !ids.includes(device))
+        deviceStore.putDevice({ ...known, isVouched: true });
+    }
     deviceStore.save();
     const [refused] = await Promise.all([this.enforce(all), ...all.map(revokeLinks)]);
     return refused;
@@ -68,7 +69,7 @@ export class Retirement {
     await revokeRecoveryOf(membership, this.#deps.deviceStore.state.retired);
     rewindFalseMarks(membership);
     const fork = `${ref} ${status.groupId ?? ''}`;
-    if (mustFork(membership) && !this.#done.has(fork) && !this.#deps.manager.hasEnded) {
+    if (mustFork(membership) && !this.#done.has(fork) && !this.#deps.manager.isShutDown) {
       this.#done.add(fork);
       await session.forkGroup({ how: 'create' });
     }
@@ -93,8 +94,7 @@ export class Retirement {
       const hasSuccessor = siblings.some(
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
       );
-      const isAllReplicated =
-        unreplicatedMessagesOf(session.context).messages + session.undeliveredFiles === 0;
+      const isAllReplicated = session.unreplicated.messages + session.unreplicated.files === 0;
       if (hasSuccessor && isAllReplicated && session.hasConnectedPeer)
         await this.#deps.manager.leavePermanently(session);
     }

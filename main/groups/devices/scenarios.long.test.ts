@@ -73,9 +73,7 @@ describe('staying in step', () => {
     await until(() => expect(desktop.view.list.map(({ groups }) => groups.length)).toEqual([2, 2]));
     expect(books.status().members).toHaveLength(3);
     await until(() =>
-      expect(
-        desktop.group('Books').context.peerHandle?.latestInstance.devices.invites(),
-      ).toHaveLength(1),
+      expect(desktop.group('Books').peerHandle?.latestInstance.devices.invites()).toHaveLength(1),
     );
 
     // Notes move the read marks, but must not cause further notes.
@@ -219,7 +217,7 @@ describe('linking', () => {
     await desktop.askWith(await laptop.offerLink());
     await laptop.kill();
     await until(() => expect(desktop.view.request).toMatchObject({ isSilent: true }));
-    await desktop.devices.requests.endDeviceLink();
+    await desktop.devices.requests.endLinking();
     expect(desktop.manager.list()).toEqual([]);
 
     await laptop.start();
@@ -243,12 +241,12 @@ describe('linking', () => {
     const link = await laptop.offerLink();
     await first.askWith(link);
     await second.session.startScreen.showInvite(link);
-    await second.devices.requests.acceptDeviceLink({ name: 'Second' });
+    await second.devices.requests.acceptLinking({ name: 'Second' });
     await until(() =>
       expect(second.view.request).toEqual({ kind: 'failed', message: t.devices.request.expired }),
     );
     expect(laptop.view.offer).toMatchObject({ kind: 'asking', name: 'First' });
-    await laptop.devices.requests.endDeviceLink();
+    await laptop.devices.requests.endLinking();
     await until(() =>
       expect(first.view.request).toEqual({ kind: 'failed', message: t.devices.request.refused }),
     );
@@ -332,7 +330,7 @@ describe('retiring', () => {
     }
     expect(desktop.people('Choir')).toEqual(['Ada', 'Ben']);
     expect(desktop.group('Books').openGroup?.invites.getInvites()).toEqual([]);
-    expect(desktop.group('Later').context.peerHandle?.latestInstance.devices.invites()).toEqual([]);
+    expect(desktop.group('Later').peerHandle?.latestInstance.devices.invites()).toEqual([]);
   });
 
   test('a retired device first meets one that has not heard either; its choices count for nothing once the news arrives', async () => {

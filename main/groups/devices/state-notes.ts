@@ -28,7 +28,7 @@ export function marksAndMutesIn(
   const { readIn = {}, readPending } = now;
   const readTo = now.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
-  state.choices = withLocalMutes(state.choices, now, wallNow());
+  deps.deviceStore.updateGroup(state, { choices: withLocalMutes(state.choices, now, wallNow()) });
   const marks = {
     readTo,
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
@@ -47,11 +47,10 @@ export function hasUnsentReadMarks(deps: DeviceDeps, membership: SyncedGroup): b
   const { marks } = marksAndMutesIn(deps, membership);
   const areAllInSync =
     status.pending === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
-  if (
-    (areAllInSync || session.readTracker.sync.wasLastReadElsewhere) &&
-    session.context.conversation?.unread.isAllRead === true
-  )
-    state.told = { ...state.told, marks, activeAt: stored.activeAt };
+  if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
+    deps.deviceStore.updateGroup(state, {
+      told: { ...state.told, marks, activeAt: stored.activeAt },
+    });
   return !isDeepEqual(marks, state.told.marks);
 }
 
@@ -76,25 +75,26 @@ export async function sendStateIfDue(
     !isDeepEqual(choices, told.choices) ||
     (includesReadMarks && hasUnsentReadMarks(deps, membership));
   if (!isDue) return false;
-  const activeAt =
-    session.context.conversation?.unread.isAllRead === true ? stored.activeAt : told.activeAt;
+  const activeAt = session.isAllRead ? stored.activeAt : told.activeAt;
   const { proof } = ownClaimIn(deps, membership);
   const note: StateNote = { kind: 'state', device, proof, marks, choices };
   const keys = siblings.map(({ key }) => key);
   if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
-  state.told = { keys, version, choices, marks, activeAt };
+  deps.deviceStore.updateGroup(state, { told: { keys, version, choices, marks, activeAt } });
   deps.deviceStore.save();
   return true;
 }
 
 /** Records which device owns the key that wrote a note. The first claim to a key with a valid signature wins. */
 export function trackClaim(
+  { deviceStore }: DeviceDeps,
   { stored, state }: SyncedGroup,
   key: PeerKey,
   { device, proof }: StateNote,
 ): void {
   const claim = { id: device.id, proof };
-  if (!(key in state.keys) && isValidClaim(claim, stored.origin, key)) state.keys[key] = claim;
+  if (!(key in state.keys) && isValidClaim(claim, stored.origin, key))
+    deviceStore.addClaim(state, key, claim);
 }
 
 /** Applies another device's note; `seq` is null while it is pending. */
@@ -111,7 +111,7 @@ export function applyStateNote(
   if (isItsOwn && !isTaken && version >= (known?.version ?? 0)) {
     // The locally recorded date wins over the one that the other device claims.
     const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
-    devices[id] = { ...known, ...note.device, linkedAt };
+    deps.deviceStore.putDevice({ ...known, ...note.device, linkedAt });
   }
   // Cap the read mark at the note's own seq, because a mark from before a fork may lie beyond it.
   const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
@@ -128,8 +128,10 @@ export function adoptMarksAndMutes(
   if (marks !== undefined) session.readTracker.sync.adopt(marks);
   if (choices === undefined) return;
   const before = marksAndMutesIn(deps, membership).choices;
-  state.choices = mergeMutes(before, choices);
-  state.told.choices = mergeMutes(state.told.choices, choices);
+  deps.deviceStore.updateGroup(state, {
+    choices: mergeMutes(before, choices),
+    told: { ...state.told, choices: mergeMutes(state.told.choices, choices) },
+  });
   const { mute, topics } = state.choices;
   if (mute !== undefined && mute !== before.mute) store.updateGroupNow(ref, storedMuteOf(mute));
   for (const [topic, { isMuted }] of Object.entries(topics)) {

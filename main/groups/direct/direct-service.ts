@@ -212,7 +212,7 @@ export class DirectService {
   }
 
   async #reconcileNow(): Promise<void> {
-    if (this.#deps.manager.hasEnded) return;
+    if (this.#deps.manager.isShutDown) return;
     await this.#inbox.notes.listen(this.#finder().groups);
     const finder = this.#finder();
     this.#isMerging = false;

@@ -5,7 +5,7 @@
 import type { PeerKey } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { provesAlias } from '../../peer/keys/alias.ts';
-import { groupOf, isChatRoots } from '../../peer/keys/group-id.ts';
+import { groupOf, isDirectChatRoots } from '../../peer/keys/group-id.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
 import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
@@ -28,7 +28,7 @@ export function provenChatOf(note: InvitationNote, via: string, author: PeerKey)
   if (!link.ok) return null;
   const founder = link.value.ticket.invite.maker;
   const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
-  if (!isChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.groupId)) return null;
+  if (!isDirectChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.groupId)) return null;
   const chat = hexOf(link.value.groupId);
   const claim = { origin: chat, device: founder, chat: via, person: author };
   return provesAlias([bytesOfBase64Url(note.sender)], claim) ? chat : null;

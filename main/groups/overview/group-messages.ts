@@ -22,7 +22,7 @@ import {
   parseSearch,
   searchableTextOf,
 } from '../../../shared/view/search-text.ts';
-import { startOf } from '../../peer/view/search-query.ts';
+import { startOf } from '../../view/search-query.ts';
 import type { GroupSession } from '../session/group-session.ts';
 
 /** A listed text is cut off this many UTF-16 units after its first search highlight, which is more than a list displays. */

@@ -8,10 +8,9 @@ import { endsGroup, type PeerError, type PeerId } from '../../../shared/model.ts
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
-import type { StopMode, Peer } from '../../peer/assembly/peer.ts';
+import type { Peer, PeerTraceListener, StopMode } from '../../peer/assembly/peer.ts';
 import { disconnectedStatus } from '../../peer/idle-status.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
-import type { PeerTraceListener } from '../../peer/runtime/tracer.ts';
 import { sleep } from '../../util/clock.ts';
 import type { PeerOpener, PeerHandle } from './peer-handle.ts';
 

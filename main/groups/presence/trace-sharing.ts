@@ -7,8 +7,7 @@ import type { PeerId, PeerKey } from '../../../shared/model.ts';
 import type { TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ReportedTraceEvent } from '../../../shared/trace/events.ts';
 import { parseNodeTraceEvents } from '../../../shared/trace/recording.ts';
-import type { Peer } from '../../peer/assembly/peer.ts';
-import type { PeerTraceListener } from '../../peer/runtime/tracer.ts';
+import type { Peer, PeerTraceListener } from '../../peer/assembly/peer.ts';
 import { monotonicNow } from '../../util/clock.ts';
 
 /** Interval at which a watching member renews its subscription. */

@@ -4,7 +4,7 @@
  */
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import type { SentElsewhere } from '../../peer/view/view-messages.ts';
+import type { SentElsewhere } from '../../view/view-messages.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';

@@ -13,7 +13,7 @@ export async function rekeyCopy(
   session: GroupSession,
   settingsStore: Pick<SettingsStore, 'folderOf' | 'group' | 'rememberGroup'>,
 ): Promise<Result<null, PeerError>> {
-  const { lastStatus: last, phase, ref } = session.context;
+  const { lastStatus: last, phase, ref } = session;
   const stored = settingsStore.group(ref);
   const isCopy = phase.kind === 'ended' && phase.error?.code === 'ID_IN_USE';
   if (!isCopy || stored === null || last === null) return notReady(t.errors.notOpen);

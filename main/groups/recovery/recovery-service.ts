@@ -195,7 +195,7 @@ export class RecoveryService {
   }
 
   async #reconcileNow(): Promise<void> {
-    if (this.#deps.manager.hasEnded) return;
+    if (this.#deps.manager.isShutDown) return;
     if (this.needsReconcile && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
     const { file, restoring } = this.#store.data;
     if (file === null) return;
@@ -215,7 +215,7 @@ export class RecoveryService {
 
   #updateView(): void {
     const { manager } = this.#deps;
-    if (manager.hasEnded) return;
+    if (manager.isShutDown) return;
     const { file, isOfferDismissed, refused } = this.#store.data;
     const all = this.#all();
     const reach = this.#reach(all);

@@ -11,10 +11,10 @@ import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import { isLive, type PeerError, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import type { ViewClient } from '../../peer/view/view-client.ts';
+import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
-import { EMPTY_CONVERSATION_VIEW } from '../conversation/conversation.ts';
+import { NO_CONVERSATION_ROWS } from '../conversation/conversation.ts';
 import { EarlyMessages } from '../drafts/early-messages.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
@@ -30,11 +30,12 @@ import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { createConversationListener } from './conversation-listener.ts';
 import { DirectChatColours } from './direct-chat-colours.ts';
 import { groupCardOf } from './group-card.ts';
-import { GroupListPreferences } from './list-preferences.ts';
+import { GroupListPreferences, type ListPosition, listPositionOf } from './list-preferences.ts';
 import { openConversation } from './open-conversation.ts';
 import { PeerEventHandler } from './peer-event-handler.ts';
 import { TurnedAwayList } from './turned-away.ts';
-import { hasRecipients } from './unreplicated.ts';
+import { hasRecipients, type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface GroupSessionDeps extends SessionContextDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
@@ -52,7 +53,6 @@ export interface GroupSessionDeps extends SessionContextDeps {
 /** A stored group, or one that is being started or joined. */
 export class GroupSession {
   readonly ref: GroupRef;
-  readonly context: SessionContext;
   readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
   readonly listPreferences: GroupListPreferences;
@@ -64,12 +64,13 @@ export class GroupSession {
   readonly turnedAway: TurnedAwayList;
   readonly earlyMessages: EarlyMessages;
   readonly clockOffsets: ClockOffsets;
+  readonly #context: SessionContext;
   readonly #deps: GroupSessionDeps;
   readonly #events: PeerEventHandler;
 
   constructor(ref: GroupRef, deps: GroupSessionDeps) {
     this.ref = ref;
-    const context = (this.context = new SessionContext(ref, deps));
+    const context = (this.#context = new SessionContext(ref, deps));
     const { logger, notifier, onOpenFailed, openPeerHandle, relayProvider = null, store } = deps;
     this.#deps = deps;
     this.clockOffsets = new ClockOffsets(context);
@@ -102,15 +103,46 @@ export class GroupSession {
   }
 
   get phase(): SessionContext['phase'] {
-    return this.context.phase;
+    return this.#context.phase;
   }
 
   get status(): SessionContext['status'] {
-    return this.context.status;
+    return this.#context.status;
   }
 
   get openGroup(): OpenGroup | null {
-    return this.context.openGroup;
+    return this.#context.openGroup;
+  }
+
+  get lastStatus(): SessionContext['lastStatus'] {
+    return this.#context.lastStatus;
+  }
+
+  get peerHandle(): PeerHandle | null {
+    return this.#context.peerHandle;
+  }
+
+  /** The status as the peer has it now, which may be ahead of {@link status}. Null without a peer. */
+  currentStatus(): PeerStatus | null {
+    return this.peerHandle && this.#context.completeStatus(this.peerHandle.status());
+  }
+
+  /** Resolves once the peer has started or failed to. Opens the group if it is idle. */
+  async whenStarted(): Promise<void> {
+    await (this.opener.isIdle ? this.opener.reopen() : this.#context.attempt?.started);
+  }
+
+  get isAllRead(): boolean {
+    return this.#context.conversation?.unread.isAllRead === true;
+  }
+
+  get listPosition(): ListPosition {
+    return listPositionOf(this.#context.settings, this.earlyMessages.read());
+  }
+
+  get unreplicated(): UnreplicatedCounts {
+    const messages = unreplicatedMessagesOf(this.#context);
+    return { name: this.card().name, ...messages, files: this.undeliveredFiles };
   }
 
   get #presenceView(): PresenceView {
@@ -118,7 +150,7 @@ export class GroupSession {
   }
 
   #emitPresence(): void {
-    this.context.emit({ kind: 'presence-changed', payload: this.#presenceView });
+    this.#context.emit({ kind: 'presence-changed', payload: this.#presenceView });
   }
 
   /** Whether another member is connected and not suspected of having failed. */
@@ -140,7 +172,7 @@ export class GroupSession {
    * join as a new member with an invite.
    */
   get hasMembershipEnded(): boolean {
-    const { lastStatus, settings } = this.context;
+    const { lastStatus, settings } = this.#context;
     const isRemoved = lastStatus !== null && ownMemberOf(lastStatus)?.removed === true;
     const error = this.phase.kind === 'ended' ? this.phase.error : null;
     const isRefused = error !== null && requiresRejoin(error);
@@ -151,11 +183,11 @@ export class GroupSession {
     return groupCardOf({
       ref: this.ref,
       phase: this.phase,
-      stored: this.context.settings,
+      stored: this.#context.settings,
       colours: this.directChat.colours,
-      status: this.context.lastStatus,
-      conversation: this.context.conversation,
-      route: this.context.attempt?.params.route ?? null,
+      status: this.#context.lastStatus,
+      conversation: this.#context.conversation,
+      route: this.#context.attempt?.params.route ?? null,
       error: this.opener.failure?.error ?? null,
       now: wallNow(),
       canUseMailbox: (this.#deps.relayProvider ?? null) !== null,
@@ -164,23 +196,23 @@ export class GroupSession {
 
   /** Counts the unread messages now, so that the next snapshot has the current count. */
   async recountUnread(): Promise<void> {
-    await this.context.conversation?.unread.recount();
+    await this.#context.conversation?.unread.recount();
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
   snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
     const isOpen = this.phase.kind === 'open';
-    const conversation = isOpen ? this.context.conversation : null;
+    const conversation = isOpen ? this.#context.conversation : null;
     const deliveries = this.openGroup?.peer.latestInstance.mailbox.deliveries() ?? [];
     const { saved } = this.listPreferences;
     return {
       phase: this.phase,
       status: this.status,
-      conversation: conversation?.shown ?? EMPTY_CONVERSATION_VIEW,
+      conversation: conversation?.shown ?? NO_CONVERSATION_ROWS,
       pending: conversation?.pending ?? [],
       presence: this.#presenceView,
       ...(deliveries.length > 0 && { deliveries }),
-      verifiedKeys: this.context.settings?.verifiedKeys ?? [],
+      verifiedKeys: this.#context.settings?.verifiedKeys ?? [],
       ...(saved.length > 0 && { saved }),
       unread: conversation?.unread.inView ?? null,
     };
@@ -195,20 +227,20 @@ export class GroupSession {
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.context.store.updateGroupNow(this.ref, { notificationLevel, mutedUntil });
-    this.context.onCardChanged();
+    this.#context.store.updateGroupNow(this.ref, { notificationLevel, mutedUntil });
+    this.#context.onCardChanged();
     return null;
   }
 
   /** Call when a note reports that the partner of this direct chat has left it. */
   trackPartnerLeft(): void {
-    this.context.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
+    this.#context.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
     if (this.status !== null) this.#events.onStatus(this.status);
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
   async runDiagnostics(): Promise<readonly Finding[]> {
-    return (await (await this.context.peerHandle?.whenRunning())?.diagnose()) ?? [];
+    return (await (await this.#context.peerHandle?.whenRunning())?.diagnose()) ?? [];
   }
 
   /** Polls the status: some values, such as latencies, change without an event. */
@@ -223,7 +255,7 @@ export class GroupSession {
   ): OpenGroup {
     const { notifier, site, views } = this.#deps;
     const { clockOffsets, listPreferences, readTracker } = this;
-    const listener = createConversationListener(this.context, {
+    const listener = createConversationListener(this.#context, {
       notifier,
       listPreferences,
       readTracker,
@@ -232,7 +264,7 @@ export class GroupSession {
       peer,
       origin,
       site,
-      conversation: openConversation(this.context, {
+      conversation: openConversation(this.#context, {
         clockOffsets,
         listener,
         onFailed,
@@ -242,7 +274,7 @@ export class GroupSession {
         selfPerson,
         views,
       }),
-      saveVerifiedKeys: (verifiedKeys) => this.context.updateSettings({ verifiedKeys }),
+      saveVerifiedKeys: (verifiedKeys) => this.#context.updateSettings({ verifiedKeys }),
     });
   }
 }

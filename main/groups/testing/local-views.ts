@@ -1,6 +1,6 @@
 /** Projections that run in the test's thread instead of a worker. */
-import { Projector } from '../../peer/view/projector.ts';
-import type { View, ViewOptions, ViewClient } from '../../peer/view/view-client.ts';
+import { Projector } from '../../view/projector.ts';
+import type { View, ViewOptions, ViewClient } from '../../view/view-client.ts';
 
 export const localViews: Pick<ViewClient, 'open'> = {
   open: ({ onChange, onFailed, read, ...source }: ViewOptions): View => {

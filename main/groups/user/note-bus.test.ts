@@ -17,10 +17,8 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
   const group = {
     ref: 'ref',
     phase: { kind: 'open', origin: 'id' },
-    context: {
-      peerHandle: { latestInstance: peer, status: peer.status },
-      completeStatus: (same) => same,
-    },
+    peerHandle: { latestInstance: peer },
+    currentStatus: peer.status,
   };
   const heard = [];
   const bus = new NoteBus({

@@ -2,11 +2,11 @@
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/notes/notes.ts';
 import type { Logger } from '../../util/logger.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from './open-group-snapshot.ts';
 import type * as v from 'valibot';
+import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/note.ts';
 
 /** Maximum number of deferred notes per group. Further notes are not held for redelivery. */
 const HELD_MAX = 64;

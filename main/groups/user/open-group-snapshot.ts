@@ -5,6 +5,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
+import { must } from '../../../shared/util/assert.ts';
 
 /** An open group with a snapshot of its peer and status. */
 export interface OpenGroupSnapshot {
@@ -21,9 +22,9 @@ export function openSnapshotOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
 ): OpenGroupSnapshot | null {
-  const handle = session?.context.peerHandle ?? null;
+  const handle = session?.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
-  const status = reported ?? session.context.completeStatus(handle.status());
+  const status = reported ?? must(session.currentStatus(), 'a peer has a status');
   return { session, origin: session.phase.origin, peer: handle.latestInstance, status };
 }
 

@@ -157,7 +157,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
    */
   async showInvite(invite: string): Promise<void> {
     if (isDeviceOrPairingLink(invite)) {
-      const opened = await this.#deps.user.devices.requests.openDeviceLink({ link: invite });
+      const opened = await this.#deps.user.devices.requests.beginLinking({ link: invite });
       if (!opened.ok) this.showForm({}, { ...opened.error, field: null });
       else if (this.#window.selected === null) this.showForm({});
       return;

@@ -109,7 +109,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
   }
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
-  wait(decided: Promise<void>): void {
+  deferFirstScreenUntil(decided: Promise<void>): void {
     this.#decided = decided;
   }
 
@@ -160,8 +160,8 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     const before = manager.get(ref);
     await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
     this.#events.flush();
-    const { conversation = null, status = null } = manager.get(ref)?.context ?? {};
-    if (status !== null && conversation?.shown.topic === undefined)
+    const { openGroup = null, status = null } = manager.get(ref) ?? {};
+    if (status !== null && openGroup?.conversation.shown.topic === undefined)
       this.drafts.moveOrphanedDrafts(ref, status.topics);
     const notice = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
@@ -214,7 +214,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
   select(ref: GroupRef | null, invitation: DirectChatView | null = null): void {
     const { store, manager } = this.#deps;
     const session = ref === null ? null : manager.get(ref);
-    if ((ref !== null && session === null) || manager.hasEnded) return;
+    if ((ref !== null && session === null) || manager.isShutDown) return;
     if (session !== null && session.opener.failure !== null) {
       this.startScreen.backToForm(session);
       return;
@@ -307,7 +307,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
   #pollStatus(): void {
     const { manager } = this.#deps;
     this.#pollDue.clear();
-    if (!this.#isVisible || this.#selected === null || manager.hasEnded) return;
+    if (!this.#isVisible || this.#selected === null || manager.isShutDown) return;
     // Align the poll to a whole second, so that it shares a wake-up with the groups' timers. Adding 0.5 keeps a timer that fired slightly
     // early from being set for the same second again.
     this.#pollDue.set(Math.ceil(monotonicNow() / POLL_MS + 0.5) * POLL_MS);
@@ -322,7 +322,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
 
   #emitAppView(): void {
     this.#cardsDue.clear();
-    if (this.#deps.manager.hasEnded) return;
+    if (this.#deps.manager.isShutDown) return;
     const payload = this.view();
     this.#awaitMuteEnd(payload);
     const text = JSON.stringify(payload);

@@ -20,6 +20,7 @@ import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { assemble, type AssembledPeer } from './assemble.ts';
 import type { StopMode } from './shutdown.ts';
 
+export type { PeerTraceListener } from '../runtime/tracer.ts';
 export type { StopMode } from './shutdown.ts';
 export type { PeerOptions } from '../peer-options.ts';
 

@@ -1,6 +1,6 @@
 /** Startup: founds a group in a fresh folder without seeds, resumes the folder's group, or dials the group of an invite. */
 import { network as platformNetwork } from '#platform/network';
-import type { MemberView, PeerError } from '../../../shared/model.ts';
+import type { Member, PeerError } from '../../../shared/model.ts';
 import { foundGroup } from '../../../shared/protocol/membership/membership.ts';
 import type { DurableState } from '../../../shared/protocol/ready.ts';
 import { Replica } from '../../../shared/protocol/replica.ts';
@@ -223,7 +223,7 @@ export class Startup {
   #announceName(): void {
     const { directories, group, metadata, outbox, runner, status } = this.#deps;
     const { name } = metadata.current;
-    const isSelf = ({ key }: MemberView): boolean => key === group.self;
+    const isSelf = ({ key }: Member): boolean => key === group.self;
     const listed = runner.replica?.status().members.find(isSelf)?.name;
     const announced =
       directories.profile.announcedBy(group.self) ?? (group.person === group.self ? listed : name);

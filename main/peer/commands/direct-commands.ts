@@ -10,7 +10,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { CLOSED_BEFORE_STORED, badCommand } from '../command-errors.ts';
 import { createAlias } from '../keys/alias.ts';
-import { formatInvite, readInvite } from '../keys/invite.ts';
+import { formatInvite, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { MembershipCommands } from './membership-commands.ts';
 
@@ -58,7 +58,9 @@ export class DirectCommands {
   /** The chat's invite link with the current addresses; null except on the device that has begun it. */
   link(): string | null {
     const invites = this.#deps.membership.invites();
-    const read = readInvite(invites.find(({ key }) => key === this.terms?.invite)?.link ?? '');
+    const read = parseInviteAllowingNoSeeds(
+      invites.find(({ key }) => key === this.terms?.invite)?.link ?? '',
+    );
     // A direct chat is identified by its original group id, also after a fork.
     const origin = this.#deps.group.known?.origin;
     return read.ok && origin !== undefined

@@ -18,7 +18,7 @@ import {
   encodeRoots,
   type GroupIdentity,
   groupOf,
-  isChatRoots,
+  isDirectChatRoots,
 } from '../keys/group-id.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { InviteStore } from '../keys/invite-store.ts';
@@ -214,7 +214,7 @@ export class GroupState {
     const { outbox, runner } = this.#deps;
     const { roots } = group;
     const checks = { hasValidSignature: this.hasValidSignature, verify: verifySignature };
-    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isChatRoots(roots));
+    this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isDirectChatRoots(roots));
     const admissionControl = new AdmissionControl(group, {
       roster: this.#roster,
       commitIndex: () => runner.commitIndex,

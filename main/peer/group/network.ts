@@ -1,10 +1,9 @@
 /** The network side of one peer: its listening address, its transport, and the connections to the other members. */
 import { network } from '#platform/network';
 import { asLearner, OWN_FEATURES } from '../../../shared/features.ts';
-import type { PeerError, PeerId } from '../../../shared/model.ts';
+import type { Member, PeerError, PeerId } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import type { Member } from '../../../shared/protocol/types.ts';
 import type { Reachability } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';

@@ -57,7 +57,7 @@ export function createGroup(founder: PeerKey, isDirect = false): GroupIdentity {
 }
 
 /** Whether the group was founded as a direct chat. The group id commits to this, so no other group can pose as a direct chat. */
-export function isChatRoots({ salt }: GroupRoots): boolean {
+export function isDirectChatRoots({ salt }: GroupRoots): boolean {
   return CHAT_MARK.every((byte, at) => salt[at] === byte);
 }
 

@@ -6,7 +6,7 @@ import { files } from '#platform/files';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
-import { formatInvite, type ParsedInviteLink, readInvite } from './invite.ts';
+import { formatInvite, type ParsedInviteLink, parseInviteAllowingNoSeeds } from './invite.ts';
 
 /** An invite without seed addresses. */
 export type StoredInvite = Pick<ParsedInviteLink, 'groupId' | 'ticket'>;
@@ -49,7 +49,7 @@ async function readNewest(folder: string, limit: number): Promise<readonly Store
   const newest = dated.toSorted((a, b) => b.changedMs - a.changedMs).slice(0, limit);
   const invites = await Promise.all(newest.map(({ path }) => files.readText(path).catch(() => '')));
   return invites.flatMap((text) => {
-    const read = readInvite(text);
+    const read = parseInviteAllowingNoSeeds(text);
     return read.ok ? [read.value] : [];
   });
 }

@@ -274,7 +274,7 @@ function decodeUsableLink(link: InviteLink): Result<ParsedInviteLink, string> {
 }
 
 /** Like {@link parseInvite}, but accepts a link without seeds, as the invite store holds them. */
-export function readInvite(text: string): Result<ParsedInviteLink, string> {
+export function parseInviteAllowingNoSeeds(text: string): Result<ParsedInviteLink, string> {
   return findInvite(text, decodeLink);
 }
 

@@ -6,7 +6,7 @@ import { ADMISSION, DELETION, GROUP_NAME, TEXT } from '../../../shared/record/re
 import { encodeDeletion } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { createIdentity } from '../keys/identity.ts';
-import { admissionFromTicket, readInvite } from '../keys/invite.ts';
+import { admissionFromTicket, parseInviteAllowingNoSeeds } from '../keys/invite.ts';
 import type { RelayFilter, RelayListener, Relays } from '../network/nostr-relays.ts';
 import { chainHash } from '../record/verification.ts';
 import { Author } from '../storage/testing/conversation.ts';
@@ -74,7 +74,7 @@ async function adaAndEve() {
   const mailbox = { relays: () => Promise.resolve(relays), choose: RELAYS };
   const { data, peer } = await startPeer(2, { mailbox });
   const invite = async () => {
-    const link = readInvite(await linkOf(peer));
+    const link = parseInviteAllowingNoSeeds(await linkOf(peer));
     const { groupId: group, ticket } = must(link.ok ? link.value : null, 'a link');
     const { key, tag } = rendezvousOf(group, ticket.invite.key);
     await until(() => expect(ada.filter?.tags).toContain(tag));

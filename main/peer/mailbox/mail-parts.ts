@@ -7,7 +7,7 @@ import type { Relays } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { BanNotices } from './ban-notice.ts';
 import { Sealer } from '../sealing/envelope.ts';
-import { BlobService, type BlobServiceDeps } from './file-servers/blob-service.ts';
+import { FileServerTransfers, type FileServerTransfersDeps } from './file-servers/transfers.ts';
 import { InvitePreviewPoster } from './invite-preview/preview-poster.ts';
 import { MailAdmitter } from './joining/mail-admitter.ts';
 import { type JoinStage, MailJoiner } from './joining/mail-joiner.ts';
@@ -51,7 +51,7 @@ export interface MailServiceDeps
       | 'status'
       | 'store'
     >,
-    Pick<BlobServiceDeps, 'folder' | 'options'> {
+    Pick<FileServerTransfersDeps, 'folder' | 'options'> {
   readonly greetings: Greetings;
   /** The invite link with which this peer was started. */
   readonly invite: ParsedInviteLink | null;
@@ -103,7 +103,7 @@ export interface MailParts extends AdmissionParts {
   readonly inbox: MailInbox;
   readonly reader: MailReader;
   readonly poster: MailPoster;
-  readonly blobs: BlobService;
+  readonly blobs: FileServerTransfers;
   readonly pushSubscriptions: PushSubscriptionStore;
   /** Null on a platform without WebRTC. */
   readonly signalling: MailSignalling | null;
@@ -141,7 +141,7 @@ export function assembleMail(
       blobs.onLetter(letter, isNewest);
     },
   });
-  const blobs = new BlobService({ ...common, composer, reader, onChange: wake });
+  const blobs = new FileServerTransfers({ ...common, composer, reader, onChange: wake });
   const poster: MailPoster = new MailPoster({
     ...common,
     blobs,

@@ -12,7 +12,7 @@ import { must } from '../../../shared/util/assert.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
 import { envelopeCapacity, type Sealer } from '../sealing/envelope.ts';
-import type { BlobService } from './file-servers/blob-service.ts';
+import type { FileServerTransfers } from './file-servers/transfers.ts';
 import { fragmentsOf } from './fragments.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
@@ -24,7 +24,7 @@ import type { Ringing } from './ringing.ts';
 import { postStamped } from './stamped-post.ts';
 
 export interface MailPosterDeps {
-  readonly blobs: Pick<BlobService, 'addSection' | 'isSectionDue' | 'onPosted'>;
+  readonly blobs: Pick<FileServerTransfers, 'addSection' | 'isSectionDue' | 'onPosted'>;
   readonly composer: LetterComposer;
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;

@@ -5,7 +5,7 @@
 import { MAIL_FETCH_TIMEOUT_MS, type RelayStatus } from '../../../shared/status/mailbox.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
-import type { BlobService } from './file-servers/blob-service.ts';
+import type { FileServerTransfers } from './file-servers/transfers.ts';
 import type { MailJoiner } from './joining/mail-joiner.ts';
 import {
   assembleMail,
@@ -48,7 +48,7 @@ export class MailService {
     this.wake();
   }
 
-  get blobs(): BlobService {
+  get blobs(): FileServerTransfers {
     return this.#parts.blobs;
   }
 

@@ -144,7 +144,13 @@ export class MailSupervisor {
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
-      this.#deps.openRinging({ topology, mailStore, wake: () => this.#service?.wake() }),
+      this.#deps.openRinging({
+        mail: mailStore.data,
+        topology,
+        isActive: () => this.isOn && this.takesPart,
+        isPageHidden: () => mailStore.machine.pacing.isPageHidden,
+        wake: () => this.#service?.wake(),
+      }),
     ]);
     if (this.#isClosed) return;
     const context = { onBacklogApplied, onChange, subscription, topology };

@@ -63,7 +63,7 @@ export class Mailbox implements StatusExtension {
     return this.#supervisor.isOn;
   }
 
-  /** See `BlobService.reachesAllDevices`. */
+  /** See `FileServerTransfers.reachesAllDevices`. */
   async carriesFile(message: MessageId): Promise<boolean> {
     return (await this.#supervisor.service?.blobs.reachesAllDevices(message)) === true;
   }

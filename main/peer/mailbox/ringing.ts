@@ -7,8 +7,8 @@ import type { PushedMessage } from '../../../shared/push/notification.ts';
 import type { ClaimUrgency } from '../../../shared/push/ringer.ts';
 import type { RingClaim } from '../../../shared/push/section.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
-import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
+import type { MailState } from '../../../shared/mailbox/state.ts';
 
 export interface PendingClaim {
   readonly claim: RingClaim;
@@ -45,9 +45,17 @@ export interface Ringing {
   readonly flush: () => Promise<void>;
 }
 
+/** The part of the mailbox's state that pushes depend on. Only `ring` is theirs to change. */
+export type RingingState = Readonly<
+  Pick<MailState, 'deposits' | 'members' | 'ring' | 'subscriptions'>
+>;
+
 export interface RingingOwner {
-  readonly topology: MailTopology;
-  readonly mailStore: MailStore;
+  readonly mail: RingingState;
+  readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;
+  /** Whether the group has a mailbox, and this peer takes part in it. */
+  readonly isActive: () => boolean;
+  readonly isPageHidden: () => boolean;
   /** Call when the claim urgency may have changed. */
   readonly wake: () => void;
 }

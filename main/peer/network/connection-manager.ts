@@ -4,16 +4,11 @@
  * is kept for as long as it answers pings. The manager never interprets messages.
  */
 import { FEATURE, hasFeature } from '../../../shared/features.ts';
-import { NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
+import { type Member, NAME_BYTES_MAX, type PeerError } from '../../../shared/model.ts';
 import { encodeEphemeral, type EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import {
-  bytesEqual,
-  type Member,
-  type PeerId,
-  type PeerKey,
-} from '../../../shared/protocol/types.ts';
+import { bytesEqual, type PeerId, type PeerKey } from '../../../shared/protocol/types.ts';
 import { encodeMessage } from '../../../shared/protocol/wire/codec.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import type { IndirectConnection } from '../../../shared/status/peer.ts';

@@ -7,7 +7,7 @@ import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { ProtocolMessage } from '../../../shared/protocol/messages.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { Member, PeerId, PeerKey } from '../../../shared/protocol/types.ts';
+import type { PeerId, PeerKey } from '../../../shared/protocol/types.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { TlsTransport } from '../../platform/network/tls-transport.ts';
 import { createGroup, type GroupIdentity } from '../keys/group-id.ts';
@@ -16,6 +16,7 @@ import { founder } from '../keys/testing/groups.ts';
 import { ConnectionManager } from './connection-manager.ts';
 import type { ConnectionRefused, ConnectionManagerDeps, Refusal } from './connections.ts';
 import { afterEach, describe, expect, test } from 'vitest';
+import type { Member } from '../../../shared/model.ts';
 
 /** Creates connection managers that can reach each other. */
 export type CreateConnections = (options: ConnectionManagerDeps) => ConnectionManager;

@@ -1,6 +1,6 @@
 /** The dialler's backoff, on a fake clock. */
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { Member, PeerId } from '../../../shared/protocol/types.ts';
+import type { PeerId } from '../../../shared/protocol/types.ts';
 import { dhtAddress, formatAddress, type SeedAddress } from '../../util/addresses.ts';
 import { Dialler, type DialTarget } from './dialler.ts';
 import {
@@ -13,6 +13,7 @@ import {
   REDIAL_REFUSED_MS,
 } from './limits.ts';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Member } from '../../../shared/model.ts';
 
 interface Dialled {
   readonly target: DialTarget;

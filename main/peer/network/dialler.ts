@@ -4,7 +4,7 @@
  * to minutes. It opens no sockets; its owner reports how each attempt ended.
  */
 import type { Timer } from '#platform/runtime';
-import type { Member, PeerId } from '../../../shared/protocol/types.ts';
+import type { PeerId } from '../../../shared/protocol/types.ts';
 import { backoffMs } from '../../../shared/util/backoff.ts';
 import {
   type Address,
@@ -23,6 +23,7 @@ import {
   REDIAL_MAX_MS,
   REDIAL_REFUSED_MS,
 } from './limits.ts';
+import type { Member } from '../../../shared/model.ts';
 
 /** A peer or seed that is dialled until it is connected. */
 export interface DialTarget {

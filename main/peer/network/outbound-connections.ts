@@ -4,9 +4,9 @@
  * connection has closed.
  */
 import { network } from '#platform/network';
-import type { JoinFailureCause } from '../../../shared/model.ts';
+import type { JoinFailureCause, Member } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
-import type { Member, PeerId } from '../../../shared/protocol/types.ts';
+import type { PeerId } from '../../../shared/protocol/types.ts';
 import {
   type Address,
   dhtKeyOf,

@@ -3,8 +3,8 @@ import type { Peer } from '../assembly/peer.ts';
 import { createIdentity, secureRandomBytes } from '../keys/identity.ts';
 import { finalAt, joinPeer, startPeer, until, valueOf } from '../testing/peers.ts';
 import { x25519PublicKeyOf, NoteSealer } from '../sealing/note-sealer.ts';
-import { type Note, NOTE_BYTES_MAX } from './notes.ts';
 import { describe, expect, test } from 'vitest';
+import { type Note, NOTE_BYTES_MAX } from '../note.ts';
 
 const keyOf = (peer: Peer) => peer.status().key;
 const textsOf = (notes: readonly Note[]) => notes.map(({ content }) => decodeUtf8(content));

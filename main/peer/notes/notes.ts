@@ -2,7 +2,7 @@
  * Notes: payloads that one device encrypts (seals) for some other devices, and that the whole group stores and forwards as NOTE
  * records. So they reach devices that are never online at the same time. The encryption code is loaded lazily, with the first note.
  */
-import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
+import type { PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { NOTE } from '../../../shared/record/record-types.ts';
 import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
@@ -11,23 +11,13 @@ import { badCommand } from '../command-errors.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { NoteSealer } from '../sealing/note-sealer.ts';
-
-export const NOTE_BYTES_MAX = 16 * 1024;
-export const NOTE_RECIPIENTS_MAX = 64;
-
-/** A channel names the service that reads a note. Its number is sealed with the content, and never changes its meaning. */
-const CHANNELS = { devices: 1, direct: 2, recovery: 3 } as const;
-export type NoteChannel = keyof typeof CHANNELS;
-
-export interface Note {
-  readonly id: MessageId;
-  /** The device that has signed and sealed it. It may have been removed since. */
-  readonly author: PeerKey;
-  readonly sentAt: number;
-  /** Null while the note is pending. */
-  readonly seq: Seq | null;
-  readonly content: Uint8Array;
-}
+import {
+  type Note,
+  NOTE_BYTES_MAX,
+  NOTE_CHANNELS,
+  NOTE_RECIPIENTS_MAX,
+  type NoteChannel,
+} from '../note.ts';
 
 export interface NoteRecipients {
   /** Devices of this group. The author can open the note only if it is among them. */
@@ -75,7 +65,11 @@ export class Notes implements MessageListener {
     if (to.length + boxes.length > NOTE_RECIPIENTS_MAX) {
       return badCommand(`a note has at most ${NOTE_RECIPIENTS_MAX} recipients`);
     }
-    const sealed = (await this.#sealer()).seal({ channel: CHANNELS[channel], content }, to, boxes);
+    const sealed = (await this.#sealer()).seal(
+      { channel: NOTE_CHANNELS[channel], content },
+      to,
+      boxes,
+    );
     return new Promise((settle) => {
       const request = { settle, isAutomatic: true } as const;
       this.#deps.outbox.enqueue({ type: NOTE, content: sealed }, request);
@@ -174,7 +168,10 @@ export class Notes implements MessageListener {
       const { author, body, id, sentAt } = message;
       const record = decodeRecord(body);
       const opened = record && (await sealer()).open(author, record.content);
-      if (opened?.channel !== CHANNELS[channel] || !this.#deps.history.hasValidSignature(message))
+      if (
+        opened?.channel !== NOTE_CHANNELS[channel] ||
+        !this.#deps.history.hasValidSignature(message)
+      )
         return null;
       return { id, author, sentAt, seq, content: opened.content };
     };

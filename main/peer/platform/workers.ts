@@ -4,7 +4,7 @@
  */
 import type { TailLimits } from '../storage/log-store.ts';
 import type { StorageReply, StorageRequest } from '../storage/storage-messages.ts';
-import type { ViewReply, ViewRequest } from '../view/view-messages.ts';
+import type { ViewReply, ViewRequest } from '../../view/view-messages.ts';
 
 /** One end of a channel. Messages arrive in order, each in a task of its own, and are queued until the first `listen`. */
 export interface WorkerPort<Sent, Received> {

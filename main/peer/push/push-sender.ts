@@ -18,9 +18,14 @@ import type { Logger } from '../../util/logger.ts';
 import type { Identity } from '../keys/identity.ts';
 import { Sealer } from '../sealing/envelope.ts';
 import { mailIdentityOf } from '../sealing/mail-identity.ts';
-import type { MailData } from '../mailbox/mail-store.ts';
 import { now } from '../mailbox/now.ts';
-import type { JoinPushes, PendingClaim, Ringing, RingingOwner } from '../mailbox/ringing.ts';
+import type {
+  JoinPushes,
+  PendingClaim,
+  Ringing,
+  RingingOwner,
+  RingingState,
+} from '../mailbox/ringing.ts';
 import type { Lifecycle } from '../runtime/lifecycle.ts';
 import { createJoinPushes } from './join-pushes.ts';
 import { PushRecordTracker, type PushRecordTrackerDeps } from './record-tracker.ts';
@@ -45,7 +50,7 @@ export interface PushSenderDeps extends Pick<
 > {
   readonly history: PushRecordTrackerDeps['history'];
   readonly identity: Identity;
-  readonly lifecycle: Pick<Lifecycle, 'isReadOnly' | 'timeouts'>;
+  readonly lifecycle: Pick<Lifecycle, 'timeouts'>;
   readonly logger: Logger;
   /** When this peer was opened, by the wall clock. */
   readonly startedAt: number;
@@ -63,7 +68,7 @@ export interface DirectPush {
 export class PushSender implements Ringing {
   readonly joinPushes: JoinPushes;
   readonly #deps: PushSenderDeps;
-  readonly #mail: Readonly<MailData>;
+  readonly #mail: RingingState;
   readonly #isPageHidden: () => boolean;
   readonly #wakeMailbox: () => void;
   readonly #records: PushRecordTracker;
@@ -75,13 +80,13 @@ export class PushSender implements Ringing {
   readonly #sending = new Set<Promise<void>>();
   #isPolling = false;
 
-  constructor(deps: PushSenderDeps, { topology, mailStore, wake }: RingingOwner) {
-    const { data: mail, machine } = mailStore;
-    const { identity, lifecycle, logger, transport } = deps;
+  constructor(deps: PushSenderDeps, owner: RingingOwner) {
+    const { isActive, isPageHidden, mail, topology, wake } = owner;
+    const { identity, logger, transport } = deps;
     const sealer = new Sealer(mailIdentityOf(identity));
     this.#deps = deps;
     this.#mail = mail;
-    this.#isPageHidden = () => machine.pacing.isPageHidden;
+    this.#isPageHidden = isPageHidden;
     this.#wakeMailbox = wake;
     this.#client = transport && new WebPushClient(transport, logger);
     this.#records = new PushRecordTracker(deps);
@@ -98,10 +103,8 @@ export class PushSender implements Ringing {
       mail,
       subscribers: this.#subscribers,
     });
-    const takesPart = (): boolean =>
-      !mail.isOut && !lifecycle.isReadOnly && topology.relays.length > 0;
     this.#ringer = new Ringer(mail.ring, () =>
-      this.canRing && takesPart() ? this.#subscribers.all() : [],
+      this.canRing && isActive() ? this.#subscribers.all() : [],
     );
   }
 

@@ -1,5 +1,4 @@
 /** The devices that this peer can send push notifications to: their subscriptions, whether they are online, and which records they hold. */
-import type { MailState } from '../../../shared/mailbox/state.ts';
 import { isLive, type PeerKey } from '../../../shared/model.ts';
 import type { PushSubscriber } from '../../../shared/push/ringer.ts';
 import { type SignedSubscription, subscriptionIn } from '../../../shared/push/section.ts';
@@ -9,12 +8,13 @@ import type { Sealer } from '../sealing/envelope.ts';
 import type { MailTopology, MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { ReadReceipts } from '../services/read-receipts.ts';
 import type { PushRecordTracker } from './record-tracker.ts';
+import type { RingingState } from '../mailbox/ringing.ts';
 
 export interface SubscribersDeps extends Pick<
   MailTopologyDeps,
   'directories' | 'group' | 'status'
 > {
-  readonly mail: MailState;
+  readonly mail: RingingState;
   readonly readReceipts: Pick<ReadReceipts, 'readBy'>;
   readonly records: PushRecordTracker;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser'>;

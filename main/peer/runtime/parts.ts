@@ -1,5 +1,5 @@
 /**
- * The lowest of a peer's four layers: runtime/, group/, services/ and the features. assembly/assemble.ts builds one object for each,
+ * The lowest of the four layers that are assembled from the peer's libraries: runtime/, group/, services/ and the features. assembly/assemble.ts builds one object for each,
  * from which the classes of the layers above pick their dependencies.
  */
 import type { Logger } from '../../util/logger.ts';

@@ -3,10 +3,10 @@
  * peer's end of each frame, has no side effects, and exists only while the peer is watched.
  */
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
-import type { ReplicaStatus } from '../../../shared/model.ts';
+import type { Member, ReplicaStatus } from '../../../shared/model.ts';
 import type { Input, Ready } from '../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../shared/protocol/replica.ts';
-import type { Entry, Member, Message } from '../../../shared/protocol/types.ts';
+import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { CONTROL_RECORD_SYMBOLS, type ReportedTraceEvent } from '../../../shared/trace/events.ts';

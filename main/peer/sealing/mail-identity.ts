@@ -1,11 +1,11 @@
 /** A device's mail keys. They are derived from its identity, which is made for one group, so nothing more is stored. */
-import type { Member } from '../../../shared/protocol/types.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { type MailKeys, mailKeysSignedBytes } from '../../../shared/record/mailbox.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { hmac, type Identity } from '../keys/identity.ts';
 import { x25519 } from '@noble/curves/ed25519.js';
 import { schnorr } from '@noble/curves/secp256k1.js';
+import type { Member } from '../../../shared/model.ts';
 
 export interface MailIdentity {
   readonly identity: Identity;

@@ -15,7 +15,7 @@ const LinkDialog = lazy(async () => ({ default: (await import('./link-dialog.tsx
  * used this device's link.
  */
 export function DeviceDialogs() {
-  const { endDeviceLink, openDialog } = useActions();
+  const { endLinking, openDialog } = useActions();
   const kind = useChat(({ dialog }) => dialog?.kind);
   const returnTo = useChat(({ dialog }) =>
     dialog?.kind === 'devices' ? dialog.returnTo : undefined,
@@ -37,7 +37,7 @@ export function DeviceDialogs() {
     if (!hasOffer) onOfferEnded();
   }, [hasOffer]);
   const giveUp = (): void => {
-    if (hasRequest) void endDeviceLink();
+    if (hasRequest) void endLinking();
     close();
   };
   return (

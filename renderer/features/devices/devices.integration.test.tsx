@@ -63,7 +63,7 @@ test('a link between devices that is pasted as an invitation leads to the questi
   await userEvent.click(screen.getByLabelText(t.invitation.label));
   await userEvent.paste('lockstep://link?invite=x');
   await screen.findByText(message);
-  expect(asked(fake, 'openDeviceLink')).toEqual([{ link: 'lockstep://link?invite=x' }]);
+  expect(asked(fake, 'beginLinking')).toEqual([{ link: 'lockstep://link?invite=x' }]);
 });
 
 test('the list names members whose apps are too old; retiring takes along what the user has not confirmed', async () => {

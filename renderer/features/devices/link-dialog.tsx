@@ -13,12 +13,12 @@ import { ProgressLine } from '../../ui/progress-line.tsx';
 import { LinkNumber } from './device-parts.tsx';
 
 export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
-  const { endDeviceLink } = useActions();
+  const { endLinking } = useActions();
   const request = useChat(({ app }) => app.devices?.request ?? null);
   if (request === null) return <PasteLink onClose={onClose} />;
   const { question, shareTitle, waitingTitle } = t.devices.request;
   const titles = { question, sharing: shareTitle, waiting: waitingTitle, failed: waitingTitle };
-  const end = (): void => void endDeviceLink();
+  const end = (): void => void endLinking();
   return (
     <Dialog key={request.kind} title={titles[request.kind]} onClose={end}>
       <Step request={request} onEnd={end} />
@@ -27,7 +27,7 @@ export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function PasteLink({ onClose }: { readonly onClose: () => void }) {
-  const { openDeviceLink, openDialog } = useActions();
+  const { beginLinking, openDialog } = useActions();
   const [link, setLink] = useState('');
   const { clear, problem, run } = useCommand();
   const [field, setField] = useState<HTMLInputElement | null>(null);
@@ -36,7 +36,7 @@ function PasteLink({ onClose }: { readonly onClose: () => void }) {
   const texts = t.devices.request;
   function submit(event: FormEvent): void {
     event.preventDefault();
-    void run(() => openDeviceLink({ link }), onClose);
+    void run(() => beginLinking({ link }), onClose);
   }
   return (
     <Dialog title={texts.door} onClose={onClose}>
@@ -107,7 +107,7 @@ function Step({ onEnd, request }: StepProps) {
 
 /** Neither button is the default, so that a stray Enter links nothing. */
 function Question(props: { readonly usesInternet: boolean; readonly onEnd: () => void }) {
-  const { acceptDeviceLink } = useActions();
+  const { acceptLinking } = useActions();
   const proposed = useChat(({ app }) => app.devices?.list[0]?.name ?? '');
   const [name, setName] = useState(proposed);
   const texts = t.devices.request;
@@ -118,7 +118,7 @@ function Question(props: { readonly usesInternet: boolean; readonly onEnd: () =>
       {props.usesInternet && <p className="field-hint">{texts.internet}</p>}
       <div className="dialog-actions">
         <Button onClick={props.onEnd}>{texts.no}</Button>
-        <Button onClick={() => void acceptDeviceLink({ name })}>{texts.yes}</Button>
+        <Button onClick={() => void acceptLinking({ name })}>{texts.yes}</Button>
       </div>
     </>
   );

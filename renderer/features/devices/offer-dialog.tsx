@@ -21,11 +21,11 @@ interface OfferProps {
 
 /** Closing the dialog keeps an unused link valid, but refuses a device that awaits confirmation. */
 export function OfferDialog(props: OfferProps & { readonly onClose: () => void }) {
-  const { endDeviceLink } = useActions();
+  const { endLinking } = useActions();
   const { kind, route } = props.offer;
   const title = route === 'computer' ? t.devices.linkComputer : t.devices.addPhone;
   const close = (): void => {
-    if (kind === 'asking' || kind === 'linked' || kind === 'failed') void endDeviceLink();
+    if (kind === 'asking' || kind === 'linked' || kind === 'failed') void endLinking();
     props.onClose();
   };
   return (
@@ -43,14 +43,14 @@ function Predecessors({
   list,
   onRetire,
 }: Pick<DevicesView, 'list'> & Pick<OfferProps, 'onRetire'>) {
-  const { endDeviceLink } = useActions();
+  const { endLinking } = useActions();
   const kind = list.at(-1)?.kind ?? 'computer';
   if (kind === 'computer') return null;
   const silent = list.slice(1, -1).filter((device) => device.kind === kind && !device.isOnline);
   return silent.map((device) => (
     <div key={device.id} className="dialog-note">
       <p>{t.devices.offer.replaces(deviceName(device))}</p>
-      <Button onClick={() => void endDeviceLink().then(() => onRetire(device.id))}>
+      <Button onClick={() => void endLinking().then(() => onRetire(device.id))}>
         {t.devices.retire.label(deviceName(device))}
       </Button>
     </div>
@@ -58,9 +58,9 @@ function Predecessors({
 }
 
 function Step({ devices, offer, onRetire }: OfferProps) {
-  const { confirmDevice, endDeviceLink, offerPairingLink } = useActions();
+  const { confirmDevice, endLinking, offerPairingLink } = useActions();
   const texts = t.devices.offer;
-  const end = (label: string) => <Button onClick={() => void endDeviceLink()}>{label}</Button>;
+  const end = (label: string) => <Button onClick={() => void endLinking()}>{label}</Button>;
   switch (offer.kind) {
     case 'preparing':
       return <ProgressLine words={texts.preparing} />;

@@ -130,7 +130,7 @@ function Found({
 
 /** Parses the link in the field; stale responses are ignored. */
 export function useInvite(link: string): InviteParseResult {
-  const { openDeviceLink, readInvite } = useActions();
+  const { beginLinking, readInvite } = useActions();
   const [reading, setReading] = useState<InviteParseResult>({ kind: 'none' });
   useEffect(() => {
     let current = true;
@@ -138,7 +138,7 @@ export function useInvite(link: string): InviteParseResult {
     if (link === '') return undefined;
     void readInvite({ link }).then((answer) => {
       if (!current) return;
-      if (!answer.ok && answer.error.code === 'DEVICE_LINK') void openDeviceLink({ link });
+      if (!answer.ok && answer.error.code === 'DEVICE_LINK') void beginLinking({ link });
       setReading(
         answer.ok
           ? { kind: 'read', invite: answer.value }
@@ -148,6 +148,6 @@ export function useInvite(link: string): InviteParseResult {
     return () => {
       current = false;
     };
-  }, [link, openDeviceLink, readInvite]);
+  }, [link, beginLinking, readInvite]);
   return reading;
 }

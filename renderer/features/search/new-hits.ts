@@ -1,6 +1,6 @@
 /**
  * Searches the messages that the last full-text search could not cover: pending ones, and those that became final
- * since. Each is scanned once for a query. The view database (main/peer/view/) searches older messages by
+ * since. Each is scanned once for a query. The view database (main/view/) searches older messages by
  * the same rules. Pure.
  */
 import type { SearchHit } from '../../../shared/ipc/contract.ts';

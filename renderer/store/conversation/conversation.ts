@@ -3,7 +3,7 @@
  * arrive in any order and more than once (snapshot, events, pages loaded while scrolling), so insertion is idempotent.
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
-import type { ConversationView, RowsChange } from '../../../shared/ipc/contract.ts';
+import type { ConversationRows, RowsChange } from '../../../shared/ipc/contract.ts';
 import type { MessageId, TopicId } from '../../../shared/model.ts';
 import { type FoldedPending, foldPending } from '../../../shared/view/changes.ts';
 import {
@@ -24,7 +24,7 @@ export const PAGES_MAX = 60;
 /** PAGE_SIZE slots; an empty slot is a row that this window has not loaded. */
 export type RowPage = readonly (Row | undefined)[];
 
-export interface ConversationState extends Omit<ConversationView, 'rows'> {
+export interface ConversationState extends Omit<ConversationRows, 'rows'> {
   readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly newestIn: ReadonlyMap<number, number>;
@@ -55,7 +55,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
 
 /** Builds the conversation from a snapshot. */
 export function conversationFromSnapshot(
-  { rows, ...view }: ConversationView,
+  { rows, ...view }: ConversationRows,
   pending: readonly PendingMessage[],
   order = BY_POSITION,
 ): ConversationState {

@@ -3,9 +3,10 @@ import { markAddressesDirty } from '../output.ts';
 import type { KnownPeer } from '../ready.ts';
 import { type ReplicaState, isSelfVoter, newestVoterSet } from '../state.ts';
 import { wasVoter } from '../trust.ts';
-import { EPOCH_ZERO, type Member, type PeerId } from '../types.ts';
+import { EPOCH_ZERO, type PeerId } from '../types.ts';
 import { saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner } from './learners.ts';
+import type { Member } from '../../model.ts';
 
 /**
  * Addresses sent on a new connection, voters first: a few hundred bytes each, well under a frame. Also the limit on

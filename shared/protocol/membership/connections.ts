@@ -3,7 +3,7 @@
  * new process reports a lower promise than before, because its data were rolled back (S7), and a peer whose id is bound
  * to another key.
  */
-import { VOTERS_MAX } from '../../model.ts';
+import { type Member, VOTERS_MAX } from '../../model.ts';
 import { dropVotes, retryAttemptOnReconnect } from '../election/election.ts';
 import { observeEpochNumber } from '../election/promise.ts';
 import { disconnect, markAddressesDirty, markStatusDirty, send } from '../output.ts';
@@ -16,7 +16,7 @@ import { leaderRoute, resubmit } from '../replication/submission.ts';
 import type { ReplicaState } from '../state.ts';
 import { becomeLeaderless, startProgress } from '../transitions.ts';
 import { isPlausibleEpoch, wasVoter } from '../trust.ts';
-import { type Epoch, type Member, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
+import { type Epoch, type PeerId, type PeerKey, compareEpochs } from '../types.ts';
 import { introductions, roomForStrangers } from './addresses.ts';
 import { keyBoundTo, saveKnownPeer } from './known-peers.ts';
 import { isFinalLearner, learnerWithId } from './learners.ts';

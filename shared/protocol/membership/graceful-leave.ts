@@ -15,9 +15,10 @@ import {
   newestVoterSet,
   hasKeyOf,
 } from '../state.ts';
-import type { Member, VoterSet } from '../types.ts';
+import type { VoterSet } from '../types.ts';
 import { VOTERS_KEPT, hearsJoiningPeer, isVoterConnected, isTimeToAsk } from './membership.ts';
 import type { MembershipState } from './membership.ts';
+import type { Member } from '../../model.ts';
 
 /** Starts a graceful leave and announces it in immediate heartbeats. */
 export function startLeaving(s: ReplicaState): void {

@@ -5,7 +5,7 @@
  * uncommitted, and only after the epoch's `leader` entry is final. A voter set is never empty, and a leader never
  * removes itself. Joins are limited so that the connected old voters are a quorum of the new set (E8).
  */
-import { VOTERS_MAX } from '../../model.ts';
+import { type Member, VOTERS_MAX } from '../../model.ts';
 import { leadWaitMs } from '../config.ts';
 import type { Join, JoinRefused } from '../messages.ts';
 import { disconnect, emit, markAddressesDirty, markStatusDirty, send } from '../output.ts';
@@ -28,7 +28,6 @@ import {
   type ChainHash,
   type Entry,
   type Epoch,
-  type Member,
   type MessageId,
   type PeerId,
   type PeerKey,

@@ -9,9 +9,10 @@ import { send } from '../output.ts';
 import { quorumSeq } from '../quorum.ts';
 import type { Leading, FollowerProgress } from '../roles.ts';
 import { type ReplicaState, activeVoterSets, hasKeyOf } from '../state.ts';
-import { type Epoch, type Member, type PeerId, type Seq, compareEpochs } from '../types.ts';
+import { type Epoch, type PeerId, type Seq, compareEpochs } from '../types.ts';
 import { framedBytes } from '../wire/entry-codec.ts';
 import { commitTo } from './commit.ts';
+import type { Member } from '../../model.ts';
 
 /** Sends each peer the entries that it lacks, or an empty ACCEPT if only the commit index has changed. */
 export function flushAccepts(s: ReplicaState, role: Leading): void {

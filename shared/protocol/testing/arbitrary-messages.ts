@@ -2,9 +2,9 @@
  * fast-check generators of valid protocol messages: every kind, every optional field, and boundary values of every
  * number. Tests corrupt the encoded bytes themselves.
  */
-import { PEER_ID_MAX, TIME_MAX } from '../../model.ts';
+import { type Member, PEER_ID_MAX, TIME_MAX } from '../../model.ts';
 import type { LogSummary, ProtocolMessage, ProvisionalRun } from '../messages.ts';
-import type { Entry, Epoch, Member, Message, Position } from '../types.ts';
+import type { Entry, Epoch, Message, Position } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { readKey } from '../wire/key.ts';
 import * as fc from 'fast-check';

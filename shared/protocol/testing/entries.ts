@@ -7,7 +7,6 @@ import {
   type ChainHash,
   type Entry,
   type Epoch,
-  type Member,
   type Message,
   type PeerKey,
   EPOCH_ZERO,
@@ -15,6 +14,7 @@ import {
 } from '../types.ts';
 import { encodeVoters } from '../wire/codec.ts';
 import { encodeUtf8 } from '../wire/utf8.ts';
+import type { Member } from '../../model.ts';
 
 /** Hash 0 of the logs made here. */
 export const hashZero = encodeUtf8('zero');

@@ -2,10 +2,10 @@
  * Tests the codec with random messages, random corruption and fixed byte vectors, so that the stored and wire formats
  * cannot change by accident.
  */
-import { BODY_BYTES_MAX, VOTERS_MAX } from '../../model.ts';
+import { BODY_BYTES_MAX, type Member, VOTERS_MAX } from '../../model.ts';
 import type { ProtocolMessage } from '../messages.ts';
 import { arbitraryMembers, arbitraryProtocolMessage } from '../testing/arbitrary-messages.ts';
-import type { Entry, Member } from '../types.ts';
+import type { Entry } from '../types.ts';
 import {
   canonicalEntry,
   chainHashWith,

@@ -8,11 +8,10 @@
  * A frame's payload is one kind byte and the fields in the order below, big endian: ids 4 bytes, seqs and other
  * integers 8 (at most 2^53-1), epoch = number and leader, UUIDs 16, lists prefixed by a count.
  */
-import { VOTERS_MAX } from '../../model.ts';
+import { type Member, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type { VoterIds, LogSummary, ProtocolMessage, ProvisionalRun } from '../messages.ts';
-import type { Member } from '../types.ts';
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter } from './byte-writer.ts';
 import {

@@ -3,7 +3,7 @@
  * covers. The canonical form and the body of a `voters` entry are part of every stored history and must never change;
  * the frame encoding may change with the protocol version.
  */
-import { BODY_BYTES_MAX, NAME_BYTES_MAX, TIME_MAX, VOTERS_MAX } from '../../model.ts';
+import { BODY_BYTES_MAX, type Member, NAME_BYTES_MAX, TIME_MAX, VOTERS_MAX } from '../../model.ts';
 import { assert } from '../../util/assert.ts';
 import { err, ok, type Result } from '../../util/result.ts';
 import type {
@@ -11,7 +11,6 @@ import type {
   Entry,
   EntryKind,
   Epoch,
-  Member,
   Message,
   PeerKey,
   Position,

@@ -4,13 +4,13 @@ import {
   type ChainHash,
   type Entry,
   type Epoch,
-  type Member,
   type Message,
   POSITION_ZERO,
   type PeerKey,
   messageOf,
 } from '../../protocol/types.ts';
 import type { Host } from '../host.ts';
+import type { Member } from '../../model.ts';
 
 export interface Envelope {
   readonly from: Member;

@@ -3,9 +3,10 @@
  * message ids to learners, and a host knows the learners whose messages it holds.
  */
 import type { Learner } from '../../protocol/ready.ts';
-import type { Member, MessageId, PeerId, PeerKey } from '../../protocol/types.ts';
+import type { MessageId, PeerId, PeerKey } from '../../protocol/types.ts';
 import type { Host } from '../host.ts';
 import type { SimCluster } from '../machines.ts';
+import type { Member } from '../../model.ts';
 
 export class LearnerRecords {
   readonly #records = new Map<MessageId, Member>();

@@ -1,7 +1,7 @@
 /** The stored state of a simulated device. Consensus is not modelled: at most one device assigns sequence numbers, on its own. */
 import type { MailPeer } from '../../mailbox/state.ts';
-import type { MessageId, PeerKey, Seq } from '../../model.ts';
-import type { Entry, Member, Message } from '../../protocol/types.ts';
+import type { Member, MessageId, PeerKey, Seq } from '../../model.ts';
+import type { Entry, Message } from '../../protocol/types.ts';
 import { REMOVAL } from '../../record/record-types.ts';
 
 export class SimReplica {

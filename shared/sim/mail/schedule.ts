@@ -7,8 +7,7 @@
  * - `welcomes`: a welcome was posted although the poster could see a recent one for the same newcomer.
  * - `delivery`: with working relays and regular visits, a device still lacks a record.
  */
-import type { PeerKey } from '../../model.ts';
-import type { Member } from '../../protocol/types.ts';
+import type { Member, PeerKey } from '../../model.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL, TEXT } from '../../record/record-types.ts';
 import { DAY_MS, HOUR_MS } from '../../util/durations.ts';
 import type { SimEvent, SimRelay } from './relays.ts';

@@ -12,8 +12,8 @@ import {
 import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
 import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
-import type { PeerKey, Seq } from '../../model.ts';
-import { type Entry, type Member, type Message, POSITION_ZERO } from '../../protocol/types.ts';
+import type { Member, PeerKey, Seq } from '../../model.ts';
+import { type Entry, type Message, POSITION_ZERO } from '../../protocol/types.ts';
 import { recipientOf } from '../../recipient.ts';
 import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
 import { isControlRecord } from '../../record/record.ts';

@@ -1,7 +1,7 @@
 /** The shared state of one run of the mail simulation: the relays, the devices, and the true time, without any clock skew. */
 import { freshState, type MailState, RETENTION_MS } from '../../mailbox/state.ts';
-import type { MessageId, PeerKey } from '../../model.ts';
-import type { Member, Message } from '../../protocol/types.ts';
+import type { Member, MessageId, PeerKey } from '../../model.ts';
+import type { Message } from '../../protocol/types.ts';
 import { Random } from '../../util/random.ts';
 import { type SimEvent, SimRelay } from './relays.ts';
 import { SimReplica } from './replica.ts';

@@ -46,7 +46,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
       trackJoined(base64UrlOf(bytesOfHex(id)), false);
       return inWorker.leaveGroup(args);
     },
-    acceptDeviceLink: (args) => inWorker.acceptDeviceLink(args).finally(onJoined),
+    acceptLinking: (args) => inWorker.acceptLinking(args).finally(onJoined),
     async saveFile(args) {
       const file = await read(args);
       if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);

@@ -2,8 +2,8 @@
 import type { WorkerPort, Workers } from '../../../main/peer/platform/workers.ts';
 import type { StorageReply, StorageRequest } from '../../../main/peer/storage/storage-messages.ts';
 import { serveStorage } from '../../../main/peer/storage/storage-server.ts';
-import type { ViewReply, ViewRequest } from '../../../main/peer/view/view-messages.ts';
-import { serveViews } from '../../../main/peer/view/view-server.ts';
+import type { ViewReply, ViewRequest } from '../../../main/view/view-messages.ts';
+import { serveViews } from '../../../main/view/view-server.ts';
 import { files } from './files.ts';
 import { runtime } from './runtime.ts';
 import { mounted } from './storage/mount.ts';

@@ -14,7 +14,7 @@ import { forgetInvite } from '../../../main/peer/keys/invite-store.ts';
 import { PeerConnections } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { openPeer, type Peer } from '../../../main/peer/assembly/peer.ts';
 import { openSqliteLogStore } from '../../../main/peer/storage/sqlite-log-store.ts';
-import { ViewClient } from '../../../main/peer/view/view-client.ts';
+import { ViewClient } from '../../../main/view/view-client.ts';
 import { withTimeout } from '../../../main/util/with-timeout.ts';
 import { version } from '../../../package.json';
 import { assertNever } from '../../../shared/util/assert.ts';
@@ -168,7 +168,9 @@ export class BrowserHost {
     this.#shown = shown;
     // An empty form must not show while an accepted invite is being used.
     const hasAccepted = pageInfo.acceptedAs !== null;
-    controller.wait(hasAccepted ? shown : withTimeout(shown, FIRST_GROUP_TIMEOUT_MS));
+    controller.deferFirstScreenUntil(
+      hasAccepted ? shown : withTimeout(shown, FIRST_GROUP_TIMEOUT_MS),
+    );
     void shown
       .then(() => this.#untilFirstScreen())
       .then(() => setTimeout(() => void manager.openAll()));
@@ -241,9 +243,7 @@ export class BrowserHost {
     await this.#shown;
     const session = this.#manager.get(ref);
     if (this.#window.selected !== ref) this.#window.select(ref);
-    await (session?.opener.isIdle === true
-      ? session.opener.reopen()
-      : session?.context.attempt?.started);
+    await session?.whenStarted();
     return null;
   }
 

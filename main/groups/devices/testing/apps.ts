@@ -157,7 +157,7 @@ export class TestApp {
   }
 
   status(name: string): PeerStatus {
-    return must(this.group(name).context.peerHandle, 'a peer').status();
+    return must(this.group(name).peerHandle, 'a peer').status();
   }
 
   people(name: string): readonly string[] {
@@ -221,7 +221,7 @@ export class TestApp {
   /** Opens a link and says yes. */
   async paste(link: string): Promise<void> {
     await this.session.startScreen.showInvite(link);
-    await this.devices.requests.acceptDeviceLink({ name: this.name });
+    await this.devices.requests.acceptLinking({ name: this.name });
   }
 
   /** The same for a pairing link. Resolves with the number that this device then shows. */
@@ -238,7 +238,7 @@ export class TestApp {
     const number = await other.askWith(await this.offerLink());
     await this.devices.requests.confirmDevice({ number });
     await until(() => expect(this.view.offer?.kind).toBe('linked'));
-    await this.devices.requests.endDeviceLink();
+    await this.devices.requests.endLinking();
   }
 
   async retire(...names: readonly string[]): Promise<void> {

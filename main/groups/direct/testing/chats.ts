@@ -8,7 +8,7 @@ import type { TestApp } from '../../devices/testing/apps.ts';
 import { expect } from 'vitest';
 
 export function peerIn(app: TestApp, group: string): Peer {
-  return must(app.group(group).context.peerHandle, 'a peer').latestInstance;
+  return must(app.group(group).peerHandle, 'a peer').latestInstance;
 }
 
 /** `host` founds a group, and the guests join it. */

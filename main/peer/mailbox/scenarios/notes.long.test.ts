@@ -1,7 +1,7 @@
-import type { Note } from '../../notes/notes.ts';
 import { until, valueOf } from '../../testing/peers.ts';
 import { quit, World } from './testing/world.ts';
 import { expect, test } from 'vitest';
+import type { Note } from '../../note.ts';
 
 test('a note arrives by mail, without a quorum', async () => {
   const world = await World.create();

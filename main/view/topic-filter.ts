@@ -2,8 +2,8 @@
  * Computes the changes of one topic from those of the view. A topic numbers its own rows, so the renderer treats it
  * like a conversation.
  */
-import type { TopicId } from '../../../shared/model.ts';
-import type { RowIndex } from '../../../shared/view/row.ts';
+import type { TopicId } from '../../shared/model.ts';
+import type { RowIndex } from '../../shared/view/row.ts';
 import type { ViewDatabase } from './view-database.ts';
 import type { TopicChange } from './view-messages.ts';
 

@@ -1,12 +1,12 @@
 /** A pending deletion takes effect whenever it reaches the projector. */
-import { encodeEdit } from '../../../shared/record/contents.ts';
-import { EDIT, TEXT } from '../../../shared/record/record-types.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
-import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
-import { createIdentity } from '../keys/identity.ts';
-import { Author, logOf } from '../storage/testing/conversation.ts';
-import { packEntries } from '../storage/write-codec.ts';
-import { temporaryFolder } from '../testing/peers.ts';
+import { encodeEdit } from '../../shared/record/contents.ts';
+import { EDIT, TEXT } from '../../shared/record/record-types.ts';
+import { NO_VERDICTS } from '../../shared/view/fold.ts';
+import { NO_CLOCKS } from '../../shared/view/written-at.ts';
+import { createIdentity } from '../peer/keys/identity.ts';
+import { Author, logOf } from '../peer/storage/testing/conversation.ts';
+import { packEntries } from '../peer/storage/write-codec.ts';
+import { temporaryFolder } from '../peer/testing/peers.ts';
 import { Projector } from './projector.ts';
 import { VIEW_FILE } from './view-file.ts';
 import { readFileSync } from 'node:fs';

@@ -6,19 +6,19 @@ import type {
   Seq,
   TopicId,
   TopicView,
-} from '../../../shared/model.ts';
-import type { Verdicts } from '../../../shared/record/roster.ts';
-import type { Deletion, PendingHidings } from '../../../shared/view/changes.ts';
-import type { ArrivalContext } from '../../../shared/view/late-arrival.ts';
+} from '../../shared/model.ts';
+import type { Verdicts } from '../../shared/record/roster.ts';
+import type { Deletion, PendingHidings } from '../../shared/view/changes.ts';
+import type { ArrivalContext } from '../../shared/view/late-arrival.ts';
 import type {
   SearchResult,
   ListNotice,
   MessageDetails,
   SkippedRows,
   Unread,
-} from '../../../shared/view/results.ts';
-import type { RowIndex, ProtocolSummary, Row } from '../../../shared/view/row.ts';
-import type { Clocks } from '../../../shared/view/written-at.ts';
+} from '../../shared/view/results.ts';
+import type { RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
+import type { Clocks } from '../../shared/view/written-at.ts';
 
 /** The log that a view projects. */
 export interface ViewSource {

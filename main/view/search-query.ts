@@ -1,5 +1,5 @@
 /** Translates a parsed search into an FTS5 query and a time range. */
-import { type PersonKey, type Seq, TIME_MAX } from '../../../shared/model.ts';
+import { type PersonKey, type Seq, TIME_MAX } from '../../shared/model.ts';
 import {
   nameMatches,
   isEmptySearch,
@@ -8,7 +8,7 @@ import {
   normalizeForSearch,
   type ParsedSearch,
   type SearchTerm,
-} from '../../../shared/view/search-text.ts';
+} from '../../shared/view/search-text.ts';
 
 export interface SearchQuery {
   /** FTS5 MATCH expression; empty if every text matches. */

@@ -1,14 +1,14 @@
 /** A message has the same row while it is pending and once it is final. */
-import { messageOf } from '../../../shared/protocol/testing/entries.ts';
-import { encodeEdit } from '../../../shared/record/contents.ts';
-import { pendingMessageOf } from '../../../shared/record/payload.ts';
-import { EDIT, TEXT } from '../../../shared/record/record-types.ts';
-import { ERASED } from '../../../shared/record/record.ts';
-import { unsigned } from '../../../shared/record/testing/unsigned.ts';
-import { foldPending } from '../../../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries } from '../../../shared/view/fold.ts';
-import { story } from '../../../shared/view/testing/log-builder.ts';
-import { RecordVerifier } from '../record/verification.ts';
+import { messageOf } from '../../shared/protocol/testing/entries.ts';
+import { encodeEdit } from '../../shared/record/contents.ts';
+import { pendingMessageOf } from '../../shared/record/payload.ts';
+import { EDIT, TEXT } from '../../shared/record/record-types.ts';
+import { ERASED } from '../../shared/record/record.ts';
+import { unsigned } from '../../shared/record/testing/unsigned.ts';
+import { foldPending } from '../../shared/view/changes.ts';
+import { EMPTY_VIEW, foldEntries } from '../../shared/view/fold.ts';
+import { story } from '../../shared/view/testing/log-builder.ts';
+import { RecordVerifier } from '../peer/record/verification.ts';
 import { expect, test } from 'vitest';
 
 const signatures = new RecordVerifier(new Uint8Array(16));

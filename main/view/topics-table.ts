@@ -4,10 +4,10 @@
  * and then counts within one.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { MessageId, TopicId } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { type MessageChange, mayMove } from '../../../shared/view/changes.ts';
-import type { RowIndex, Row } from '../../../shared/view/row.ts';
+import type { MessageId, TopicId } from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { type MessageChange, mayMove } from '../../shared/view/changes.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { idBytes, keyBytes } from './stored-row.ts';
 
 /** Places per block. A million rows make a thousand blocks, so both parts of a lookup are short. */

@@ -1,19 +1,19 @@
 /** Full-text search of a view: the FTS5 index of message texts, and an index of rows by day for date ranges. */
 import type { SqlDatabase } from '#platform/sql';
-import type { PersonKey, TopicView } from '../../../shared/model.ts';
-import { hasAddress } from '../../../shared/record/link-preview.ts';
-import { DAY_MS } from '../../../shared/util/durations.ts';
-import type { FoldChange } from '../../../shared/view/fold.ts';
-import type { RowIndex } from '../../../shared/view/row.ts';
+import type { PersonKey, TopicView } from '../../shared/model.ts';
+import { hasAddress } from '../../shared/record/link-preview.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
+import type { FoldChange } from '../../shared/view/fold.ts';
+import type { RowIndex } from '../../shared/view/row.ts';
 import {
   searchableTextOf,
   normalizeForSearch,
   type ParsedSearch,
   attachmentKindOf,
   matchingTopicIds,
-} from '../../../shared/view/search-text.ts';
-import { bytesOfHex, hexOf } from '../../util/bytes.ts';
-import { wallNow } from '../../util/clock.ts';
+} from '../../shared/view/search-text.ts';
+import { bytesOfHex, hexOf } from '../util/bytes.ts';
+import { wallNow } from '../util/clock.ts';
 import { LAST_BODIES } from './changes-table.ts';
 import { ADDED_LABELS } from './lists-table.ts';
 import { ftsQueryFor } from './search-query.ts';

@@ -3,10 +3,10 @@
  * message may precede that message. A hidden row keeps its text, since it may be unhidden.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { PersonKey } from '../../../shared/model.ts';
-import { readKey } from '../../../shared/protocol/wire/key.ts';
-import type { MessageChange } from '../../../shared/view/changes.ts';
-import type { RowIndex } from '../../../shared/view/row.ts';
+import type { PersonKey } from '../../shared/model.ts';
+import { readKey } from '../../shared/protocol/wire/key.ts';
+import type { MessageChange } from '../../shared/view/changes.ts';
+import type { RowIndex } from '../../shared/view/row.ts';
 import { HIDDEN_ROW, idBytes, keyBytes, TEXT_ROW } from './stored-row.ts';
 
 export const HIDDEN_LAYOUT = `

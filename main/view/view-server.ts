@@ -1,6 +1,6 @@
 /** The view server: one `Projector` per open view, driven by the requests of `ViewClient`. */
 import type { WorkerPort } from '#platform/workers';
-import { assertNever } from '../../../shared/util/assert.ts';
+import { assertNever } from '../../shared/util/assert.ts';
 import {
   emptyAnswerFor,
   Projector,

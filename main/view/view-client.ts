@@ -3,10 +3,10 @@
  * changes.
  */
 import { type ViewPort, workers } from '#platform/workers';
-import type { PeerError, Seq } from '../../../shared/model.ts';
-import { assertNever } from '../../../shared/util/assert.ts';
-import type { Deletion } from '../../../shared/view/changes.ts';
-import type { Logger } from '../../util/logger.ts';
+import type { PeerError, Seq } from '../../shared/model.ts';
+import { assertNever } from '../../shared/util/assert.ts';
+import type { Deletion } from '../../shared/view/changes.ts';
+import type { Logger } from '../util/logger.ts';
 import type {
   ViewAnswers,
   LogChunk,

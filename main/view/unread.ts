@@ -3,8 +3,8 @@
  * the user read the topic. So moving a message can make it unread again, but never marks it as read.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { Seq } from '../../../shared/model.ts';
-import { type RowIndex, UNREAD_MAX } from '../../../shared/view/row.ts';
+import type { Seq } from '../../shared/model.ts';
+import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import { HIDDEN_ROW, isBy, keyBytes } from './stored-row.ts';
 import type { UnreadQuery } from './view-messages.ts';
 

@@ -1,22 +1,22 @@
 /** Converts between a `Row` and its columns in the `rows` table. */
 import { runtime } from '#platform/runtime';
-import type { MessageId, PeerKey, TopicId } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { KEY_BYTES, readKey, writeKey } from '../../../shared/protocol/wire/key.ts';
-import { decodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
-import { readUuid, UUID_BYTES, writeUuid } from '../../../shared/protocol/wire/uuid.ts';
-import type { Text } from '../../../shared/record/contents.ts';
-import type { LinkPreview } from '../../../shared/record/link-preview.ts';
-import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
-import { FILE, LIST, TEXT } from '../../../shared/record/record-types.ts';
+import type { MessageId, PeerKey, TopicId } from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { KEY_BYTES, readKey, writeKey } from '../../shared/protocol/wire/key.ts';
+import { decodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
+import { readUuid, UUID_BYTES, writeUuid } from '../../shared/protocol/wire/uuid.ts';
+import type { Text } from '../../shared/record/contents.ts';
+import type { LinkPreview } from '../../shared/record/link-preview.ts';
+import { type Payload, payloadOf } from '../../shared/record/payload.ts';
+import { FILE, LIST, TEXT } from '../../shared/record/record-types.ts';
 import {
   decodeRecord,
   encodeRecord,
   SALT_BYTES,
   SIGNATURE_BYTES,
-} from '../../../shared/record/record.ts';
-import { must } from '../../../shared/util/assert.ts';
-import type { RowIndex, Row } from '../../../shared/view/row.ts';
+} from '../../shared/record/record.ts';
+import { must } from '../../shared/util/assert.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
 
 /** In the order of {@link COLUMNS}. */
 export type StoredRow = [

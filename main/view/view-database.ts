@@ -4,33 +4,29 @@
  * the queries; row-writer.ts writes the rows. The projector calls `commit` when idle, and resumes from there after a crash.
  */
 import { sql, type SqlDatabase } from '#platform/sql';
-import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { isMentioned } from '../../../shared/mute.ts';
-import type { Entry, Message } from '../../../shared/protocol/types.ts';
-import { isControlRecord, isAmendment } from '../../../shared/record/record.ts';
-import { type Deletion, rowAfter, rowHiddenBy } from '../../../shared/view/changes.ts';
-import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type ViewState } from '../../../shared/view/fold.ts';
+import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
+import { isMentioned } from '../../shared/mute.ts';
+import type { Entry, Message } from '../../shared/protocol/types.ts';
+import { isControlRecord, isAmendment } from '../../shared/record/record.ts';
+import { type Deletion, rowAfter, rowHiddenBy } from '../../shared/view/changes.ts';
+import { EMPTY_VIEW, foldEntries, NO_VERDICTS, type ViewState } from '../../shared/view/fold.ts';
 import type {
   SearchResult,
   ListNotice,
   MessageDetails,
   SkippedRows,
   Unread,
-} from '../../../shared/view/results.ts';
+} from '../../shared/view/results.ts';
 import {
   type RowIndex,
   type ProtocolSummary,
   type Row,
   TOPIC_UNREAD_MAX,
-} from '../../../shared/view/row.ts';
-import {
-  searchableTextOf,
-  matchSearchTerms,
-  parseSearch,
-} from '../../../shared/view/search-text.ts';
-import { listNotificationFor } from '../../../shared/view/seats.ts';
-import { bytesOfHex, hexOf } from '../../util/bytes.ts';
-import { RecordVerifier } from '../record/verification.ts';
+} from '../../shared/view/row.ts';
+import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/view/search-text.ts';
+import { listNotificationFor } from '../../shared/view/seats.ts';
+import { bytesOfHex, hexOf } from '../util/bytes.ts';
+import { RecordVerifier } from '../peer/record/verification.ts';
 import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';

@@ -2,12 +2,12 @@
  * Deletions that the projector has applied before they are final. They are remembered until it reads them in the log: a
  * chunk of the log that was in flight when a deletion arrived may still contain its target's text.
  */
-import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
-import { personAt } from '../../../shared/record/verdicts.ts';
-import type { Deletion } from '../../../shared/view/changes.ts';
-import { NO_VERDICTS } from '../../../shared/view/fold.ts';
+import type { MessageId, PersonKey } from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { deletionTargetOf } from '../../shared/record/device-deletion.ts';
+import { personAt } from '../../shared/record/verdicts.ts';
+import type { Deletion } from '../../shared/view/changes.ts';
+import { NO_VERDICTS } from '../../shared/view/fold.ts';
 
 export class PendingDeletions {
   readonly #byTarget = new Map<string, Deletion>();

@@ -3,10 +3,10 @@
  * is recomputed from its steps on every read, because an author can delete an added option, which is then treated as never added.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { PersonKey, Seq } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import type { RowIndex, Row } from '../../../shared/view/row.ts';
-import type { ListChange, ListStep } from '../../../shared/view/seats.ts';
+import type { PersonKey, Seq } from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
+import type { ListChange, ListStep } from '../../shared/view/seats.ts';
 import { AUTHOR, idBytes, keyBytes } from './stored-row.ts';
 
 /** `step` is JSON. Only an added option has a label. */

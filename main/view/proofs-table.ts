@@ -4,10 +4,10 @@
  * it.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { readKey } from '../../../shared/protocol/wire/key.ts';
-import type { RowIndex, Row } from '../../../shared/view/row.ts';
-import type { RecordVerifier } from '../record/verification.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { readKey } from '../../shared/protocol/wire/key.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
+import type { RecordVerifier } from '../peer/record/verification.ts';
 import { AUTHOR, idBytes, idOf, keyBytes } from './stored-row.ts';
 
 /**

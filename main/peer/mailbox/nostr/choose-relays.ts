@@ -1,5 +1,5 @@
 /** Picks a group's relays or file servers. Each is probed first, because public servers often change whether they store data from unknown keys. */
-import type { Relays } from '../network/nostr-relays.ts';
+import type { Relays } from '../../network/nostr-relays.ts';
 
 const RELAYS_KEPT = 5;
 

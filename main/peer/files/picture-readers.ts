@@ -6,9 +6,9 @@ import { PICTURE_BYTES_MAX } from '../../../shared/record/group-info-limits.ts';
 import type { PictureFile } from '../../../shared/record/group-info.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { hexOf } from '../../util/bytes.ts';
-import type { CompleteFile } from '../files/complete-file.ts';
-import { BLOB_FOLDER } from '../files/file-sharing.ts';
-import { readChunkAt } from '../files/integrity.ts';
+import type { CompleteFile } from './complete-file.ts';
+import { BLOB_FOLDER } from './file-sharing.ts';
+import { readChunkAt } from './integrity.ts';
 import { sha256 } from '../keys/identity.ts';
 
 /** A picture reader for each person, and under null for the group. A reader resolves with null if the file is not on this disk. */

@@ -2,9 +2,9 @@
  * The projector keeps the view in step with the log whatever happens to the view's file, and search finds the right
  * rows.
  */
-import type { MessageId, PeerKey, PersonKey, Seq } from '../../../shared/model.ts';
-import { idOf, keyOf } from '../../../shared/protocol/testing/entries.ts';
-import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { MessageId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
+import { idOf, keyOf } from '../../shared/protocol/testing/entries.ts';
+import type { Entry, Message } from '../../shared/protocol/types.ts';
 import {
   encodeEdit,
   encodeFile,
@@ -12,7 +12,7 @@ import {
   encodeLinkPreview,
   encodeReaction,
   encodeText,
-} from '../../../shared/record/contents.ts';
+} from '../../shared/record/contents.ts';
 import {
   DELETION,
   EDIT,
@@ -22,17 +22,17 @@ import {
   REACTION,
   REFERRING_TEXT,
   TEXT,
-} from '../../../shared/record/record-types.ts';
-import { encodeDeletion } from '../../../shared/record/record.ts';
-import { EMPTY_VIEW, NO_VERDICTS } from '../../../shared/view/fold.ts';
-import type { MessageDetails, SearchResult } from '../../../shared/view/results.ts';
-import type { RowIndex, Row } from '../../../shared/view/row.ts';
-import { says, story } from '../../../shared/view/testing/log-builder.ts';
-import { FINDS, partsOf } from '../../../shared/view/testing/search-cases.ts';
-import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
-import { createIdentity } from '../keys/identity.ts';
-import { RecordWriter } from '../record/record-writer.ts';
-import { packEntries } from '../storage/write-codec.ts';
+} from '../../shared/record/record-types.ts';
+import { encodeDeletion } from '../../shared/record/record.ts';
+import { EMPTY_VIEW, NO_VERDICTS } from '../../shared/view/fold.ts';
+import type { MessageDetails, SearchResult } from '../../shared/view/results.ts';
+import type { RowIndex, Row } from '../../shared/view/row.ts';
+import { says, story } from '../../shared/view/testing/log-builder.ts';
+import { FINDS, partsOf } from '../../shared/view/testing/search-cases.ts';
+import { NO_CLOCKS } from '../../shared/view/written-at.ts';
+import { createIdentity } from '../peer/keys/identity.ts';
+import { RecordWriter } from '../peer/record/record-writer.ts';
+import { packEntries } from '../peer/storage/write-codec.ts';
 import { Projector } from './projector.ts';
 import { ViewDatabase } from './view-database.ts';
 import { VIEW_FILE } from './view-file.ts';

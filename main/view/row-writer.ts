@@ -1,12 +1,12 @@
 /** Writes the result of folding the log's entries to the view's tables: new rows, changes to messages, and deletions. */
 import type { SqlDatabase } from '#platform/sql';
-import type { PeerKey, Seq } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import type { Deletion, MessageChange } from '../../../shared/view/changes.ts';
-import type { FoldChange } from '../../../shared/view/fold.ts';
-import { type ArrivalContext, finalArrival } from '../../../shared/view/late-arrival.ts';
-import { leaverIn, type RowIndex, type Row } from '../../../shared/view/row.ts';
-import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
+import type { PeerKey, Seq } from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import type { Deletion, MessageChange } from '../../shared/view/changes.ts';
+import type { FoldChange } from '../../shared/view/fold.ts';
+import { type ArrivalContext, finalArrival } from '../../shared/view/late-arrival.ts';
+import { leaverIn, type RowIndex, type Row } from '../../shared/view/row.ts';
+import { type Clocks, writtenAt } from '../../shared/view/written-at.ts';
 import type { ChangesTable } from './changes-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';

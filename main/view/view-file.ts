@@ -1,7 +1,7 @@
 /** Schema and file of the view database. A file of another version or another group is replaced, never migrated. */
 import { sql, type SqlDatabase } from '#platform/sql';
-import { EMPTY_VIEW, type ViewState } from '../../../shared/view/fold.ts';
-import type { RowIndex } from '../../../shared/view/row.ts';
+import { EMPTY_VIEW, type ViewState } from '../../shared/view/fold.ts';
+import type { RowIndex } from '../../shared/view/row.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';

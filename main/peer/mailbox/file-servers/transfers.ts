@@ -34,7 +34,7 @@ const FIRST_COPY_MS = 3_000;
 
 type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'unposted'>;
 
-export interface BlobServiceDeps
+export interface FileServerTransfersDeps
   extends
     Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
     Pick<HistoryLoaderDeps, 'group' | 'reader' | 'runner'>,
@@ -46,8 +46,8 @@ export interface BlobServiceDeps
   readonly onChange: () => void;
 }
 
-export class BlobService implements FileMailer {
-  readonly #deps: BlobServiceDeps;
+export class FileServerTransfers implements FileMailer {
+  readonly #deps: FileServerTransfersDeps;
   readonly #context: BlobContext;
   readonly #alarm = new Alarm(() => this.#step(false));
   readonly #uploader: BlobUploader;
@@ -74,7 +74,7 @@ export class BlobService implements FileMailer {
   #hasReadMail = false;
   #isClosed = false;
 
-  constructor(deps: BlobServiceDeps) {
+  constructor(deps: FileServerTransfersDeps) {
     const { directories, folder, group, identity, logger, options, topology, mailStore } = deps;
     const { allowed = [], isMetered } = options?.fileServers ?? {};
     this.#deps = deps;

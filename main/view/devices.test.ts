@@ -1,12 +1,12 @@
 /** The rows of a person with two devices, with real signatures. */
-import { encodeEdit } from '../../../shared/record/contents.ts';
-import { admissionTypeOf, encodeAdmission, encodeKey } from '../../../shared/record/membership.ts';
-import { EDIT, RETIREMENT, TEXT } from '../../../shared/record/record-types.ts';
-import { Roster } from '../../../shared/record/roster.ts';
-import { NO_CLOCKS } from '../../../shared/view/written-at.ts';
-import { createIdentity, verifySignature } from '../keys/identity.ts';
-import { admissionFor, createInvite, ticketOf } from '../keys/invite.ts';
-import { Author, logOf } from '../storage/testing/conversation.ts';
+import { encodeEdit } from '../../shared/record/contents.ts';
+import { admissionTypeOf, encodeAdmission, encodeKey } from '../../shared/record/membership.ts';
+import { EDIT, RETIREMENT, TEXT } from '../../shared/record/record-types.ts';
+import { Roster } from '../../shared/record/roster.ts';
+import { NO_CLOCKS } from '../../shared/view/written-at.ts';
+import { createIdentity, verifySignature } from '../peer/keys/identity.ts';
+import { admissionFor, createInvite, ticketOf } from '../peer/keys/invite.ts';
+import { Author, logOf } from '../peer/storage/testing/conversation.ts';
 import { ViewDatabase } from './view-database.ts';
 import { expect, onTestFinished, test } from 'vitest';
 

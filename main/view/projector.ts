@@ -4,14 +4,14 @@
  * a second view in memory serves the newest messages.
  */
 import { runtime } from '#platform/runtime';
-import type { PeerError, Seq } from '../../../shared/model.ts';
-import { AssertionError, assertNever } from '../../../shared/util/assert.ts';
-import type { Deletion } from '../../../shared/view/changes.ts';
-import { viewAfter } from '../../../shared/view/fold.ts';
-import type { ListNotice, Unread } from '../../../shared/view/results.ts';
-import { type RowIndex, UNREAD_MAX } from '../../../shared/view/row.ts';
-import { Alarm, wallNow } from '../../util/clock.ts';
-import { unpackEntries } from '../storage/write-codec.ts';
+import type { PeerError, Seq } from '../../shared/model.ts';
+import { AssertionError, assertNever } from '../../shared/util/assert.ts';
+import type { Deletion } from '../../shared/view/changes.ts';
+import { viewAfter } from '../../shared/view/fold.ts';
+import type { ListNotice, Unread } from '../../shared/view/results.ts';
+import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
+import { Alarm, wallNow } from '../util/clock.ts';
+import { unpackEntries } from '../peer/storage/write-codec.ts';
 import { PendingDeletions } from './pending-deletions.ts';
 import { TopicViewFilter } from './topic-filter.ts';
 import { ViewDatabase } from './view-database.ts';

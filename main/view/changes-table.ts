@@ -3,17 +3,12 @@
  * because a change may precede its message, and an author may delete an edit.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { MessageId } from '../../../shared/model.ts';
-import type { Entry } from '../../../shared/protocol/types.ts';
-import { readKey } from '../../../shared/protocol/wire/key.ts';
-import {
-  EDIT,
-  LINK_PREVIEW,
-  REACTION,
-  REDUCED_PICTURE,
-} from '../../../shared/record/record-types.ts';
-import type { MessageChange } from '../../../shared/view/changes.ts';
-import type { MessageVersion } from '../../../shared/view/results.ts';
+import type { MessageId } from '../../shared/model.ts';
+import type { Entry } from '../../shared/protocol/types.ts';
+import { readKey } from '../../shared/protocol/wire/key.ts';
+import { EDIT, LINK_PREVIEW, REACTION, REDUCED_PICTURE } from '../../shared/record/record-types.ts';
+import type { MessageChange } from '../../shared/view/changes.ts';
+import type { MessageVersion } from '../../shared/view/results.ts';
 import { AUTHOR, bodyOf, idBytes, keyBytes, payloadIn, textOf } from './stored-row.ts';
 
 /** `type` is the record type. A reaction has an emoji; the others have a body. */
