@@ -68,7 +68,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['opening/', 'reading/'],
     ['session/'],
     ['group-manager.ts'],
-    ['composer/', 'overview/', 'user/', 'forward-file.ts'],
+    ['composer/', 'overview/', 'user/', 'forward-file.ts', 'joins.ts'],
     ['devices/'],
     ['direct/', 'recovery/'],
     ['user-services.ts'],

@@ -184,7 +184,7 @@ async function exitBeforeReady(code: number): Promise<void> {
 /** Wraps `openPeer` with the command-line options that apply to every peer. */
 function openerFor(
   { bootstrap, leadAfterMs }: AppCommandLine,
-  around: Pick<PeerOptions, 'mailbox' | 'nearby' | 'quota' | 'webRtc'>,
+  hostServices: Pick<PeerOptions, 'mailbox' | 'nearby' | 'quota' | 'webRtc'>,
   pages: PhonePages,
 ): typeof openPeer {
   const asked = {
@@ -198,7 +198,7 @@ function openerFor(
         loopbackUntilInvite,
         ...options,
         ...asked,
-        ...around,
+        ...hostServices,
         pages: pages.attachFor(options.data),
       },
       onEvent,
@@ -325,8 +325,8 @@ function openGroups(
   const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
   const relayProvider = relayProviderFor(line, store.folder);
-  const around = { nearby: discovery, quota, mailbox: relayProvider, webRtc: openWebRtc() };
-  const suspendable = new SuspendablePeers(openerFor(line, around, pages));
+  const hostServices = { nearby: discovery, quota, mailbox: relayProvider, webRtc: openWebRtc() };
+  const suspendable = new SuspendablePeers(openerFor(line, hostServices, pages));
   const { openPeerHandle } = suspendable;
   const site = (): string | null => store.settings().site ?? builtSite;
   const { drafts, manager, user } = assembleGroups({
@@ -342,7 +342,6 @@ function openGroups(
     kind: 'computer',
     defaultName: computerName(),
     capabilities: DESKTOP_CAPABILITIES,
-    window: () => controller,
   });
   manager.subscribe(pages);
   const sleeper = user.devices.withReadMarkFlush(suspendable);

@@ -8,7 +8,7 @@ const KEYS = {
   palette: ['Mod+K'],
   search: ['Mod+F'],
   'search-all': ['Mod+Shift+F'],
-  saved: [],
+  bookmarks: [],
   gallery: ['Mod+G'],
   poll: [],
   task: [],

@@ -96,11 +96,11 @@ test('Ada pins, marks, mutes and archives her groups, and a mute ends while her 
 });
 
 test('she finds her saved messages from another group, far up, and a deleted one is gone', async () => {
-  await chooseFor(ada.conversation.getByText('Seeds:'), t.saved.add);
+  await chooseFor(ada.conversation.getByText('Seeds:'), t.bookmarks.add);
   await ada.group('Lake').click();
   const boat = ada.conversation.getByText('Who has the key to the boat?');
-  await chooseFor(boat, t.saved.add);
-  await ada.conversation.getByText(t.saved.mark, { exact: true }).waitFor();
+  await chooseFor(boat, t.bookmarks.add);
+  await ada.conversation.getByText(t.bookmarks.mark, { exact: true }).waitFor();
   await ada.page.evaluate(async () => {
     const group = (await lockstep.getApp({})).selected ?? '';
     await Promise.all(
@@ -112,15 +112,15 @@ test('she finds her saved messages from another group, far up, and a deleted one
   await ada.say('The code of the safe is 4711');
   const code = ada.conversation.getByText('The code of the safe');
   await expect.poll(() => ada.messages('final')).toContain('The code of the safe is 4711');
-  await chooseFor(code, t.saved.add);
-  await button(ada, t.saved.title).click();
+  await chooseFor(code, t.bookmarks.add);
+  await button(ada, t.bookmarks.title).click();
   await expect.poll(() => savedLines(ada).count()).toBe(3);
   await photograph(ada, 'saved');
   await ada.page.keyboard.press('Escape');
   await chooseFor(code, t.message.delete);
   await button(ada, t.deletion.delete).click();
   await ada.group('Garden').click();
-  await button(ada, t.saved.title).click();
+  await button(ada, t.bookmarks.title).click();
   await expect.poll(() => savedLines(ada).count()).toBe(2);
   expect(await savedLines(ada).first().innerText()).toMatch(/Lake.*Ada: Who has the key/s);
   await savedLines(ada).getByText('Who has the key').click();
@@ -189,8 +189,8 @@ test('saving a photo of an album moves none of its pictures', async () => {
   await ada.say('Two evenings');
   const tiles = ada.conversation.locator('[data-tile="true"][data-state="final"] .picture');
   await expect.poll(() => tiles.count()).toBe(2);
-  await chooseFor(tiles.last(), t.saved.add);
-  await ada.conversation.getByText(t.saved.mark, { exact: true }).waitFor();
+  await chooseFor(tiles.last(), t.bookmarks.add);
+  await ada.conversation.getByText(t.bookmarks.mark, { exact: true }).waitFor();
   const tops = () => tiles.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
   expect(new Set(await tops()).size).toBe(1);
   await ada.saveScreenshots('album');
@@ -222,7 +222,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   await phone.join('Cleo');
   await conversation.getByText('under the mat').click({ button: 'right' });
   await app.saveScreenshots('phone-message-menu');
-  for (const name of [t.common.more, t.saved.add]) await phone.tap(item(app, name));
+  for (const name of [t.common.more, t.bookmarks.add]) await phone.tap(item(app, name));
   await page.goto(lake.url);
   await phone.join('Cleo');
   await conversation.getByText('The key to the boat').waitFor();
@@ -261,7 +261,7 @@ test('on a phone Cleo saves, archives, mutes and searches, and her marks outlast
   await expect.poll(() => isInView(conversation.getByText('The key to the boat'))).toBe(true);
   await page.goBack();
   await phone.tap(button(app, t.allGroups.clear));
-  await phone.tap(button(app, t.saved.title));
+  await phone.tap(button(app, t.bookmarks.title));
   await savedLines(app).waitFor();
   await photograph(app, 'phone-saved');
   await phone.tap(savedLines(app).getByText('under the mat'));

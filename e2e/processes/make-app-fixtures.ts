@@ -50,7 +50,7 @@ test('the apps of Ada, her tablet and Ben, and her recovery file', async () => {
   const choir = ada.group('Choir');
   ada.store.saveSettings({ ...ada.store.settings(), theme: 'dark', showReading: false });
   ada.session.drafts.saveDraft({ group: choir.ref, text: 'Shall I bring' });
-  choir.listPreferences.pinGroup({ isOn: true });
+  choir.groupListPreferences.pinGroup({ isOn: true });
   for (const app of [ada, tablet, ben]) await app.untilSettled(...app.groupNames);
   await until(() => {
     const commits = [ada, tablet, ben].map((app) => app.status('Choir').commit);

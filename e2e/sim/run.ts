@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { isTrustedToRefuse } from '../../main/peer/services/refusal-handler.ts';
+import { mayRefuseFatally } from '../../main/peer/services/refusal-handler.ts';
 import { foundGroup } from '../../shared/protocol/membership/membership.ts';
 import { Replica } from '../../shared/protocol/replica.ts';
 import type { TraceEvent } from '../../shared/trace/events.ts';
@@ -55,7 +55,7 @@ const USAGE = `npm run sim -- [options]
 const core: CoreUnderTest = {
   create: (start) => new Replica(start),
   found: foundGroup,
-  mayStop: isTrustedToRefuse,
+  mayStop: mayRefuseFatally,
 };
 
 /** A saved run, replayable without its seed. */

@@ -152,7 +152,7 @@ export class HeadlessPeer {
     this.quit();
   }
 
-  /** Leaves the group, temporarily or permanently, and ends the headless. */
+  /** Stops the peer and exits; `depart` also leaves the group. */
   quit(mode?: StopMode): void {
     if (this.#ending) return;
     this.#ending = true;

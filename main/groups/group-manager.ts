@@ -13,7 +13,7 @@ import { joinRouteOf } from './attempt/join-route.ts';
 import { type OpenParams, reopenParams, resumeJoinParams } from './attempt/open-params.ts';
 import { markFolderForDeletion, removeFolder, removeMarkedFolders } from './group-folders.ts';
 import { GroupSession, type GroupSessionDeps } from './session/group-session.ts';
-import { compareInList } from './session/list-preferences.ts';
+import { compareInGroupList } from './session/group-list-preferences.ts';
 import type { UnreplicatedCounts } from './session/unreplicated.ts';
 import type { GroupSettings, StoredJoin } from './settings/settings-schema.ts';
 
@@ -74,7 +74,9 @@ export class GroupManager {
 
   /** The groups in the order of the group list. */
   list(): readonly GroupSession[] {
-    return [...this.#listed.values()].sort((a, b) => compareInList(a.listPosition, b.listPosition));
+    return [...this.#listed.values()].sort((a, b) =>
+      compareInGroupList(a.groupListPosition, b.groupListPosition),
+    );
   }
 
   /** Null if the user is no longer in the group. */

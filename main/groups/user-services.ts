@@ -17,22 +17,18 @@ import type { RecoveryService } from './recovery/recovery-service.ts';
 import type { GroupSession } from './session/group-session.ts';
 import { forward, type Forwarded, OnDemand } from './user/on-demand.ts';
 import type { DraftListener } from './composer/draft-manager.ts';
+import { Windows } from './user/windows.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const FIRST_SCREEN_MS = 1_000;
 /** Timeout for sending notes before leaving a group. */
 const LEAVING_MS = 5_000;
 
-export interface UserServicesDeps
-  extends
-    Omit<DeviceServiceDeps, 'onJoining' | 'servePage'>,
-    Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'> {
-  readonly window: () => ReturnType<DirectServiceDeps['window']> & {
-    readonly selectIfIdle: (ref: GroupRef) => void;
-  };
-}
+export type UserServicesDeps = Omit<DeviceServiceDeps, 'onJoining' | 'servePage'> &
+  Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'>;
 
 export class UserServices implements GroupListener, DraftListener {
+  readonly windows = new Windows();
   readonly devices: LazyDeviceService;
   readonly direct: Forwarded<typeof DIRECT_REQUESTS>;
   readonly recovery: Forwarded<typeof RECOVERY_REQUESTS>;
@@ -46,18 +42,18 @@ export class UserServices implements GroupListener, DraftListener {
   readonly #summaries = new WeakMap<Peer, string>();
 
   constructor(options: UserServicesDeps) {
-    const { logger, manager, pages, store: settingsStore, window } = options;
+    const { logger, manager, pages, store: settingsStore } = options;
     const devices = new LazyDeviceService({
       ...options,
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
-      onJoining: (ref) => window().selectIfIdle(ref),
+      onJoining: (ref) => this.windows.reportAutomaticJoin(ref),
     });
     this.#logger = logger;
     this.#manager = manager;
     this.#store = settingsStore;
     this.#direct = new OnDemand(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
-      return new DirectService({ ...options, settingsStore, devices });
+      return new DirectService({ ...options, settingsStore, devices, windows: this.windows });
     });
     this.#recovery = new OnDemand(async () => {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');

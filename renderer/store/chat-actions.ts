@@ -4,7 +4,7 @@ import type { DraftTarget, GroupRef, Settings } from '../../shared/ipc/contract.
 import type { MessageId, Seq } from '../../shared/model.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { IpcRequests } from './requests.ts';
-import type { DialogState, ListSearch } from './chat-state.ts';
+import type { DialogState, GroupListSearch } from './chat-state.ts';
 import type { SelectionActions } from './conversation/selection.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { TextRow } from './conversation/rows.ts';
@@ -30,7 +30,7 @@ export interface ChatActions
   readonly goToMessage: (message: MessageId, keepsOrigin?: boolean) => void;
   /** Selects a group and jumps to a message in it, final or pending. */
   readonly openMessage: (group: GroupRef, message: MessageId) => void;
-  readonly setListSearch: (change: Partial<ListSearch>) => void;
+  readonly setGroupListSearch: (change: Partial<GroupListSearch>) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
    * Jumps to the row with this sequence number and highlights it briefly. With `keepsOrigin` the jump continues a series,

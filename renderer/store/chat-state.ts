@@ -42,7 +42,7 @@ export type DialogState =
   | { readonly kind: 'always-on' | 'compare' | 'gallery' | 'fork' | 'mailbox' }
   /** The form for a new list, optionally with a prefilled question. */
   | { readonly kind: ListStyle; readonly question?: string }
-  | { readonly kind: 'saved' }
+  | { readonly kind: 'bookmarks' }
   | { readonly kind: 'devices'; readonly returnTo?: 'invite' }
   | { readonly kind: 'link-device' | 'recovery' | 'restore' }
   | { readonly kind: 'pins' | 'group-info' }
@@ -106,7 +106,7 @@ export interface ListFormDraft {
 }
 
 /** The search field of the group list. It keeps its query while the user visits the hits. */
-export interface ListSearch {
+export interface GroupListSearch {
   readonly query: string;
   /** A command has requested the focus for the field, which has not taken it yet. */
   readonly isWanted: boolean;
@@ -155,7 +155,7 @@ export interface ChatState {
   /** Members whose keys the user has verified on this computer, by comparing the safety number. */
   readonly verifiedKeys: readonly PersonKey[];
   /** The group's saved messages. */
-  readonly saved: ReadonlySet<MessageId>;
+  readonly bookmarks: ReadonlySet<MessageId>;
   readonly attention: AttentionState;
   /** The user's messages that were written while no other member was online. Cleared as soon as a member connects. */
   readonly unsent: ReadonlySet<MessageId>;
@@ -181,7 +181,7 @@ export interface ChatState {
   readonly destination: ScrollRequest | null;
   /** The latest search request in the selected group, until the search is closed. */
   readonly searching: OpenSearchRequest | null;
-  readonly listSearch: ListSearch;
+  readonly groupListSearch: GroupListSearch;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;
   /** Null while no dialog is open. */

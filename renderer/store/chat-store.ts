@@ -138,8 +138,11 @@ function createActions(
       void requests.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
     },
     dismissListNotice: () => apply({ kind: 'fields-set', listNotice: null }),
-    setListSearch: (change) =>
-      apply({ kind: 'fields-set', listSearch: { ...store.getState().listSearch, ...change } }),
+    setGroupListSearch: (change) =>
+      apply({
+        kind: 'fields-set',
+        groupListSearch: { ...store.getState().groupListSearch, ...change },
+      }),
     setViewingEnd: (isViewingEnd) => apply({ kind: 'attention-changed', isViewingEnd }),
     readUpTo: async (rowIndex) => {
       const unread = await reportReadUpTo(requests, store, rowIndex);

@@ -75,7 +75,7 @@ type PlainField =
   | 'dialog'
   | 'discarded'
   | 'draftAddition'
-  | 'listSearch'
+  | 'groupListSearch'
   | 'highlightedQuery'
   | 'isCached'
   | 'notice'
@@ -111,7 +111,7 @@ const NO_GROUP = {
   presence: NO_PRESENCE,
   deliveries: [],
   verifiedKeys: [],
-  saved: new Set<MessageId>(),
+  bookmarks: new Set<MessageId>(),
   attention: NOTHING_SEEN,
   unsent: NONE_UNSENT,
   lastSent: null,
@@ -133,7 +133,7 @@ export const INITIAL_STATE: ChatState = {
   draftAttachments: [],
   discarded: null,
   settingsUnsaved: 0,
-  listSearch: { query: '', isWanted: false },
+  groupListSearch: { query: '', isWanted: false },
   dialog: null,
   app: {
     groups: [],
@@ -181,7 +181,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'list-notice':
       return { ...state, listNotice: event.payload };
     case 'bookmarks-changed':
-      return { ...state, saved: new Set(event.payload) };
+      return { ...state, bookmarks: new Set(event.payload) };
     case 'message-wanted':
       return applyWanted(state, event.payload);
     case 'fields-set': {
@@ -305,8 +305,8 @@ function applySnapshot(
 ): ChatState {
   const { snapshot } = given;
   const app = appAfter(state, given.app);
-  const { dialog, discarded, listSearch, draftAttachments, settingsUnsaved } = state;
-  const outside = { app, discarded, listSearch, draftAttachments, settingsUnsaved };
+  const { dialog, discarded, groupListSearch, draftAttachments, settingsUnsaved } = state;
+  const outside = { app, discarded, groupListSearch, draftAttachments, settingsUnsaved };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
   const { verifiedKeys, draft, notice, phase, presence, status, pending } = snapshot;
   const conversation = conversationFromSnapshot(
@@ -332,8 +332,8 @@ function applySnapshot(
   };
   const shown = { phase, status, conversation, presence, verifiedKeys, attention, unsent };
   const { deliveries = [] } = snapshot;
-  const saved = new Set(snapshot.saved);
-  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice, saved };
+  const bookmarks = new Set(snapshot.bookmarks);
+  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice, bookmarks };
 }
 
 function applyStatus(state: ChatState, status: PeerStatus): ChatState {

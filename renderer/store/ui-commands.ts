@@ -68,7 +68,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
     case 'archive-group':
       return app.selected !== null && phase.kind !== 'joining';
     case 'search-all':
-    case 'saved':
+    case 'bookmarks':
       return app.groups.length > 0;
     case 'next-group':
     case 'previous-group':
@@ -135,7 +135,7 @@ export function createCommandRunner(
         return;
       case 'search-all':
         openDialog(null);
-        actions.setListSearch({ isWanted: true });
+        actions.setGroupListSearch({ isWanted: true });
         return;
       case 'mark-unread':
         void actions.markUnread({ isOn: true });

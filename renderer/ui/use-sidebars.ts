@@ -56,7 +56,7 @@ export function useSidebars(): Sidebars {
   }, [invite, isTouch, selected]);
 
   // Open the group list when its search field is requested, and close it on a jump to a message.
-  const wantsSearch = useChat((state) => state.listSearch.isWanted);
+  const wantsSearch = useChat((state) => state.groupListSearch.isWanted);
   useEffect(() => {
     if (wantsSearch && !groupsFit) setOver('groups');
   }, [groupsFit, wantsSearch]);

@@ -441,7 +441,7 @@ export interface GroupSnapshot {
   /** The members whose keys the user has verified on this computer. */
   readonly verifiedKeys: readonly PersonKey[];
   /** The group's saved messages; absent if there are none. */
-  readonly saved?: readonly MessageId[];
+  readonly bookmarks?: readonly MessageId[];
   /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
   readonly draftTarget: DraftTarget | null;

@@ -165,7 +165,7 @@ export const READ_STATE_REQUESTS = {
   muteTopic: inGroup({ topic, isMuted: v.boolean() }, done),
 };
 
-/** Pinning, archiving and bookmarks; handled by main/groups/session/list-preferences.ts. */
+/** Pinning, archiving and bookmarks; handled by main/groups/session/group-list-preferences.ts. */
 export const GROUP_LIST_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: inGroup({ isOn: v.boolean() }, done),
@@ -200,7 +200,7 @@ export const RECOVERY_REQUESTS = {
   keepRecoveryFile: ask({ isKept: v.boolean() }, done),
   /** Revokes the invites of the user's recovery files; with `keepsOwn`, except those of this device's file. */
   revokeRecoveryFiles: ask({ keepsOwn: v.boolean() }, done),
-  dismissRecoveryNotice: ask({ note: v.picklist(['offer', 'refused']) }, done),
+  dismissRecoveryNotice: ask({ notice: v.picklist(['offer', 'refused']) }, done),
   /** Previews a recovery file offline. Without `words` it only validates the file, and returns null. */
   readRecoveryFile: ask(
     { file: recoveryFile, words: v.nullable(line) },

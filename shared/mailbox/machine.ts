@@ -242,7 +242,7 @@ export class MailMachine {
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
       // Don't acknowledge a refill request while this device also awaits expired mail: each receipt would trigger the same retransmission
-      // again. `MailReader` still acknowledges records that are new.
+      // again. `LetterApplier` still acknowledges records that are new.
       if (!wantsRefill || !this.#awaitsExpiredMail(now.wall)) this.requireReceipt('due');
       this.pacing.trackText(now.monotonic);
       this.#reading.lastMailedSeq = this.#group.commit;

@@ -82,7 +82,7 @@ function menuTemplate(
     {
       label: t.menu.go,
       submenu: [
-        ...items('palette', 'search', 'search-all', 'saved', 'gallery'),
+        ...items('palette', 'search', 'search-all', 'bookmarks', 'gallery'),
         line,
         ...items('next-unread', 'next-group', 'previous-group'),
       ],

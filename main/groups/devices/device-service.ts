@@ -142,7 +142,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   retireSelf({ isOn }: Args<'retireSelf'>): null {
-    this.#store.setMoving(isOn);
+    this.#store.setRetiring(isOn);
     this.#retirement.stopRetiringSelf();
     this.#commit();
     return null;

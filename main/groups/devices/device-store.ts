@@ -138,7 +138,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     this.#update({ self: { ...self, name, version: (self.version ?? 0) + 1 } });
   }
 
-  setMoving(isMoving: boolean): void {
+  setRetiring(isMoving: boolean): void {
     this.#update({ isMoving });
   }
 

@@ -2,13 +2,13 @@
 import type { MemberDevice, PersonKey } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
-import { joinRouteOf, storedRouteOf } from '../attempt/join-route.ts';
-import { joinParams } from '../attempt/open-params.ts';
+import { joinRouteOf } from '../attempt/join-route.ts';
 import { isValidClaim } from './device-key.ts';
 import type { GroupOffer } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
+import { joinsTo, storeJoin } from '../joins.ts';
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
 export function addOffers(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
@@ -67,8 +67,7 @@ async function advance(
     .filter(
       ({ origin, ref }) => origin === offer.group && manager.get(ref)?.hasMembershipEnded === false,
     );
-  const id = joinRouteOf({ invite: offer.invite }).groupId;
-  const isJoining = store.joins().some((each) => joinRouteOf(each).groupId === id);
+  const isJoining = joinsTo(store, joinRouteOf({ invite: offer.invite })).length > 0;
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
   if (isJoining || stored.length > here.length) return false;
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
@@ -86,16 +85,15 @@ async function join(
   { invite, name, offeredBy = [] }: GroupOffer,
   link: ParsedInviteLink,
 ): Promise<void> {
-  const { deviceStore, host, manager, onJoining, store } = deps;
+  const { deviceStore, host, onJoining, store } = deps;
   const ref = store.newRef();
   const requested = { id: null, name, host, port: 0 };
   const route = joinRouteOf({ invite, isDevice: true });
-  const opening = joinParams(requested, route);
-  store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
+  const start = storeJoin(deps, { ref, requested, route });
   deviceStore.updateGroup(deviceStore.group(ref), { offeredBy });
   deviceStore.spendInvite(link.ticket.invite.key);
   deviceStore.save();
-  if ((await manager.addAndOpen(ref, opening, true)).ok) onJoining(ref);
+  if ((await start()).ok) onJoining(ref);
 }
 
 /** Leaves a membership that a new one as `person` has replaced. Its admin rights pass to `person`. */

@@ -10,16 +10,17 @@ import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { formatInvite, parseInvite } from '../../peer/keys/invite.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { joinRouteOf, storedRouteOf } from '../attempt/join-route.ts';
-import { joinParams, startParams } from '../attempt/open-params.ts';
+import { joinRouteOf } from '../attempt/join-route.ts';
+import { startParams } from '../attempt/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
 import type { Contact, Received } from './chat-finder.ts';
+import { beginJoin, type JoinsDeps } from '../joins.ts';
 
 export interface ChatOpenerDeps {
-  readonly manager: Pick<GroupManager, 'addAndOpen' | 'get' | 'leavePermanently'>;
+  readonly manager: JoinsDeps['manager'] & Pick<GroupManager, 'leavePermanently'>;
   readonly settingsStore: SettingsStore;
 }
 
@@ -85,14 +86,9 @@ export async function joinChat(
   const name = nameOf(person, via.status);
   const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
   const [ref, requested] = [settingsStore.newRef(), identityIn(via, settingsStore)];
-  const route = joinRouteOf({ invite });
-  const opening = joinParams(requested, route);
-  const entered = await manager.addAndOpen(ref, opening, true);
+  const join = { ref, requested, route: joinRouteOf({ invite }) };
+  const entered = await beginJoin({ manager, store: settingsStore }, join, true);
   if (!entered.ok) return notReady(entered.error.message);
-  if (settingsStore.group(ref) === null) {
-    const pickedId = opening.profile.id;
-    settingsStore.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId });
-  }
   if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
   return ok(ref);
 }

@@ -43,16 +43,14 @@ import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from 
 import { proveInvitation } from './invitation-proof.ts';
 import { moveMessages } from './move-messages.ts';
 import type { DraftManager } from '../composer/draft-manager.ts';
+import type { Windows } from '../user/windows.ts';
 
 export interface DirectServiceDeps {
   readonly manager: GroupManager;
   readonly settingsStore: SettingsStore;
   readonly devices: ChatFinderDeps['devices'];
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
-  readonly window: () => {
-    readonly select: (ref: GroupRef) => void;
-    readonly selected: GroupRef | null;
-  };
+  readonly windows: Pick<Windows, 'isShown' | 'replace' | 'show'>;
   readonly notifier: Pick<Notifier, 'onChatInvitation'>;
   readonly capabilities: Pick<Capabilities, 'listens' | 'retention'>;
   /** The page server for phones; null in a browser. */
@@ -188,7 +186,7 @@ export class DirectService {
   #show(chat: Result<GroupRef, PeerError>): Outcome {
     // The chat's first screen needs its people's names and colours.
     this.#updateView();
-    if (chat.ok) this.#deps.window().select(chat.value);
+    if (chat.ok) this.#deps.windows.show(chat.value);
     return chat.ok ? ok(null) : chat;
   }
 
@@ -322,15 +320,14 @@ export class DirectService {
   /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
   async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
     if (to === null) return;
-    const { drafts } = this.#deps;
-    const window = this.#deps.window();
+    const { drafts, windows } = this.#deps;
     const { ref } = from.session;
     const draft = (): string => drafts.textOf(ref, undefined);
     this.#isMerging = true;
-    if (window.selected === ref && draft() === '') window.select(to.session.ref);
+    if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#store);
     const now = openSnapshotOf(from.session);
-    if (!isMoved || window.selected === ref || now === null || stateOf(now) !== 'inviting') return;
+    if (!isMoved || windows.isShown(ref) || now === null || stateOf(now) !== 'inviting') return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
   }
@@ -351,17 +348,17 @@ export class DirectService {
    * such chat, a join that has early messages is kept.
    */
   async #dropWithdrawn(finder: ChatFinder): Promise<void> {
-    const { drafts, manager, settingsStore } = this.#deps;
+    const { drafts, manager } = this.#deps;
     for (const received of finder.received) {
       const { chat, isWithdrawn } = received.invitation;
       const joining = isWithdrawn === true ? finder.listed(chat) : null;
       if (joining?.phase.kind !== 'joining') continue;
       const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
-      const early = settingsStore.early(chat);
+      const early = joining.earlyMessages.read();
       if (other === undefined && early.length > 0) continue;
       for (const { text } of early)
         drafts.queueEarlyMessage({ group: other?.session.ref ?? '', text });
-      settingsStore.saveEarly(chat, []);
+      joining.earlyMessages.write([]);
       await manager.removeAndStop(joining);
     }
   }

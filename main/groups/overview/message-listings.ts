@@ -85,7 +85,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       const ids = bookmarks.flatMap((one) => (one.group === session.ref ? [one.message] : []));
       if (ids.length === 0) return;
       const { erased, messages } = await findInGroup(session, ids);
-      session.listPreferences.removeBookmarks(erased);
+      session.groupListPreferences.removeBookmarks(erased);
       for (const message of messages) found.set(`${session.ref} ${message.id}`, message);
     };
     await Promise.all(this.#deps.manager.list().map(read));

@@ -66,7 +66,7 @@ function appAt(root = temporaryFolder()) {
       );
       return id;
     };
-    return { group, peer, say, marks: group.listPreferences };
+    return { group, peer, say, marks: group.groupListPreferences };
   }
   const texts = ({ messages }) =>
     messages.map(({ group, text }) => `${manager.get(group)?.card().name}: ${text}`);
@@ -270,7 +270,7 @@ test('one bookmark beyond the limit is refused, and bookmarks survive damage to 
     Array.from({ length: BOOKMARKS_MAX - 1 }, (_, n) => ({ group: 'lake', message: idOf(n) })),
   );
   const save = (n: number) =>
-    manager.get('lake')?.listPreferences.bookmarkMessage({ message: idOf(n), isOn: true });
+    manager.get('lake')?.groupListPreferences.bookmarkMessage({ message: idOf(n), isOn: true });
   expect([save(BOOKMARKS_MAX), save(0), save(BOOKMARKS_MAX + 1)]).toEqual([true, true, false]);
   writeFileSync(join(root, 'lockstep.json'), '{"version"');
   expect(openSettingsStore(root, SILENT).bookmarks()).toHaveLength(BOOKMARKS_MAX);

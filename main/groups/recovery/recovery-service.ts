@@ -114,9 +114,9 @@ export class RecoveryService {
     return null;
   }
 
-  async dismissRecoveryNotice({ note }: Args<'dismissRecoveryNotice'>): Promise<null> {
+  async dismissRecoveryNotice({ notice }: Args<'dismissRecoveryNotice'>): Promise<null> {
     await this.#reconciler.command(() => {
-      if (note === 'offer') this.#store.data.isOfferDismissed = true;
+      if (notice === 'offer') this.#store.data.isOfferDismissed = true;
       else this.#store.data.refused = [];
     });
     return null;

@@ -8,18 +8,18 @@ import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { newestMessageOf } from './group-card.ts';
-import type { GroupListPreferences } from './list-preferences.ts';
+import type { GroupListPreferences } from './group-list-preferences.ts';
 
 export interface ConversationListenerDeps {
   readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
-  readonly listPreferences: GroupListPreferences;
+  readonly groupListPreferences: GroupListPreferences;
   readonly readTracker: ReadTracker;
 }
 
 /** The listener for the session's current attempt. */
 export function createConversationListener(
   context: SessionContext,
-  { notifier, listPreferences, readTracker }: ConversationListenerDeps,
+  { notifier, groupListPreferences, readTracker }: ConversationListenerDeps,
 ): ConversationListener {
   const { attempt, emit, ref } = context;
   return {
@@ -27,13 +27,13 @@ export function createConversationListener(
       // Emit only for the current attempt, and only once it is shown: otherwise the windows display another attempt's conversation.
       if (attempt !== context.attempt || attempt?.stage.kind !== 'shown') return;
       emit({ kind: 'rows-changed', payload: change });
-      listPreferences.onActivity(context.conversation?.newest ?? null);
+      groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },
     onCounted: () => readTracker.onCounted(),
     onUnread: ({ isInOtherTopic, isMention, isMissed, message, ...unread }) => {
       const [summary, settings] = [newestMessageOf(unread, context.lastStatus), context.settings];
       if (summary === null || settings === null) return;
-      listPreferences.onReceived({ isMention });
+      groupListPreferences.onReceived({ isMention });
       notifier.onMessage({
         ...notificationFieldsOf(settings),
         message,

@@ -30,7 +30,11 @@ import { SessionContext, type SessionContextDeps } from '../session-context.ts';
 import { createConversationListener } from './conversation-listener.ts';
 import { DirectChatColours } from './direct-chat-colours.ts';
 import { groupCardOf } from './group-card.ts';
-import { GroupListPreferences, type ListPosition, listPositionOf } from './list-preferences.ts';
+import {
+  GroupListPreferences,
+  type GroupListPosition,
+  groupListPositionOf,
+} from './group-list-preferences.ts';
 import { openConversation } from './open-conversation.ts';
 import { PeerEventHandler } from './peer-event-handler.ts';
 import { TurnedAwayList } from './turned-away.ts';
@@ -55,7 +59,7 @@ export class GroupSession {
   readonly ref: GroupRef;
   readonly opener: GroupOpener;
   readonly readTracker: ReadTracker;
-  readonly listPreferences: GroupListPreferences;
+  readonly groupListPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
   readonly traceSharing: TraceSharing;
   readonly mailbox: MailboxSetup;
@@ -87,7 +91,9 @@ export class GroupSession {
       onSubscribersChanged: () => this.#emitPresence(),
     });
     this.readTracker = new ReadTracker(context, { notifier, presence: this.presence });
-    this.listPreferences = new GroupListPreferences(context, () => this.readTracker.markAllRead());
+    this.groupListPreferences = new GroupListPreferences(context, () =>
+      this.readTracker.markAllRead(),
+    );
     // Every part that the handler uses exists by now.
     this.#events = new PeerEventHandler(context, this, notifier);
     const openerDeps: GroupOpenerDeps = {
@@ -136,8 +142,8 @@ export class GroupSession {
     return this.#context.conversation?.unread.isAllRead === true;
   }
 
-  get listPosition(): ListPosition {
-    return listPositionOf(this.#context.settings, this.earlyMessages.read());
+  get groupListPosition(): GroupListPosition {
+    return groupListPositionOf(this.#context.settings, this.earlyMessages.read());
   }
 
   get unreplicated(): UnreplicatedCounts {
@@ -204,7 +210,7 @@ export class GroupSession {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#context.conversation : null;
     const deliveries = this.openGroup?.peer.latestInstance.mailbox.deliveries() ?? [];
-    const { saved } = this.listPreferences;
+    const { bookmarks } = this.groupListPreferences;
     return {
       phase: this.phase,
       status: this.status,
@@ -213,7 +219,7 @@ export class GroupSession {
       presence: this.#presenceView,
       ...(deliveries.length > 0 && { deliveries }),
       verifiedKeys: this.#context.settings?.verifiedKeys ?? [],
-      ...(saved.length > 0 && { saved }),
+      ...(bookmarks.length > 0 && { bookmarks }),
       unread: conversation?.unread.inView ?? null,
     };
   }
@@ -254,10 +260,10 @@ export class GroupSession {
     onFailed: (error: PeerError) => void,
   ): OpenGroup {
     const { notifier, site, views } = this.#deps;
-    const { clockOffsets, listPreferences, readTracker } = this;
+    const { clockOffsets, groupListPreferences, readTracker } = this;
     const listener = createConversationListener(this.#context, {
       notifier,
-      listPreferences,
+      groupListPreferences,
       readTracker,
     });
     return new OpenGroup({

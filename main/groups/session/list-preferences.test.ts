@@ -1,12 +1,12 @@
-import { compareInList, listPositionOf } from './list-preferences.ts';
+import { compareInGroupList, groupListPositionOf } from './group-list-preferences.ts';
 import { expect, test } from 'vitest';
 
 test('a chat that is being joined is listed by the user’s greeting, and first without one', () => {
   const chats = {
-    answered: listPositionOf(null, [{ kind: 'greeting', text: 'Yes', sentAt: 100 }]),
-    choir: listPositionOf({ activeAt: 200 }, []),
-    new: listPositionOf(null, []),
+    answered: groupListPositionOf(null, [{ kind: 'greeting', text: 'Yes', sentAt: 100 }]),
+    choir: groupListPositionOf({ activeAt: 200 }, []),
+    new: groupListPositionOf(null, []),
   };
-  const order = Object.keys(chats).sort((a, b) => compareInList(chats[a], chats[b]));
+  const order = Object.keys(chats).sort((a, b) => compareInGroupList(chats[a], chats[b]));
   expect(order).toEqual(['new', 'choir', 'answered']);
 });

@@ -16,7 +16,7 @@ import type { TraceSharing } from '../presence/trace-sharing.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { DirectChatColours } from './direct-chat-colours.ts';
-import type { GroupListPreferences } from './list-preferences.ts';
+import type { GroupListPreferences } from './group-list-preferences.ts';
 import { StatusPollThrottle } from './status-poll-throttle.ts';
 import type { TurnedAwayList } from './turned-away.ts';
 
@@ -25,7 +25,7 @@ export interface SessionParts {
   readonly clockOffsets: ClockOffsets;
   readonly directChat: DirectChatColours;
   readonly mailbox: MailboxSetup;
-  readonly listPreferences: GroupListPreferences;
+  readonly groupListPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
   readonly readTracker: ReadTracker;
   readonly traceSharing: TraceSharing;
@@ -145,7 +145,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   #onPending(event: Extract<PeerEvent, { kind: 'accepted' | 'pending' }>): void {
     const { conversation, emit, phase } = this.#context;
-    const { listPreferences, presence, readTracker } = this.#parts;
+    const { groupListPreferences, presence, readTracker } = this.#parts;
     presence.trackPending(event.message);
     const message = conversation?.addPending(event.message) ?? null;
     if (phase.kind !== 'open' || message === null) return;
@@ -153,10 +153,10 @@ export class PeerEventHandler implements GroupOpenerListener {
     if (event.kind === 'accepted') emit({ kind: 'message-accepted', payload: message });
     else emit({ kind: 'message-pending', payload: [message] });
     const isText = message.payload.kind === 'text';
-    if (event.kind === 'accepted' && isText) listPreferences.onSent();
+    if (event.kind === 'accepted' && isText) groupListPreferences.onSent();
     // Compares timestamps, because `Conversation.newest` would sort all pending messages again for each new one.
     const isNewest = isText && message.sentAt > (this.#context.settings?.activeAt ?? 0);
-    listPreferences.onActivity(isNewest ? message : null);
+    groupListPreferences.onActivity(isNewest ? message : null);
   }
 }
 

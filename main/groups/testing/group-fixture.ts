@@ -60,7 +60,6 @@ export function createGroupFixture(
     openPeerHandle: async () => err({ code: 'NOT_READY', message: 'no pairing', fatal: true }),
     capabilities: DESKTOP_CAPABILITIES,
     notifier: { onChatInvitation: nothing },
-    window: () => controller,
   });
   const controller: WindowController = openSession(manager, store, { drafts, user, ...given });
   return { manager, user, controller };

@@ -15,14 +15,14 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { type JoinRoute, joinRouteOf, storedRouteOf } from '../attempt/join-route.ts';
+import { type JoinRoute, joinRouteOf } from '../attempt/join-route.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../attempt/onboarding-defaults.ts';
 import { joinParams, type OpenParams, startParams } from '../attempt/open-params.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
-import type { StoredJoin } from '../settings/settings-schema.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import type { UserServices } from '../user-services.ts';
+import { beginJoin, joinsTo, mailJoinWith, renewMailJoin } from '../joins.ts';
 
 export interface StartScreenDeps {
   readonly manager: GroupManager;
@@ -69,7 +69,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   }
 
   startGroup(form: StartForm): Promise<Result<null, FormError>> {
-    return this.#enter(startParams(form));
+    return this.#open(startParams(form));
   }
 
   /**
@@ -89,7 +89,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       code: code === '' ? null : code,
     });
     if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return ok(null);
-    return this.#joinAndRemember(requested, route);
+    return this.#join(requested, route);
   }
 
   /**
@@ -101,8 +101,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     route: JoinRoute,
   ): Promise<Result<null, FormError>> {
     if (this.#showMailJoin(route)) return ok(null);
-    if (route.link?.relays) return this.#joinAndRemember(requested, route);
-    return this.#enter(joinParams(requested, route));
+    if (route.link?.relays) return this.#join(requested, route);
+    return this.#open(joinParams(requested, route));
   }
 
   /** Returns to the start screen with the values that the user had entered. */
@@ -165,7 +165,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     const route = joinRouteOf({ invite });
     if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return;
     // Reuses the name from an unfinished join to the same group.
-    const [older] = this.#joinsTo(route);
+    const [older] = joinsTo(this.#deps.store, route);
     this.showForm({ invite, ...(older && { name: older.name }) });
   }
 
@@ -199,51 +199,39 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     return proposed;
   }
 
-  async #joinAndRemember(
-    requested: NewIdentity,
-    route: JoinRoute,
-  ): Promise<Result<null, FormError>> {
-    const { store, manager } = this.#deps;
-    const waiting = this.#joinsTo(route).find(
-      ({ id, invite, isDevice }) =>
-        joinRouteOf({ invite }).link?.relays && isDevice !== true && (requested.id ?? id) === id,
+  #join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
+    const renewed = renewMailJoin(this.#deps, { requested, route });
+    if (renewed === null)
+      return this.#enter(requested.port, (ref, isAnyPort) =>
+        beginJoin(this.#deps, { ref, requested, route }, isAnyPort),
+      );
+    this.#window.select(renewed.ref);
+    return renewed.outcome;
+  }
+
+  /** Selects the unfinished join by mail that has this invite; false if there is none. */
+  #showMailJoin(route: JoinRoute): boolean {
+    const ref = mailJoinWith(this.#deps.store, route);
+    if (ref !== null) this.#window.select(ref);
+    return ref !== null;
+  }
+
+  /** Opens a new group without storing a join. */
+  #open(opening: OpenParams): Promise<Result<null, FormError>> {
+    return this.#enter(opening.profile.port, (ref, isAnyPort) =>
+      this.#deps.manager.addAndOpen(ref, opening, isAnyPort),
     );
-    const stored = storedRouteOf(route);
-    const renewed = waiting && manager.renewJoin({ ...waiting, ...stored, name: requested.name });
-    if (waiting && renewed) {
-      this.#window.select(waiting.ref);
-      return renewed;
-    }
-    const ref = store.newRef();
-    const opening = joinParams(requested, route);
-    const joined = await this.#enter(opening, ref);
-    if (joined.ok) this.#endJoins(route);
-    const isJoining = manager.get(ref)?.phase.kind === 'joining';
-    const picked = route.link?.relays && { pickedId: opening.profile.id };
-    if (isJoining) store.rememberJoin({ ref, ...requested, ...stored, ...picked });
-    return joined;
   }
 
-  /** Selects the pending join whose request with this invite may already be in the mailbox: a second request would admit the user twice. */
-  #showMailJoin({ link }: JoinRoute): boolean {
-    const joins = this.#deps.store.joins().filter(({ isDevice }) => isDevice !== true);
-    const key = link?.ticket.invite.key;
-    const join = joins.find((each) => joinRouteOf(each).link?.ticket.invite.key === key);
-    if (join === undefined || !joinRouteOf(join).link?.relays) return false;
-    this.#window.select(join.ref);
-    return true;
-  }
-
-  /** Opens a new group. The form stays on screen until the peer has started. */
+  /** Shows the new group that `start` opens. The form stays on screen until its peer has started. */
   async #enter(
-    opening: OpenParams,
-    ref = this.#deps.store.newRef(),
+    port: number,
+    start: (ref: GroupRef, isAnyPort: boolean) => Promise<Result<null, FormError>>,
   ): Promise<Result<null, FormError>> {
-    const before = this.#window.selected;
-    const { port } = opening.profile;
+    const [ref, before] = [this.#deps.store.newRef(), this.#window.selected];
     // If the app proposed the port and it is in use by now, another one is chosen silently.
     const isAnyPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
-    const entered = await this.#deps.manager.addAndOpen(ref, opening, isAnyPort);
+    const entered = await start(ref, isAnyPort);
     if (!entered.ok) return entered;
     this.#prefill = {};
     this.#view = { ...this.#view, invite: '', error: null };
@@ -262,20 +250,5 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     this.#window.select(session.ref);
     if (!session.hasConnectedPeer) await session.opener.reopen({ seeds: link?.seeds ?? [] });
     return true;
-  }
-
-  /** Cancels older joins to the same group: two joins would make the user two members. */
-  #endJoins(route: JoinRoute): void {
-    const { manager } = this.#deps;
-    for (const { ref } of this.#joinsTo(route)) {
-      const session = manager.get(ref);
-      if (session !== null) void manager.removeAndStop(session);
-    }
-  }
-
-  /** The unfinished joins to the group of this route's link. */
-  #joinsTo({ groupId }: JoinRoute): readonly StoredJoin[] {
-    if (groupId === null) return [];
-    return this.#deps.store.joins().filter((join) => joinRouteOf(join).groupId === groupId);
   }
 }

@@ -31,6 +31,7 @@ import type { DraftManager } from '../composer/draft-manager.ts';
 import { dropDeletedEdits } from '../composer/edit-drafts.ts';
 import { EventBatcher } from './event-batcher.ts';
 import { StartScreen, type StartScreenDeps } from './start-screen.ts';
+import type { WindowListener } from '../user/windows.ts';
 
 export interface WindowControllerDeps extends StartScreenDeps {
   readonly drafts: DraftManager;
@@ -68,7 +69,9 @@ const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'rows-changed',
 ]);
 
-export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, GroupListener {
+export class WindowController
+  implements Handlers<typeof WINDOW_REQUESTS>, GroupListener, WindowListener
+{
   readonly drafts: DraftManager;
   readonly listings: MessageListings;
   readonly nearby: Handlers<typeof NEARBY_REQUESTS>;
@@ -105,6 +108,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     this.startScreen = new StartScreen(deps, this);
     this.#selected = [...store.groups(), ...store.joins()][0]?.ref ?? null;
     manager.subscribe(this);
+    deps.user.windows.subscribe(this);
     store.damage.subscribe(() => this.onGroupsChanged());
   }
 
@@ -190,7 +194,7 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
       return null;
     }
     const group = this.#deps.store.groups().find((one) => one.origin === named)?.ref ?? named;
-    if (group !== null) this.#deps.manager.get(group)?.listPreferences.onOpened();
+    if (group !== null) this.#deps.manager.get(group)?.groupListPreferences.onOpened();
     this.select(group);
     return null;
   }
@@ -231,8 +235,16 @@ export class WindowController implements Handlers<typeof WINDOW_REQUESTS>, Group
     this.#emitAppView();
   }
 
-  /** Selects a group that the app has joined automatically, but only if no group is selected and the user has no other group. */
-  selectIfIdle(ref: GroupRef): void {
+  isShown(ref: GroupRef): boolean {
+    return this.#selected === ref;
+  }
+
+  onShowGroup(ref: GroupRef): void {
+    this.select(ref);
+  }
+
+  /** Selects the group, but only if no group is selected and the user has no other group. */
+  onJoinedAutomatically(ref: GroupRef): void {
     if (this.#selected === null && this.#deps.store.groups().every((known) => known.ref === ref))
       this.select(ref);
   }

@@ -186,8 +186,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isStopping: () => lifecycle.isClosingOrFailed,
     hasValidSignature: group.hasValidSignature,
     isLearner: (key) => memberDescriber.isLearner(key),
-    isOwnDevice: (key) => group.isOwnPerson(key),
-    isTrusted: (key) => runner.replica?.isNewVoter(key) === false,
+    isOwnPerson: (key) => group.isOwnPerson(key),
+    isLongTimeVoter: (key) => runner.replica?.isNewVoter(key) === false,
     onPicture: () => status.invalidate(),
   });
   const services: ServiceParts = {

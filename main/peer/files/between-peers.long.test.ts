@@ -60,11 +60,11 @@ function filesOf(id: number, quota?: DiskQuota, life = { isStopping: false }): F
   const data = join(root, String(id));
   mkdirSync(data, { recursive: true });
   return new FileSharing({
-    isTrusted: () => true,
+    isLongTimeVoter: () => true,
     connections: () => links,
     isStopping: () => life.isStopping,
     isLearner: (key: string) => key === keyOf(LEARNER),
-    isOwnDevice: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
+    isOwnPerson: (key: string) => id === 1 && key === keyOf(OWN_DEVICE),
     self: keyOf(id),
     hasValidSignature: () => ++signaturesChecked > 0,
     options: { data, quota, logger: { warn: () => undefined } },

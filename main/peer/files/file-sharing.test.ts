@@ -79,11 +79,11 @@ function filesIn({
     ping: () => Promise.resolve(null),
   };
   const files = new FileSharing({
-    isTrusted: () => !areNewcomers,
+    isLongTimeVoter: () => !areNewcomers,
     connections: () => links,
     isStopping: () => false,
     isLearner: () => false,
-    isOwnDevice: () => false,
+    isOwnPerson: () => false,
     onPicture: () => undefined,
     self: keyOf(self),
     hasValidSignature: () => hasValidSignature,

@@ -65,9 +65,9 @@ export interface FileSharingDeps {
   /** A learner (a non-voting member, such as a browser) may serve a file, but never counts as a replica, because its storage can vanish. */
   readonly isLearner: (key: PeerKey) => boolean;
   /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. */
-  readonly isOwnDevice: (key: PeerKey) => boolean;
-  /** Whether a peer has been a voter for at least `newVoterMs`. Only such peers are trusted to hold a copy. */
-  readonly isTrusted: (key: PeerKey) => boolean;
+  readonly isOwnPerson: (key: PeerKey) => boolean;
+  /** Whether a peer has been a voter for at least `newVoterMs`. Only such a peer's copy counts. */
+  readonly isLongTimeVoter: (key: PeerKey) => boolean;
   /** The picture of the group or of a member may have arrived or vanished. */
   readonly onPicture: () => void;
 }
@@ -200,7 +200,7 @@ export class FileSharing implements QuotaTenant {
         if (hasAll) this.#mailer?.onHolder(digest, key);
         if (!this.#index.files.has(digest)) return;
         const isNews = holders.track(digest, key, hasAll, this.#isOwn(digest));
-        const isOther = !this.#deps.isOwnDevice(key);
+        const isOther = !this.#deps.isOwnPerson(key);
         const isFirst = hasAll && isOther && holders.markDelivered(digest);
         if (isNews || isFirst) this.#changes.add(digest, 'holders');
       },
@@ -349,27 +349,27 @@ export class FileSharing implements QuotaTenant {
   async mayEvict(digest: string): Promise<boolean> {
     const known = this.#index.files.get(digest);
     if (known === undefined || !this.#isDownloaded(digest)) return known?.isAutoDownload === true;
-    const keepers = precedingPeers(digest, known, this.#trusted, this.#deps.self);
+    const keepers = precedingPeers(digest, known, this.#credibleHolders, this.#deps.self);
     return (
       (await this.#components?.exchange.hasReplicas(keepers, MIN_OTHER_REPLICAS, digest)) === true
     );
   }
 
-  /** The connected peers whose claim to hold a file is trusted. Others are not: anyone with an invite link can connect and claim it. */
-  get #trusted(): readonly (readonly [PeerId, PeerKey])[] {
+  /** The connected peers whose claim to hold a file counts. Others' don't: anyone with an invite link can connect and claim it. */
+  get #credibleHolders(): readonly (readonly [PeerId, PeerKey])[] {
     return [...(this.#components?.exchange.connectedPeers ?? [])].filter(
-      ([, key]) => this.#deps.isTrusted(key) && !this.#deps.isLearner(key),
+      ([, key]) => this.#deps.isLongTimeVoter(key) && !this.#deps.isLearner(key),
     );
   }
 
   /**
    * Removes the local copy of a message's file until the user requests it again. Unless `evenLast` is set, it refuses
-   * and returns false if no trusted, connected peer has the file.
+   * and returns false if no credible, connected holder has the file.
    */
   async evict(message: MessageId, evenLast: boolean): Promise<boolean> {
     const digest = this.#index.digestOf(message);
     if (digest === undefined) return true;
-    const others = this.#trusted.map(([id]) => id);
+    const others = this.#credibleHolders.map(([id]) => id);
     if (!evenLast && (await this.#components?.exchange.hasReplicas(others, 1, digest)) !== true)
       return false;
     await this.drop(digest);

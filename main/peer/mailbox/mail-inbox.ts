@@ -9,7 +9,7 @@ import { welcomeTagOf } from './joining/join-request.ts';
 import { groupOfWelcome } from './joining/mail-joiner.ts';
 import { WelcomeSightings } from './joining/welcome-sightings.ts';
 import type { MailIdentity } from '../sealing/mail-identity.ts';
-import type { MailReader } from './mail-reader.ts';
+import type { LetterApplier } from './letter-applier.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
@@ -21,7 +21,7 @@ export interface MailInboxDeps extends Pick<ServiceParts, 'directories' | 'group
   readonly sealer: Sealer;
   readonly mailStore: MailStore;
   readonly topology: MailTopology;
-  readonly reader: MailReader;
+  readonly applier: LetterApplier;
   /** Binds this peer to the group of a welcome, and starts its replica. */
   readonly join: (group: GroupIdentity) => Promise<void>;
   /** Handles an event other than a letter, such as a join request or a notice. Returns false if it is neither. */
@@ -59,7 +59,7 @@ export class MailInbox {
   }
 
   receive(event: RelayEvent): void {
-    const { group, reader, sealer, mailStore } = this.#deps;
+    const { group, applier, sealer, mailStore } = this.#deps;
     this.#hasUnapplied = true;
     if (this.#deps.receiveOther(event)) return;
     const opened = sealer.open(event.content);
@@ -82,7 +82,7 @@ export class MailInbox {
     if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return;
     const isSought = welcome === null || hasOwnTag;
     if (!isSought && !recipients.includes(recipientOf(group.self))) {
-      if (reader.isFromMember(received)) this.#welcomes.add(event, received);
+      if (applier.isFromMember(received)) this.#welcomes.add(event, received);
       return;
     }
     // Treat a welcome that arrives after this device has joined as an ordinary letter: its sender did not know of the join.
@@ -102,7 +102,7 @@ export class MailInbox {
 
   /** Applies the collected letters. For a joining peer, the first welcome among them starts the replica. */
   async applyBatch(): Promise<void> {
-    const { group, join, reader, runner, topology } = this.#deps;
+    const { group, join, applier, runner, topology } = this.#deps;
     const sought = group.id;
     const batch = this.#letters;
     if (batch.length === 0 || sought === null || (group.known !== null && runner.replica === null))
@@ -117,10 +117,10 @@ export class MailInbox {
     const letters = batch.filter(
       (one) =>
         one.letter.welcome === null &&
-        reader.isFromMember(one) &&
+        applier.isFromMember(one) &&
         !topology.isForbiddenBrowser(one.letter.sender.key),
     );
-    await reader.apply([...welcomes.map(({ one }) => one), ...letters]);
+    await applier.apply([...welcomes.map(({ one }) => one), ...letters]);
   }
 
   /** Saves the cursors, unless more letters have arrived meanwhile. `isSynced`: the relays have served all that they had stored. */

@@ -18,7 +18,7 @@ import { MailFeed } from './mail-feed.ts';
 import { type MailIdentity, mailIdentityOf } from '../sealing/mail-identity.ts';
 import { MailInbox } from './mail-inbox.ts';
 import { MailPoster } from './mail-poster.ts';
-import { MailReader } from './mail-reader.ts';
+import { LetterApplier } from './letter-applier.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 import { NoticePoster } from './notice-poster.ts';
@@ -101,7 +101,7 @@ export interface MailParts extends AdmissionParts {
   readonly feed: MailFeed;
   readonly groupSync: MailGroupSync;
   readonly inbox: MailInbox;
-  readonly reader: MailReader;
+  readonly applier: LetterApplier;
   readonly poster: MailPoster;
   readonly blobs: FileServerTransfers;
   readonly pushSubscriptions: PushSubscriptionStore;
@@ -132,7 +132,7 @@ export function assembleMail(
     onSynced: () => joiner()?.resume(),
     onChange: wake,
   });
-  const reader: MailReader = new MailReader({
+  const applier: LetterApplier = new LetterApplier({
     ...common,
     onLetter: (letter, isNewest, postedAt) => {
       if (isNewest) readReceipts.onLetter(letter, postedAt);
@@ -141,7 +141,7 @@ export function assembleMail(
       blobs.onLetter(letter, isNewest);
     },
   });
-  const blobs = new FileServerTransfers({ ...common, composer, reader, onChange: wake });
+  const blobs = new FileServerTransfers({ ...common, composer, applier, onChange: wake });
   const poster: MailPoster = new MailPoster({
     ...common,
     blobs,
@@ -167,7 +167,7 @@ export function assembleMail(
 
   const inbox = new MailInbox({
     ...common,
-    reader,
+    applier,
     receiveOther: (event) =>
       admission.admitter.receive(event) ||
       admission.bans.receive(event) ||
@@ -183,7 +183,7 @@ export function assembleMail(
     feed,
     groupSync: new MailGroupSync(common),
     inbox,
-    reader,
+    applier,
     poster,
     blobs,
     pushSubscriptions,

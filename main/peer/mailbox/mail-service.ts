@@ -199,10 +199,10 @@ export class MailService {
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {
     const { onBacklogApplied, onChange, mailStore, topology } = this.#context;
-    const { admitter, bans, blobs, poster, previewPoster, reader, refusals } = this.#parts;
+    const { admitter, bans, blobs, poster, previewPoster, applier, refusals } = this.#parts;
     const { groupSync, pushSubscriptions } = this.#parts;
     onBacklogApplied();
-    reader.adopt();
+    applier.adopt();
     if (topology.relays.length > 0) {
       pushSubscriptions.prune();
       // Sign the push subscription again if needed: a letter may have restored a version that this device had lost, and the current

@@ -19,7 +19,7 @@ interface FastClock {
 export class ClockSkew {
   /** Each peer's offset from the local clock, milliseconds. */
   readonly #ahead = new Map<PeerKey, number>();
-  /** The connected peers whose offsets are trusted when deciding whether the local clock is wrong. */
+  /** The connected peers whose offsets count when deciding whether the local clock is wrong. */
   readonly #counted = new Set<PeerKey>();
   /** Connected peers whose offsets will count once they are voters. */
   readonly #nonVoters = new Set<PeerKey>();
@@ -28,14 +28,14 @@ export class ClockSkew {
   #offset: number | null = null;
 
   /**
-   * Records a peer's wall-clock time. `isTrusted` is false for a peer that was never a voter, whose time is no evidence yet.
+   * Records a peer's wall-clock time. The time of a peer that was never a voter is no evidence yet.
    * Returns how far the local clock is behind, milliseconds, if it has just been found wrong; otherwise null. That is reported
    * once, until the clocks agree again.
    */
-  addSample(who: PeerKey, theirs: number, localWallMs: number, isTrusted = true): number | null {
+  addSample(who: PeerKey, theirs: number, localWallMs: number, wasEverVoter = true): number | null {
     const ahead = theirs - localWallMs;
     this.#ahead.set(who, ahead);
-    if (!isTrusted) {
+    if (!wasEverVoter) {
       this.#nonVoters.add(who);
       return null;
     }
@@ -55,7 +55,7 @@ export class ClockSkew {
     return behind.find((ms) => ms !== null) ?? null;
   }
 
-  /** Call when a peer disconnects. A trusted peer's offset leaves the majority vote, but is kept because its messages may still arrive. */
+  /** Call when a peer disconnects. A voter's offset leaves the majority vote, but is kept because its messages may still arrive. */
   forget(who: PeerKey): void {
     this.#nonVoters.delete(who);
     if (!this.#counted.delete(who)) this.#ahead.delete(who);

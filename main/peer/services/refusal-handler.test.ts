@@ -6,7 +6,7 @@ import { refusalForIdConflict } from '../group/connection-authoriser.ts';
 import type { ConnectionRefused, RefusalCode } from '../network/connections.ts';
 import {
   fatalErrorFor,
-  isTrustedToRefuse,
+  mayRefuseFatally,
   type BindingState,
   type RefusalContext,
   versionError,
@@ -14,7 +14,7 @@ import {
 import { describe, expect, test } from 'vitest';
 
 /** Every member that answers refuses, and is trusted. */
-const sure: RefusalContext = { isTrusted: true, isInviteInvalid: false, isUnanimous: true };
+const sure: RefusalContext = { mayBeFatal: true, isInviteInvalid: false, isUnanimous: true };
 
 function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): ConnectionRefused {
   return {
@@ -88,7 +88,7 @@ describe('fatalErrorFor', () => {
 
   test('a refusal by a peer that was never a voter is not fatal', () => {
     const refusal = refused('ROLLED_BACK', { proven: true });
-    expect(fatalErrorFor(refusal, 'bound', { ...sure, isTrusted: false })).toBeNull();
+    expect(fatalErrorFor(refusal, 'bound', { ...sure, mayBeFatal: false })).toBeNull();
   });
 
   test.each(['NOT_INVITED', 'INVITE_EXPIRED'] as const)(
@@ -103,7 +103,7 @@ describe('fatalErrorFor', () => {
   test('a joining peer verifies by itself that its invite is closed, whoever refuses it', () => {
     const refusal = refused('INVITE_REVOKED', { seed: true });
     const ending = fatalErrorFor(refusal, 'joining', {
-      isTrusted: false,
+      mayBeFatal: false,
       isInviteInvalid: true,
       isUnanimous: false,
     });
@@ -127,12 +127,12 @@ test.each<[string, number, readonly number[], boolean]>([
   ['a copy of this peer', 1, [1, 2], true],
   ['a stranger', 9, [1, 2], false],
   ['anybody, for a peer that knows no other', 9, [1], true],
-])('the word of %s', (_what, by, voters, isTrusted) => {
+])('the word of %s', (_what, by, voters, mayBeFatal) => {
   const known = voters.map((id): [string, KnownPeer] => [
     keyOf(id),
     { member: memberOf(id), bound: true, promised: { number: 0, leader: 0 }, nonce: 1 },
   ]);
-  expect(isTrustedToRefuse(keyOf(by), keyOf(1), new Map(known))).toBe(isTrusted);
+  expect(mayRefuseFatally(keyOf(by), keyOf(1), new Map(known))).toBe(mayBeFatal);
 });
 
 describe('refusalForIdConflict', () => {

@@ -1,5 +1,5 @@
 /**
- * Interprets refused connections: whether a refusal is fatal for this peer, and what is reported. A refusal is trusted
+ * Interprets refused connections: whether a refusal is fatal for this peer, and what is reported. A refusal is believed
  * only from a proven member, or with a reason that this peer can verify. Any other refusal just means trying the next
  * address, and its text is never shown.
  */
@@ -68,7 +68,7 @@ export type BindingState =
  * Whether a refusal by `key` may be fatal for `self`: `key` has been a voter, or is a copy of this peer. A peer that
  * knows no other voter trusts every member, since its data may predate them all.
  */
-export function isTrustedToRefuse(
+export function mayRefuseFatally(
   key: PeerKey | null,
   self: PeerKey,
   known: ReadonlyMap<PeerKey, KnownPeer>,
@@ -79,8 +79,8 @@ export function isTrustedToRefuse(
 }
 
 export interface RefusalContext {
-  /** The refusing peer is trusted: see {@link isTrustedToRefuse}. */
-  readonly isTrusted: boolean;
+  /** See {@link mayRefuseFatally}. */
+  readonly mayBeFatal: boolean;
   /** This peer has verified that its invite is invalid. */
   readonly isInviteInvalid: boolean;
   /** Every member that answers has been refusing it for a while. */
@@ -91,11 +91,11 @@ export interface RefusalContext {
 export function fatalErrorFor(
   refused: ConnectionRefused,
   stage: BindingState,
-  { isUnanimous, isTrusted, isInviteInvalid }: RefusalContext,
+  { isUnanimous, mayBeFatal, isInviteInvalid }: RefusalContext,
 ): PeerError | null {
   const { code, by, proven, seed } = refused;
   const joining = stage === 'joining';
-  const isCredible = by === 'them' && proven && (isTrusted || (joining && seed));
+  const isCredible = by === 'them' && proven && (mayBeFatal || (joining && seed));
   if (code === 'ID_IN_USE' && isCredible) return fatalError(code);
   if (code === 'ROLLED_BACK' && isCredible) return OLD_COPY;
   // Treat ID_CLASH as fatal only while joining: once a voter set lists this peer, it may still win the id.
@@ -187,12 +187,12 @@ export class RefusalHandler {
 
   #fatalErrorFor(refused: ConnectionRefused): PeerError | null {
     const { group, invite, runner } = this.#deps;
-    const isTrusted = isTrustedToRefuse(refused.key, group.self, runner.knownPeers);
+    const mayBeFatal = mayRefuseFatally(refused.key, group.self, runner.knownPeers);
     const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;
     const error = fatalErrorFor(refused, this.#bindingState(), {
-      isTrusted,
+      mayBeFatal,
       isInviteInvalid,
       isUnanimous,
     });

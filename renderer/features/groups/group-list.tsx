@@ -25,7 +25,7 @@ import { GroupAvatar } from '../group-info/avatars.tsx';
 import { UpdateLine } from '../settings/update-dialog.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import { GroupMenuItems } from './group-menu.tsx';
-import { ListSearch } from './list-search.tsx';
+import { GroupListSearch } from './group-list-search.tsx';
 import { describeTimedMute } from './mark-items.tsx';
 import './group-list.css';
 import { useToday } from '../../hooks/use-today.ts';
@@ -78,7 +78,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
           onClick={() => choose(null)}
         />
       </header>
-      <ListSearch />
+      <GroupListSearch />
       <ListContent onChoose={choose} />
       <footer className="groups-foot">
         <IconButton
@@ -96,7 +96,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
 /** The groups and the archive; during a search, the groups whose name or description matches, and the hits. */
 function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']) => void }) {
   const { direct, groups, selected } = useChat((state) => state.app);
-  const query = useChat(({ listSearch }) => listSearch.query.trim());
+  const query = useChat(({ groupListSearch }) => groupListSearch.query.trim());
   const lineOf = (group: GroupCard): ReactNode => (
     <GroupLine
       key={group.ref}

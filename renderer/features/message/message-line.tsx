@@ -30,7 +30,7 @@ import { AttachedFile } from '../attachments/attachment.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { PinMark } from '../group-info/pin-parts.tsx';
 import { ListCard } from '../lists/list-card.tsx';
-import { SavedMark } from '../overview/bookmark.tsx';
+import { BookmarkSign } from '../overview/bookmark.tsx';
 import { TopicLabel } from '../topics/topic-parts.tsx';
 import { Bubble, TouchActions, useMessageTouch } from './message-touch.tsx';
 import { AlbumCaption } from './album-caption.tsx';
@@ -68,13 +68,13 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
   const { author, columns, first, id, isLate, name, selfPerson, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
   const arrived = describeArrival(props);
-  const { isActive: isBusy, ...handlers } = useActive(id);
+  const { isHoveredOrFocused, ...handlers } = useHoverOrFocus(id);
   const words = describeState(props);
-  const gap = useSeqGap(props.seqAbove, seq, isBusy);
-  const { toggleSelected: choose } = useActions();
-  const isChosen = useChat(({ selection }) => selection?.messages.has(id));
-  const isSelecting = isChosen !== undefined;
-  const isActive = isBusy && !isSelecting;
+  const gap = useSeqGap(props.seqAbove, seq, isHoveredOrFocused);
+  const { toggleSelected } = useActions();
+  const isSelected = useChat(({ selection }) => selection?.messages.has(id));
+  const isSelecting = isSelected !== undefined;
+  const isActive = isHoveredOrFocused && !isSelecting;
   const { open } = useMessagePopups();
   const isTouch = useIsTouch();
   const isDirect = useChat(({ status }) => status?.direct !== undefined);
@@ -97,7 +97,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-album={columns > 1 ? props.part : undefined}
       data-line-start={(props.isOpen && props.column === 0) || undefined}
       data-open={props.isOpen}
-      data-chosen={isText(props) ? isChosen : undefined}
+      data-chosen={isText(props) ? isSelected : undefined}
       style={columns > 1 ? tileStyleOf(props) : undefined}
       // Roving tabindex: Tab reaches the newest message and arrow keys the others. A message must be focusable because
       // it contains its actions.
@@ -109,7 +109,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
         // In selection mode, clicks open neither links nor pictures.
         event.preventDefault();
         event.stopPropagation();
-        if (isText(props)) choose(id, event.shiftKey);
+        if (isText(props)) toggleSelected(id, event.shiftKey);
         boxIn(event.currentTarget)?.focus({ preventScroll: true });
       }}
       onContextMenu={(event) => {
@@ -304,7 +304,7 @@ function TextBody(props: MessageLineProps & TextRow & { readonly isActive: boole
           {t.message.edited}
         </button>
       )}
-      <SavedMark message={id} />
+      <BookmarkSign message={id} />
       <PinMark message={id} />
       {isUnsigned && (
         <p className="row-flaw">
@@ -351,12 +351,12 @@ function wantsNativeMenu({ target }: MouseEvent): boolean {
 }
 
 /** Whether a message is hovered, focused, or has an open popup. */
-function useActive(id: string) {
+function useHoverOrFocus(id: string) {
   const { openFor } = useMessagePopups();
   const [isPointed, setPointed] = useState(false);
   const [isFocused, setFocused] = useState(false);
   return {
-    isActive: isPointed || isFocused || openFor === id,
+    isHoveredOrFocused: isPointed || isFocused || openFor === id,
     // Not `pointerenter`: that also fires for rows scrolling under a still pointer, and mounting their buttons would
     // drop frames.
     onPointerMove: () => setPointed(true),

@@ -1,4 +1,4 @@
-/** A message's bookmark: the menu item that toggles it, and the mark on a saved message. */
+/** A message's bookmark: the menu item that toggles it, and the mark on a bookmarked message. */
 import { Bookmark, BookmarkX } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
@@ -9,27 +9,28 @@ import './bookmark.css';
 
 export function BookmarkItem({ message }: { readonly message: MessageId }) {
   const { bookmarkMessage, report } = useActions();
-  const isSaved = useChat(({ saved }) => saved.has(message));
-  const Icon = isSaved ? BookmarkX : Bookmark;
+  const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(message));
+  const Icon = isBookmarked ? BookmarkX : Bookmark;
   async function toggle(): Promise<void> {
-    if (!(await bookmarkMessage({ message, isOn: !isSaved }))) report(t.saved.full(BOOKMARKS_MAX));
+    if (!(await bookmarkMessage({ message, isOn: !isBookmarked })))
+      report(t.bookmarks.full(BOOKMARKS_MAX));
   }
   return (
     <MenuItem
       Icon={Icon}
-      label={isSaved ? t.saved.remove : t.saved.add}
+      label={isBookmarked ? t.bookmarks.remove : t.bookmarks.add}
       onClick={() => void toggle()}
     />
   );
 }
 
-export function SavedMark({ message }: { readonly message: MessageId }) {
-  const isSaved = useChat(({ saved }) => saved.has(message));
-  if (!isSaved) return null;
+export function BookmarkSign({ message }: { readonly message: MessageId }) {
+  const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(message));
+  if (!isBookmarked) return null;
   return (
-    <p className="row-saved" title={t.saved.hint}>
+    <p className="row-bookmarked" title={t.bookmarks.hint}>
       <Bookmark size={12} fill="currentColor" aria-hidden />
-      {t.saved.mark}
+      {t.bookmarks.mark}
     </p>
   );
 }

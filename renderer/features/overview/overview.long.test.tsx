@@ -110,11 +110,11 @@ test('a hit names its group and leads to its message, and the query stays', asyn
 
 test('the open list of saved messages drops a message that is deleted in another group', async () => {
   show();
-  await userEvent.click(await button(t.saved.title));
+  await userEvent.click(await button(t.bookmarks.title));
   await button(/the ?key/);
   fake.answers.listing = EMPTY_LISTING;
   act(() => fake.change({ ...fake.answers.app, listingVersion: 1 }));
-  await screen.findByText(t.saved.nothing);
+  await screen.findByText(t.bookmarks.nothing);
   expect(document.body.textContent).not.toContain('the key');
 });
 

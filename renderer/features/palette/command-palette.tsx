@@ -20,7 +20,7 @@ export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
 }
 
 function useChoose(onClose: () => void): (item: PaletteItem) => void {
-  const { openSearch, run, selectGroup, setListSearch } = useActions();
+  const { openSearch, run, selectGroup, setGroupListSearch } = useActions();
   return (item) => {
     // Close first, because a command may open another dialog.
     onClose();
@@ -35,7 +35,7 @@ function useChoose(onClose: () => void): (item: PaletteItem) => void {
         run(item.command);
         return;
       case 'search':
-        if (item.isInAllGroups) setListSearch({ query: item.query, isWanted: true });
+        if (item.isInAllGroups) setGroupListSearch({ query: item.query, isWanted: true });
         else openSearch(item.query);
     }
   };

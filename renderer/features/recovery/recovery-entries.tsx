@@ -85,7 +85,7 @@ function RecoveryHint() {
       tryStorage(() => localStorage.setItem(SHOWN_AT_KEY, String(Date.now())));
   }, [isVisible]);
   return (
-    <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ note: 'offer' })}>
+    <ComposerHint Icon={LifeBuoy} onClose={() => void dismissRecoveryNotice({ notice: 'offer' })}>
       {t.recovery.offer}{' '}
       <Button look="link" onClick={() => openDialog({ kind: 'recovery' })}>
         {t.recovery.make}
@@ -102,7 +102,7 @@ export function RestoreRefusal() {
   return (
     <NoticeBanner kind="restore-refused" className="asker" role="alert">
       <p>{t.recovery.restore.refused(refused.map(sanitizeLine))}</p>
-      <DismissButton onClick={() => void dismissRecoveryNotice({ note: 'refused' })} />
+      <DismissButton onClick={() => void dismissRecoveryNotice({ notice: 'refused' })} />
     </NoticeBanner>
   );
 }

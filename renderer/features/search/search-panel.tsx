@@ -118,7 +118,7 @@ export function SearchPanel(props: {
 
 /** Continues the search in the group list. */
 function AllGroupsButton({ query }: { readonly query: string }) {
-  const { endSearch, setListSearch } = useActions();
+  const { endSearch, setGroupListSearch } = useActions();
   const hasOthers = useChat(({ app }) => app.groups.length > 1);
   if (!hasOthers) return null;
   return (
@@ -127,7 +127,7 @@ function AllGroupsButton({ query }: { readonly query: string }) {
       className="search-everywhere"
       onClick={() => {
         endSearch();
-        setListSearch({ query, isWanted: true });
+        setGroupListSearch({ query, isWanted: true });
       }}
     >
       {t.allGroups.search}

@@ -28,8 +28,8 @@ import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
 import { CommandPalette } from '../palette/command-palette.tsx';
 
-const SavedDialog = lazy(async () => ({
-  default: (await import('../overview/saved-dialog.tsx')).SavedDialog,
+const BookmarksDialog = lazy(async () => ({
+  default: (await import('../overview/bookmarks-dialog.tsx')).BookmarksDialog,
 }));
 
 const ArchiveDialogs = lazy(async () => ({
@@ -70,8 +70,8 @@ function OpenDialog() {
       return <CommandPalette onClose={close} />;
     case 'settings':
       return <SettingsDialog onClose={close} />;
-    case 'saved':
-      return <SavedDialog onClose={close} />;
+    case 'bookmarks':
+      return <BookmarksDialog onClose={close} />;
     case 'import':
     case 'archive':
       return <ArchiveDialogs dialog={dialog} onClose={close} />;

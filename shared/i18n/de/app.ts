@@ -25,7 +25,7 @@ export const app = {
     palette: 'Gehe zu …',
     search: 'Unterhaltung durchsuchen',
     'search-all': 'In allen Gruppen suchen',
-    saved: 'Gemerkte Nachrichten',
+    bookmarks: 'Gemerkte Nachrichten',
     gallery: 'Fotos und Dateien',
     poll: 'Neue Umfrage …',
     task: 'Neue Aufgabe …',

@@ -26,7 +26,7 @@ export const overview = {
     until: (time: string) => `Stumm bis ${time}`,
   },
 
-  saved: {
+  bookmarks: {
     title: 'Gemerkte Nachrichten',
     add: 'Nachricht merken',
     remove: 'Nicht mehr merken',

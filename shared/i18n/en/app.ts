@@ -25,7 +25,7 @@ export const app = {
     palette: 'Go to…',
     search: 'Search the conversation',
     'search-all': 'Search all groups',
-    saved: 'Saved messages',
+    bookmarks: 'Saved messages',
     gallery: 'Photos and files',
     poll: 'New poll…',
     task: 'New task…',

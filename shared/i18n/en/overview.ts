@@ -26,7 +26,7 @@ export const overview = {
     until: (time: string) => `Muted until ${time}`,
   },
 
-  saved: {
+  bookmarks: {
     title: 'Saved messages',
     add: 'Add to saved messages',
     remove: 'Remove from saved messages',

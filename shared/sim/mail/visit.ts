@@ -195,7 +195,7 @@ export class Visit {
     const opened = inbox.filter(
       (one) => one.sealedFor.includes(member.key) && (one.tag === null || isOwnWelcome(one)),
     );
-    // As in `MailReader`, the removals of a batch come first.
+    // As in `LetterApplier`, the removals of a batch come first.
     const removed = opened
       .flatMap(({ letter }) => (letter === null ? [] : recordsIn(letter)))
       .flatMap(({ body, id }) => (body[0] === REMOVAL ? [this.#world.subjects.get(id)?.key] : []));

@@ -330,7 +330,6 @@ export class BrowserHost {
       pages: null,
       ...describeBrowser(navigator.userAgent),
       capabilities: { listens: false, retention },
-      window: () => this.#window,
     });
     return { ...groups, peers };
   }

@@ -96,7 +96,6 @@ export class TestApp {
       host: HOST,
       capabilities: DESKTOP_CAPABILITIES,
       pages: null,
-      window: () => this.session,
     });
     const { devices } = user;
     const direct = { ...user.direct, view: () => user.view().direct ?? null };

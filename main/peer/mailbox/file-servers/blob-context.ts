@@ -17,7 +17,7 @@ export interface BlobContext extends JobPoolOwner {
   readonly topology: MailTopology;
   readonly self: PeerKey;
   readonly mailStore: MailStore;
-  readonly isOwnDevice: (key: PeerKey) => boolean;
+  readonly isOwnPerson: (key: PeerKey) => boolean;
   readonly isClosed: () => boolean;
   /** Whether a transfer of this size that the user has not asked for should wait for an unmetered connection. */
   readonly isTooCostly: (bytes: number) => boolean;

@@ -21,10 +21,10 @@ import { deviceStateIn } from '../blob-state.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import { BlobUploader } from './blob-uploader.ts';
 import { BlossomClient } from './blossom-client.ts';
-import { FileLoader } from './file-loader.ts';
-import { FileSender, type FileSenderDeps } from './file-sender.ts';
-import { HistoryLoader, type HistoryLoaderDeps } from './history-loader.ts';
-import { HistorySender, type HistorySenderDeps } from './history-sender.ts';
+import { FileDownloader } from './file-downloader.ts';
+import { FileUploader, type FileUploaderDeps } from './file-uploader.ts';
+import { HistoryDownloader, type HistoryDownloaderDeps } from './history-downloader.ts';
+import { HistoryUploader, type HistoryUploaderDeps } from './history-uploader.ts';
 import { PartSpool } from './part-spool.ts';
 
 /** Changes within this time share one step. */
@@ -36,9 +36,9 @@ type BlobStatus = Pick<MailboxStatus, 'historyFraction' | 'isTransferring' | 'un
 
 export interface FileServerTransfersDeps
   extends
-    Pick<FileSenderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
-    Pick<HistoryLoaderDeps, 'group' | 'reader' | 'runner'>,
-    Pick<HistorySenderDeps, 'composer' | 'store'>,
+    Pick<FileUploaderDeps, 'history' | 'logger' | 'outbox' | 'topology' | 'mailStore'>,
+    Pick<HistoryDownloaderDeps, 'group' | 'applier' | 'runner'>,
+    Pick<HistoryUploaderDeps, 'composer' | 'store'>,
     Pick<ServiceParts, 'directories' | 'files' | 'identity'> {
   readonly folder: string;
   readonly options: MailboxOptions | null;
@@ -52,13 +52,13 @@ export class FileServerTransfers implements FileMailer {
   readonly #alarm = new Alarm(() => this.#step(false));
   readonly #uploader: BlobUploader;
   readonly #spools: readonly [PartSpool, PartSpool];
-  readonly #historySender: HistorySender;
-  readonly #historyLoader: HistoryLoader;
+  readonly #historySender: HistoryUploader;
+  readonly #historyLoader: HistoryDownloader;
   /** Null until the group's files are indexed. */
   #files: {
     readonly local: LocalFiles;
-    readonly sender: FileSender;
-    readonly loader: FileLoader;
+    readonly sender: FileUploader;
+    readonly loader: FileDownloader;
   } | null = null;
   readonly #attaching: Promise<void>;
   /** Each file's last reported `FileMail` as JSON, by digest. */
@@ -90,7 +90,7 @@ export class FileServerTransfers implements FileMailer {
         // The mail state stores that a receipt is due, so the announcement is posted even after a restart.
         mailStore.requireReceipt('due');
       },
-      isOwnDevice: (key) => group.isOwnPerson(key),
+      isOwnPerson: (key) => group.isOwnPerson(key),
       isClosed: () => this.#isClosed,
       isTooCostly: (bytes) => bytes > SMALL_FILE_BYTES_MAX && isMetered?.() === true,
       wakeWithin: (ms) => this.#wakeWithin(ms),
@@ -99,13 +99,13 @@ export class FileServerTransfers implements FileMailer {
     const shared = { ...deps, ...this.#context, uploader: this.#uploader };
     const spoolIn = (name: string): PartSpool => new PartSpool(fileSystem.join(folder, name));
     this.#spools = [spoolIn('history-out'), spoolIn('history-in')];
-    this.#historySender = new HistorySender({ ...shared, spool: this.#spools[0] });
-    this.#historyLoader = new HistoryLoader({ ...shared, spool: this.#spools[1] });
+    this.#historySender = new HistoryUploader({ ...shared, spool: this.#spools[0] });
+    this.#historyLoader = new HistoryDownloader({ ...shared, spool: this.#spools[1] });
     this.#attaching = deps.files.setMailer(this).then(async (local) => {
       if (local === null) return;
-      const sender = new FileSender({ ...shared, files: local });
+      const sender = new FileUploader({ ...shared, files: local });
       await sender.pruneUploads();
-      this.#files = { local, sender, loader: new FileLoader({ ...shared, files: local }) };
+      this.#files = { local, sender, loader: new FileDownloader({ ...shared, files: local }) };
       this.#wakeWithin(0);
     });
   }

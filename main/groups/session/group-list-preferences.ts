@@ -66,7 +66,7 @@ export class GroupListPreferences {
   }
 
   /** The group's saved messages. */
-  get saved(): readonly MessageId[] {
+  get bookmarks(): readonly MessageId[] {
     const own = this.#context.store.bookmarks().filter(({ group }) => group === this.#context.ref);
     return own.map(({ message }) => message);
   }
@@ -74,10 +74,10 @@ export class GroupListPreferences {
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
     const { store, emit } = this.#context;
     if (!isOn) this.removeBookmarks([message]);
-    if (!isOn || this.#context.settings === null || this.saved.includes(message)) return true;
+    if (!isOn || this.#context.settings === null || this.bookmarks.includes(message)) return true;
     if (store.bookmarks().length >= BOOKMARKS_MAX) return false;
     store.saveBookmarks([...store.bookmarks(), { group: this.#context.ref, message }]);
-    emit({ kind: 'bookmarks-changed', payload: this.saved });
+    emit({ kind: 'bookmarks-changed', payload: this.bookmarks });
     return true;
   }
 
@@ -90,7 +90,7 @@ export class GroupListPreferences {
     );
     if (kept.length === all.length) return;
     store.saveBookmarks(kept);
-    emit({ kind: 'bookmarks-changed', payload: this.saved });
+    emit({ kind: 'bookmarks-changed', payload: this.bookmarks });
   }
 
   #set(marks: GroupChange): void {
@@ -99,19 +99,19 @@ export class GroupListPreferences {
   }
 }
 
-export type ListPosition = Pick<GroupSettings, 'activeAt' | 'isArchived' | 'pinnedAt'>;
+export type GroupListPosition = Pick<GroupSettings, 'activeAt' | 'isArchived' | 'pinnedAt'>;
 
 /** A group that is being joined counts as active at the user's newest message in it. Without one it counts as the most recent. */
-export function listPositionOf(
+export function groupListPositionOf(
   stored: GroupSettings | null,
   early: readonly EarlyMessage[],
-): ListPosition {
+): GroupListPosition {
   const newest = early.at(-1);
   return stored ?? { activeAt: newest?.kind === 'greeting' ? newest.sentAt : Number.MAX_VALUE };
 }
 
 /** The order of the group list: pinned groups in the order of pinning, then the most recently active first, and archived ones last. */
-export function compareInList(a: ListPosition, b: ListPosition): number {
+export function compareInGroupList(a: GroupListPosition, b: GroupListPosition): number {
   const last = Number.MAX_VALUE;
   return (
     Number(a.isArchived === true) - Number(b.isArchived === true) ||

@@ -29,18 +29,18 @@ import { fileKeyOf, sealPart } from './sealed-blob.ts';
  */
 const AUTHOR_MS = 30_000;
 
-export interface FileSenderDeps extends BlobContext, Pick<ServiceParts, 'history' | 'outbox'> {
+export interface FileUploaderDeps extends BlobContext, Pick<ServiceParts, 'history' | 'outbox'> {
   readonly files: LocalFiles;
   readonly uploader: BlobUploader;
 }
 
-export class FileSender {
+export class FileUploader {
   readonly jobs: JobPool;
-  readonly #deps: FileSenderDeps;
+  readonly #deps: FileUploaderDeps;
   /** The messages whose blobs have been discarded in this run. */
   readonly #discarded = new Set<MessageId>();
 
-  constructor(deps: FileSenderDeps) {
+  constructor(deps: FileUploaderDeps) {
     this.#deps = deps;
     this.jobs = new JobPool(deps);
   }
@@ -65,8 +65,8 @@ export class FileSender {
 
   /** Whether a device of another person has the file. */
   isDelivered(file: SentFile): boolean {
-    const { isOwnDevice, topology } = this.#deps;
-    return topology.others.some(({ member: { key } }) => !isOwnDevice(key) && this.#has(key, file));
+    const { isOwnPerson, topology } = this.#deps;
+    return topology.others.some(({ member: { key } }) => !isOwnPerson(key) && this.#has(key, file));
   }
 
   /** Null unless this is a recent file of the user. */

@@ -36,15 +36,15 @@ const PAUSE_MS = 6 * HOUR_MS;
 const CHECKPOINT_MS = 60_000;
 const JOB = 'history';
 
-export interface HistorySenderDeps extends BlobContext, Pick<ServiceParts, 'runner' | 'store'> {
+export interface HistoryUploaderDeps extends BlobContext, Pick<ServiceParts, 'runner' | 'store'> {
   readonly composer: Pick<LetterComposer, 'segmentOf' | 'snapshot'>;
   readonly spool: PartSpool;
   readonly uploader: BlobUploader;
 }
 
-export class HistorySender {
+export class HistoryUploader {
   readonly jobs: JobPool;
-  readonly #deps: HistorySenderDeps;
+  readonly #deps: HistoryUploaderDeps;
   /**
    * When this device may seal a history. All members see the same need, so their starts are staggered. Null while no device needs a
    * history.
@@ -53,7 +53,7 @@ export class HistorySender {
   /** The last letter that was made due for its checkpoint. */
   #lastCheckpointLetter = { seq: 0, at: -Infinity, to: new Set<PeerKey>() };
 
-  constructor(deps: HistorySenderDeps) {
+  constructor(deps: HistoryUploaderDeps) {
     this.#deps = deps;
     this.jobs = new JobPool(deps);
   }

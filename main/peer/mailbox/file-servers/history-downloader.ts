@@ -21,7 +21,7 @@ import { verifySignature } from '../../keys/identity.ts';
 import { chainHash } from '../../record/verification.ts';
 import type { ServiceParts } from '../../services/parts.ts';
 import type { ReceivedOffer } from '../blob-state.ts';
-import type { MailReader } from '../mail-reader.ts';
+import type { LetterApplier } from '../letter-applier.ts';
 import { ageOf, type BlobContext } from './blob-context.ts';
 import type { DownloadFailure } from './blossom-client.ts';
 import { JobPool } from './job-pool.ts';
@@ -30,8 +30,8 @@ import { openPart } from './sealed-blob.ts';
 
 const JOB = 'history';
 
-export interface HistoryLoaderDeps extends BlobContext, Pick<ServiceParts, 'group' | 'runner'> {
-  readonly reader: Pick<MailReader, 'adopt' | 'checkpointsAmong'>;
+export interface HistoryDownloaderDeps extends BlobContext, Pick<ServiceParts, 'group' | 'runner'> {
+  readonly applier: Pick<LetterApplier, 'adopt' | 'checkpointsAmong'>;
   readonly spool: PartSpool;
 }
 
@@ -46,12 +46,12 @@ interface Verified {
   readonly ends: readonly Seq[];
 }
 
-export class HistoryLoader {
+export class HistoryDownloader {
   readonly jobs: JobPool;
   #fraction: number | null = null;
-  readonly #deps: HistoryLoaderDeps;
+  readonly #deps: HistoryDownloaderDeps;
 
-  constructor(deps: HistoryLoaderDeps) {
+  constructor(deps: HistoryDownloaderDeps) {
     this.#deps = deps;
     this.jobs = new JobPool(deps);
   }
@@ -99,7 +99,7 @@ export class HistoryLoader {
   }
 
   async #load(received: ReceivedOffer): Promise<boolean> {
-    const { announce, group, isClosed, reader, spool, mailStore } = this.#deps;
+    const { announce, group, isClosed, applier, spool, mailStore } = this.#deps;
     const { from, offer } = received;
     const isOfUse =
       offer.checkpoint.seq > this.#deps.runner.commitIndex && group.roster.isMember(from);
@@ -112,7 +112,7 @@ export class HistoryLoader {
       this.#deps.runner.commitIndex >= received.trustedTo
     ) {
       mailStore.keepCheckpoint(offer.checkpoint);
-      reader.adopt();
+      applier.adopt();
       mailStore.closeGap(this.#deps.runner.commitIndex);
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
@@ -139,7 +139,7 @@ export class HistoryLoader {
   }
 
   async #verify(offer: HistoryOffer): Promise<Verified | Failure> {
-    const { group, reader, runner } = this.#deps;
+    const { group, applier, runner } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);
     const signed = group.known && checkpointSignedBytes(group.known.id, { seq, hash });
@@ -164,7 +164,7 @@ export class HistoryLoader {
         voterSets.set(one.seq, hexOf(one.hash));
         for (const { key } of votersIn(one)) voters.add(key);
       }
-      for (const one of reader.checkpointsAmong(records))
+      for (const one of applier.checkpointsAmong(records))
         if (voterSets.get(one.seq) === hexOf(one.hash))
           checkpoints.push({ by: one.by, seq: one.seq });
       ends.push(last.seq);

@@ -34,7 +34,7 @@ const NON_VOTER_RATE = { rate: 1024 * 1024, capacity: 8 * 1024 * 1024 };
 /** The most rounds in one call of `adopt`. Each round gives the replica the entries up to one checkpoint. */
 const ADOPTIONS_AT_ONCE = 64;
 
-export interface MailReaderDeps extends Pick<
+export interface LetterApplierDeps extends Pick<
   ServiceParts,
   'access' | 'detached' | 'directories' | 'forkAnnouncements' | 'group' | 'runner' | 'store'
 > {
@@ -47,13 +47,13 @@ export interface MailReaderDeps extends Pick<
   readonly onLetter: (letter: Letter, isNewest: boolean, postedAt: number) => void;
 }
 
-export class MailReader {
-  readonly #deps: MailReaderDeps;
+export class LetterApplier {
+  readonly #deps: LetterApplierDeps;
   readonly #entries = new EntryBuffer(chainHash);
   readonly #rates = new Map<PeerKey, TokenBucket>();
   readonly #welcomeSigners = new Set<PeerKey>();
 
-  constructor(deps: MailReaderDeps) {
+  constructor(deps: LetterApplierDeps) {
     this.#deps = deps;
   }
 

@@ -9,26 +9,26 @@ import { IconButton } from '../../ui/icon-button.tsx';
 import { MessageListing } from './message-listing.tsx';
 import { useListing } from './use-listing.ts';
 
-export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
+export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const { bookmarkMessage, getBookmarks, openMessage } = useActions();
   const ask = useCallback((limit: number) => getBookmarks({ limit }), [getBookmarks]);
   const { listing, showMore } = useListing(ask, BOOKMARKS_MAX);
   const home = useRef<HTMLDivElement>(null);
   const isEmpty = listing?.messages.length === 0 && listing.unreadable.length === 0;
   return (
-    <Dialog title={t.saved.title} onClose={onClose}>
-      <div ref={home} className="saved-messages">
-        <p className="listing-note">{t.saved.hint}</p>
+    <Dialog title={t.bookmarks.title} onClose={onClose}>
+      <div ref={home} className="bookmarks">
+        <p className="listing-note">{t.bookmarks.hint}</p>
         {listing?.isComplete === false && <p className="listing-note">{t.search.stillReading}</p>}
         {isEmpty && listing.isComplete && (
-          <p className="saved-nothing">
+          <p className="bookmarks-nothing">
             <Bookmark size={32} aria-hidden />
-            {t.saved.nothing}
+            {t.bookmarks.nothing}
           </p>
         )}
         {listing !== null && (
           <MessageListing
-            label={t.saved.title}
+            label={t.bookmarks.title}
             listing={listing}
             onMore={showMore}
             onChoose={({ group, id }) => {
@@ -38,7 +38,7 @@ export function SavedDialog({ onClose }: { readonly onClose: () => void }) {
             action={({ group, id }) => (
               <IconButton
                 Icon={BookmarkX}
-                label={t.saved.remove}
+                label={t.bookmarks.remove}
                 onClick={({ currentTarget }) => {
                   // This button is about to disappear.
                   const line = currentTarget.closest('li');

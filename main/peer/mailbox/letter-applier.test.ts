@@ -10,7 +10,7 @@ import { createIdentity, type Identity, sha256 } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
 import { SILENT, temporaryFolder } from '../testing/peers.ts';
 import type { ReceivedLetter } from './fragments.ts';
-import { MailReader, type MailReaderDeps } from './mail-reader.ts';
+import { LetterApplier, type LetterApplierDeps } from './letter-applier.ts';
 import { MailStore } from './mail-store.ts';
 import { expect, test } from 'vitest';
 
@@ -65,7 +65,7 @@ test.each([
   const replica = { inspect: () => ({ commitIndex: 0 }), trustsCheckpointBy: () => true };
   const nothing = (): void => undefined;
   const mailStore = await MailStore.load(temporaryFolder(), current.id, SILENT);
-  const reader = new MailReader({
+  const reader = new LetterApplier({
     runner: {
       replica,
       commitIndex: 0,
@@ -87,7 +87,7 @@ test.each([
     onReceipt: nothing,
     topology: { view: mailStore.machine.group },
     mailStore,
-  } as unknown as MailReaderDeps);
+  } as unknown as LetterApplierDeps);
   await reader.apply([historyBy(signer, welcome)]);
   await mailStore.save();
   expect(

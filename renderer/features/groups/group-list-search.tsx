@@ -8,12 +8,12 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 
-export function ListSearch() {
-  const { run, setListSearch } = useActions();
-  const { isWanted, query } = useChat((state) => state.listSearch);
+export function GroupListSearch() {
+  const { run, setGroupListSearch } = useActions();
+  const { isWanted, query } = useChat((state) => state.groupListSearch);
   const field = useRef<HTMLInputElement>(null);
   const tooltipWithShortcut = useTooltipWithShortcut();
-  const clear = (): void => setListSearch({ query: '' });
+  const clear = (): void => setGroupListSearch({ query: '' });
   useBackGesture(query !== '', clear);
   useEffect(() => {
     if (!isWanted) return;
@@ -21,9 +21,9 @@ export function ListSearch() {
     queueMicrotask(() => {
       field.current?.focus();
       field.current?.select();
-      setListSearch({ isWanted: false });
+      setGroupListSearch({ isWanted: false });
     });
-  }, [isWanted, setListSearch]);
+  }, [isWanted, setGroupListSearch]);
   return (
     <div className="groups-tools">
       <div className="groups-search">
@@ -38,7 +38,7 @@ export function ListSearch() {
           spellCheck={false}
           maxLength={LINE_LENGTH_MAX}
           value={query}
-          onChange={({ target }) => setListSearch({ query: target.value })}
+          onChange={({ target }) => setGroupListSearch({ query: target.value })}
           onKeyDown={(event) => {
             if (event.key !== 'Escape' || query === '') return;
             // This Escape only clears the query. Stop it, so that closing an overlay takes a second Escape.
@@ -59,7 +59,7 @@ export function ListSearch() {
           />
         )}
       </div>
-      <IconButton Icon={Bookmark} label={t.saved.title} onClick={() => run('saved')} />
+      <IconButton Icon={Bookmark} label={t.bookmarks.title} onClick={() => run('bookmarks')} />
     </div>
   );
 }

@@ -27,19 +27,19 @@ interface Candidate {
   readonly parts: readonly string[];
 }
 
-export interface FileLoaderDeps extends BlobContext {
+export interface FileDownloaderDeps extends BlobContext {
   readonly files: LocalFiles;
 }
 
-export class FileLoader {
+export class FileDownloader {
   readonly jobs: JobPool;
-  readonly #deps: FileLoaderDeps;
+  readonly #deps: FileDownloaderDeps;
   /** By digest. */
   readonly #failures = new Map<string, 'gone' | 'unreachable'>();
   /** The missing files, by `shortIdOf`, for which `announce` has been called in this run. */
   readonly #announced = new Set<number>();
 
-  constructor(deps: FileLoaderDeps) {
+  constructor(deps: FileDownloaderDeps) {
     this.#deps = deps;
     this.jobs = new JobPool(deps);
   }

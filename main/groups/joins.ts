@@ -1,0 +1,90 @@
+/**
+ * Begins joins and stores them, so that they resume after a restart. It has the rules against a double membership: the user has one join
+ * for each group, and a join request that may be in the mailbox keeps its key.
+ */
+import type { FormError, GroupRef, NewIdentity } from '../../shared/ipc/contract.ts';
+import type { Result } from '../../shared/util/result.ts';
+import { type JoinRoute, joinRouteOf, storedRouteOf } from './attempt/join-route.ts';
+import { joinParams } from './attempt/open-params.ts';
+import type { GroupManager } from './group-manager.ts';
+import type { StoredJoin } from './settings/settings-schema.ts';
+import type { SettingsStore } from './settings/settings-store.ts';
+
+export interface JoinsDeps {
+  readonly manager: Pick<GroupManager, 'addAndOpen' | 'get' | 'removeAndStop' | 'renewJoin'>;
+  readonly store: SettingsStore;
+}
+
+export interface NewJoin {
+  readonly ref: GroupRef;
+  readonly requested: NewIdentity;
+  readonly route: JoinRoute;
+}
+
+type Outcome = Promise<Result<null, FormError>>;
+
+/** The unfinished joins to the group of this route's link. */
+export function joinsTo(store: SettingsStore, { groupId }: JoinRoute): readonly StoredJoin[] {
+  if (groupId === null) return [];
+  return store.joins().filter((join) => joinRouteOf(join).groupId === groupId);
+}
+
+function isOwnMailJoin(join: StoredJoin): boolean {
+  return join.isDevice !== true && joinRouteOf(join).link?.relays !== undefined;
+}
+
+/** The unfinished join whose request with this very invite may be in the mailbox; null if there is none. */
+export function mailJoinWith(store: SettingsStore, route: JoinRoute): GroupRef | null {
+  const key = route.link?.ticket.invite.key;
+  const isSame = (join: StoredJoin): boolean => joinRouteOf(join).link?.ticket.invite.key === key;
+  return store.joins().filter(isOwnMailJoin).find(isSame)?.ref ?? null;
+}
+
+/** Continues an unfinished join by mail with another invite to its group; null if there is no such join. */
+export function renewMailJoin(
+  { manager, store }: JoinsDeps,
+  { requested, route }: Omit<NewJoin, 'ref'>,
+): { readonly ref: GroupRef; readonly outcome: Outcome } | null {
+  const waiting = joinsTo(store, route)
+    .filter(isOwnMailJoin)
+    .find(({ id }) => (requested.id ?? id) === id);
+  if (waiting === undefined) return null;
+  const outcome = manager.renewJoin({ ...waiting, ...storedRouteOf(route), name: requested.name });
+  return outcome && { ref: waiting.ref, outcome };
+}
+
+/**
+ * Starts a peer, and cancels the older joins to its group. The join is stored only once the peer runs, so that a failure, which the user
+ * sees, leaves nothing to resume. With `isAnyPort`, a free port replaces one that is in use.
+ */
+export async function beginJoin(
+  { manager, store }: JoinsDeps,
+  { ref, requested, route }: NewJoin,
+  isAnyPort: boolean,
+): Outcome {
+  const opening = joinParams(requested, route);
+  const opened = await manager.addAndOpen(ref, opening, isAnyPort);
+  if (!opened.ok) return opened;
+  for (const older of joinsTo(store, route)) {
+    const session = manager.get(older.ref);
+    if (session !== null) void manager.removeAndStop(session);
+  }
+  // A join request in the mailbox names the id, so a resumed join must keep it.
+  const picked = route.link?.relays && { pickedId: opening.profile.id };
+  if (manager.get(ref)?.phase.kind === 'joining')
+    store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), ...picked });
+  return opened;
+}
+
+/**
+ * For a join that nobody watches, and whose invite comes only once. It is stored first, so that the next start resumes it after a crash or a
+ * failure. Returns the function that starts its peer.
+ */
+export function storeJoin(
+  { manager, store }: JoinsDeps,
+  { ref, requested, route }: NewJoin,
+): () => Outcome {
+  const opening = joinParams(requested, route);
+  store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), pickedId: opening.profile.id });
+  return () => manager.addAndOpen(ref, opening, true);
+}

@@ -1,0 +1,36 @@
+/** Lets the user's services, which outlive every window, ask for a group to be shown. Without a window nothing happens. */
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+
+export interface WindowListener {
+  readonly isShown: (ref: GroupRef) => boolean;
+  /** The user has asked for this group. */
+  readonly onShowGroup: (ref: GroupRef) => void;
+  /** The app has joined this group by itself. */
+  readonly onJoinedAutomatically: (ref: GroupRef) => void;
+}
+
+export class Windows {
+  readonly #listeners: WindowListener[] = [];
+
+  subscribe(listener: WindowListener): void {
+    this.#listeners.push(listener);
+  }
+
+  isShown(ref: GroupRef): boolean {
+    return this.#listeners.some((one) => one.isShown(ref));
+  }
+
+  /** In the first window. */
+  show(ref: GroupRef): void {
+    this.#listeners[0]?.onShowGroup(ref);
+  }
+
+  /** In the windows that show `from`. */
+  replace(from: GroupRef, to: GroupRef): void {
+    for (const one of this.#listeners) if (one.isShown(from)) one.onShowGroup(to);
+  }
+
+  reportAutomaticJoin(ref: GroupRef): void {
+    for (const one of this.#listeners) one.onJoinedAutomatically(ref);
+  }
+}
