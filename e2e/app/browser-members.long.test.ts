@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { finalAt } from '../../main/peer/testing/peers.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { groupOnSite } from './browser-peer.ts';
-import { launcher } from './launcher-per-file.ts';
+import { launcher } from './launcher-per-test.ts';
 import { joinWifi, Phone, scanCode } from './phone.ts';
 
 test('a phone sends a photo and invites a phone; People marks both, and an admin forbids browsers', async () => {

@@ -141,7 +141,7 @@ function fillQuota(): void {
 }
 
 test('a release leaves the open page whole, and its update keeps the unsent message and the draft', async () => {
-  const { ada, folder, relays, url } = await groupOnSite(launcher);
+  const { ada, folder, relays, restart, url } = await groupOnSite(launcher);
   const phone = await Phone.open(launcher, url.replace('/join/', '/app/'));
   const { composer, page } = phone.app;
   await phone.join('Ben');
@@ -203,8 +203,10 @@ test('a release leaves the open page whole, and its update keeps the unsent mess
   await phone.tap(failure.getByRole('button', { name: t.cards.notLoaded.again }));
   await page.locator('[data-build=third]').waitFor();
   await expect.poll(() => composer.inputValue()).toBe('a whole thought');
+  await ada.close();
   for (const relay of relays) relay.reappear();
-  await expect.poll(() => finalTexts(ada)).toEqual(['unsent']);
+  const back = await restart();
+  await expect.poll(() => finalTexts(back)).toEqual(['unsent']);
 });
 
 test('a private tab on the site gets the history from the mailbox again after a reload', async () => {

@@ -62,24 +62,30 @@ export async function groupOnSite(
   const relays = await Promise.all([startTestRelay(), startTestRelay()]);
   const urls = relays.map(({ url }) => url);
   const site = await serveSite(launcher, stunServers, forwarder);
-  const pool = createRelayPool({ allowed: urls, logger: SILENT });
+  // Each start of Ada gets a new pool, as in the app, and so neither a spent rate limit nor a backoff.
+  const pools = [];
   onTestFinished(async () => {
-    pool.close();
+    for (const pool of pools) pool.close();
     await Promise.all(relays.map((relay) => relay.close()));
   });
-  const mailbox = {
-    relays: () => Promise.resolve(pool),
-    choose: urls,
-    ...(fileServers.length > 0 && { fileServers: { allowed: fileServers, choose: fileServers } }),
+  const newMailbox = () => {
+    const pool = createRelayPool({ allowed: urls, logger: SILENT });
+    pools.push(pool);
+    return {
+      relays: () => Promise.resolve(pool),
+      choose: urls,
+      ...(fileServers.length > 0 && { fileServers: { allowed: fileServers, choose: fileServers } }),
+    };
   };
-  const { data, peer: ada } = await startPeer(1, { ...ADA, mailbox, webRtc });
+  const { data, peer: ada } = await startPeer(1, { ...ADA, mailbox: newMailbox(), webRtc });
   await expect.poll(() => ada.status().mailbox?.relays.length).toBe(2);
   return {
     ada,
     data,
     folder: site.folder,
     relays,
-    restart: async (): Promise<Peer> => (await startPeer(1, { data, mailbox, webRtc })).peer,
+    restart: async (): Promise<Peer> =>
+      (await startPeer(1, { data, mailbox: newMailbox(), webRtc })).peer,
     site,
     url: invitationPageUrl(site.url, await linkOf(ada)),
   };

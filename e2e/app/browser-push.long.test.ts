@@ -10,7 +10,7 @@ import { MockPushService } from '../../main/platform/web-push/testing/mock-push-
 import { PUSH } from '../../shared/record/record-types.ts';
 import { english } from '../../web/peer/i18n/en.ts';
 import { freePort } from '../free-port.ts';
-import { groupAtPageServer, shownTexts } from './browser-peer.ts';
+import { shownTexts } from './browser-peer.ts';
 import { launcher } from './launcher-per-test.ts';
 import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
@@ -86,11 +86,4 @@ test('a tap on the offer subscribes, a removal renews the key, and a closed page
   expect([page.url(), serverKeys.length, await pushRecords(ada)]).toEqual([`${origin}/`, 2, 2]);
   expect(navigate).toContain('&message=');
   expect(ada.status().mailbox?.phonesNeedComputer).toBe(true);
-});
-
-test('on plain http there is no offer', async () => {
-  const { url } = await groupAtPageServer('plain.test');
-  const phone = await Phone.open(launcher, url);
-  await phone.join('Ben');
-  expect(await phone.app.page.getByText(english.notifications.offer).count()).toBe(0);
 });

@@ -20,6 +20,8 @@ const untilSent = (app: AppDriver) => app.conversation.locator(SENT_TICK).last()
 test('three people who are never online together hold a conversation', async () => {
   const world = await openMailWorld(launcher);
   const { ada: founder, link } = await foundWithMailbox(world);
+  await founder.page.keyboard.press('Escape');
+  await shows(founder, t.mailbox.row.on('Ada'));
   await closeUnasked(founder);
   await requestByMail(world, 'Ben', link);
   await requestByMail(world, 'Cleo', link);

@@ -8,7 +8,7 @@ import { english } from '../../web/peer/i18n/en.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
 import { axeViolations } from './axe.ts';
 import { finalTexts, groupAtPageServer, groupOnSite, shownTexts } from './browser-peer.ts';
-import { launcher } from './launcher-per-file.ts';
+import { launcher } from './launcher-per-test.ts';
 import { mockPushManager } from './mock-push-manager.ts';
 import { Phone } from './phone.ts';
 import { REQUEST_POSTED, SENT_TICK } from './mailbox-steps.ts';
@@ -163,6 +163,8 @@ test('a hidden page sends what it has, disconnects, and catches up when it is sh
   const { ada, url } = await groupAtPageServer('plain.test');
   const phone = await Phone.open(launcher, url);
   await phone.join('Mia');
+  // Plain http has no push.
+  expect(await phone.app.page.getByText(english.notifications.offer).count()).toBe(0);
   await phone.say('Back soon');
   await phone.hide(true);
   await expect.poll(() => finalTexts(ada)).toEqual(['Back soon']);

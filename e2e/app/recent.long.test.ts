@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { identityFromPrivateKey } from '../../main/peer/keys/identity.ts';
-import { DetachedFile } from '../../main/peer/group/detached-file.ts';
+import { DetachedFile } from '../../main/peer/data-folder/detached-file.ts';
 import { finalAt, linkOf, SILENT, startPeer, valueOf } from '../../main/peer/testing/peers.ts';
 import { RecordWriter } from '../../main/peer/record/record-writer.ts';
 import { openSqliteLogStore } from '../../main/peer/storage/sqlite-log-store.ts';
