@@ -38,7 +38,7 @@ export interface SystemHandlerOptions extends AttachmentHandlerOptions {
   readonly installUpdate: () => void;
   readonly hasTray: () => Promise<boolean>;
   /** Shows the save dialog for an export with this title; null if the user cancels. */
-  readonly askWhere: (title: string, form: ExportFormat) => Promise<string | null>;
+  readonly askExportPath: (title: string, form: ExportFormat) => Promise<string | null>;
   /** Shows a long task's progress, from 0 to 1; null when it has ended. */
   readonly showProgress: (share: number | null) => void;
 }
@@ -46,7 +46,7 @@ export interface SystemHandlerOptions extends AttachmentHandlerOptions {
 export function createSystemHandlers(
   options: SystemHandlerOptions,
 ): Handlers<typeof SYSTEM_REQUESTS> {
-  const { applySettings, askWhere, askWhereFile, store, manager, getLinkPreview } = options;
+  const { applySettings, askExportPath, askSavePath, store, manager, getLinkPreview } = options;
   const { hasTray, openLink, quota, showProgress, inspectors, installUpdate, controller } = options;
   /** The path that was saved last. The renderer never supplies a path. */
   let saved: string | null = null;
@@ -58,7 +58,7 @@ export function createSystemHandlers(
       const title = (status && groupTitleOf(status)) || of.card().name;
       const source = await of.openGroup.queries.exportSource(title, showProgress);
       if (!source.ok) return source;
-      const path = await askWhere(source.value.title, form);
+      const path = await askExportPath(source.value.title, form);
       if (path === null) return ok(null);
       const written = await writeTo(path, EXPORT_FORMATS[form].write(source.value));
       showProgress(null);
@@ -69,7 +69,7 @@ export function createSystemHandlers(
     ...createAttachmentHandlers(options, (path) => (saved = path)),
     ...createDraftFiles(store),
     saveRecoveryFile: async ({ text }) => {
-      const path = await askWhereFile(RECOVERY_FILE_NAME);
+      const path = await askSavePath(RECOVERY_FILE_NAME);
       return path === null ? ok(false) : saveFile(path, [text]);
     },
     showExportInFolder: () => {

@@ -106,7 +106,7 @@ export class GroupManager {
 
   /** Posts the mail of all groups, as far as the rate limit allows. */
   async flushMail(): Promise<void> {
-    await Promise.all(this.list().map(({ mailbox }) => mailbox.flush()));
+    await Promise.all(this.list().map(({ mailboxSetup }) => mailboxSetup.flush()));
   }
 
   /** The groups that have valid invites, but no other peer to admit the invitees if this app quits. */

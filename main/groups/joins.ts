@@ -77,7 +77,7 @@ export async function beginJoin(
 }
 
 /**
- * For a join that nobody watches, and whose invite comes only once. It is stored first, so that the next start resumes it after a crash or a
+ * For a background join, whose invite comes only once. It is stored first, so that the next start resumes it after a crash or a
  * failure. Returns the function that starts its peer.
  */
 export function storeJoin(

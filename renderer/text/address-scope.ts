@@ -1,6 +1,6 @@
 /** Classifies addresses by where they are reachable from. Pure: it only parses them, and probes nothing. */
 import type { PeerId } from '../../shared/model.ts';
-import type { Reachability } from '../../shared/status/peer.ts';
+import type { NatTraversalState } from '../../shared/status/peer.ts';
 
 /** Where a peer can be reached from: this computer only, the local network, or the internet. */
 export type AddressScope = 'computer' | 'network' | 'everywhere';
@@ -41,7 +41,7 @@ export function addressScopeOf(addresses: readonly string[]): AddressScope {
 export function isReachableFromInternet(
   addresses: readonly string[],
   self: PeerId,
-  anywhere: Reachability,
+  anywhere: NatTraversalState,
 ): boolean {
   const isFound = (address: string): boolean =>
     anywhere === 'on' || !address.startsWith(`${self}:`);

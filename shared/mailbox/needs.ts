@@ -182,20 +182,20 @@ export class Needs {
     // A device accepts a welcome from an unknown sender only while joining. Assume that it is still joining only if its join request is
     // recent: otherwise it may have joined, and its first letter may have expired before this peer read it.
     const isWaiting = !progress.isIn && wall - progress.askedAt < CLOCK_ERROR_MS;
-    let strangers = this.#group.devices.filter((one) => !knowsSender(device, progress, one));
+    let unknownSenders = this.#group.devices.filter((one) => !knowsSender(device, progress, one));
     for (;;) {
       const unknown = new Set<number | null>(
-        strangers.map(({ member }) => recipientOf(member.key)),
+        unknownSenders.map(({ member }) => recipientOf(member.key)),
       );
       const fetched = live.filter(
         ({ from, isWelcome }) =>
           (isWelcome && isWaiting) || (this.#senders.has(from) && !unknown.has(from)),
       );
-      const remaining = strangers.filter(
+      const remaining = unknownSenders.filter(
         ({ record, seq }) => !fetched.some((one) => one.ids.includes(record) || hasSeq(one, seq)),
       );
-      if (remaining.length === strangers.length) return fetched;
-      strangers = remaining;
+      if (remaining.length === unknownSenders.length) return fetched;
+      unknownSenders = remaining;
     }
   }
 

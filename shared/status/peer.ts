@@ -12,7 +12,7 @@ export interface IndirectConnection {
 }
 
 /** Whether this peer is reachable from other networks. */
-export type Reachability =
+export type NatTraversalState =
   /** NAT traversal is disabled. */
   | 'off'
   | 'seeking'
@@ -36,7 +36,7 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly browsersForbidden?: true;
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
-  readonly anywhere: Reachability;
+  readonly anywhere: NatTraversalState;
   /** Absent while the group does not use the mailbox. */
   readonly mailbox?: MailboxStatus;
   /** The connections through the DHT or a relay. The JSON interface fixes the name of this field. */

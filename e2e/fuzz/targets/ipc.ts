@@ -206,15 +206,15 @@ async function sendRequests(input: FuzzInput): Promise<void> {
   const store = new SettingsStore(root, remembered, logger);
   const { manager, user, controller } = createGroupFixture(openPeer, store, { logger });
   const applySettings = (): void => undefined;
-  const askWhere = async (): Promise<null> => null;
+  const askExportPath = async (): Promise<null> => null;
   const showProgress = (): void => undefined;
   const inspectors = { inspect: () => undefined, openLab: () => undefined };
   const page = {} as WebContents;
   const openLink = (url: string): Promise<void> => openExternalLink(url, page, logger);
   const desktop = {
     applySettings,
-    askWhere,
-    askWhereFile: askWhere,
+    askExportPath,
+    askSavePath: askExportPath,
     openLink,
     quota: { bytes: 0, isFull: false },
     // No fuzz input may reach the internet.

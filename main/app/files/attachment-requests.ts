@@ -20,7 +20,7 @@ import { copyPixels } from './picture-clipboard.ts';
 export interface AttachmentHandlerOptions {
   readonly manager: Pick<GroupManager, 'get'>;
   /** Shows the save dialog for this file name; null if the user cancels. */
-  readonly askWhereFile: (name: string) => Promise<string | null>;
+  readonly askSavePath: (name: string) => Promise<string | null>;
   /** Drags this file out of the window. */
   readonly startDrag: (path: string) => void;
 }
@@ -31,7 +31,7 @@ type AttachmentHandlers = Pick<
 >;
 
 export function createAttachmentHandlers(
-  { askWhereFile, manager, startDrag }: AttachmentHandlerOptions,
+  { askSavePath, manager, startDrag }: AttachmentHandlerOptions,
   onSaved: (path: string) => void,
 ): AttachmentHandlers {
   return {
@@ -40,7 +40,7 @@ export function createAttachmentHandlers(
       if (open === null) return REQUESTS.saveFile.fallback(t.errors.notOpen);
       const file = open.files.completeFile(message);
       if (file === null) return REQUESTS.saveFile.fallback(t.files.notHere);
-      const path = await askWhereFile(await nameOf(open, message));
+      const path = await askSavePath(await nameOf(open, message));
       if (path === null) return ok(null);
       const written = await saveFile(path, streamChunks(file));
       if (!written.ok) return written;

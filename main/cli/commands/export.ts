@@ -13,7 +13,7 @@ import { EXPORT_FORMATS } from '../../export/formats.ts';
 import { type ExportableLog, sourceOfLog } from '../../export/log-source.ts';
 import { decodeRoots, groupOf } from '../../peer/keys/group-id.ts';
 import { uncommittedOnDisk } from '../../peer/group/history.ts';
-import { readDetached } from '../../peer/group/detached-file.ts';
+import { readDetached } from '../../peer/data-folder/detached-file.ts';
 import { describeStale } from '../../peer/data-folder/stale-folder.ts';
 import { RecordVerifier } from '../../peer/record/verification.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';

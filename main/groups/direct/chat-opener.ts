@@ -89,7 +89,7 @@ export async function joinChat(
   const join = { ref, requested, route: joinRouteOf({ invite }) };
   const entered = await beginJoin({ manager, store: settingsStore }, join, true);
   if (!entered.ok) return notReady(entered.error.message);
-  if (staysOut) await manager.get(ref)?.mailbox.stayOutOfMailbox({ isOut: true });
+  if (staysOut) await manager.get(ref)?.mailboxSetup.stayOutOfMailbox({ isOut: true });
   return ok(ref);
 }
 

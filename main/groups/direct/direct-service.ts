@@ -389,7 +389,7 @@ export class DirectService {
     this.#view = view;
     for (const received of finder.unanswered()) this.#notifyOf(received);
     for (const { chat, colour, own } of view.chats)
-      finder.listed(chat)?.directChat.setColours({ own: own.colour, partner: colour });
+      finder.listed(chat)?.directChatColours.setColours({ own: own.colour, partner: colour });
     if (!isDeepEqual(view, before)) this.#deps.manager.changed();
   }
 }

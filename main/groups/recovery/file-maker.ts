@@ -74,7 +74,7 @@ export class FileMaker {
       await revokeRecoveryInvites(running, (key) => holdsInvite(draft, running.origin, key));
   }
 
-  /** Extends the file to the group `newer`: writes a note with an invite to it into some of `opened`, the groups that the file restores. */
+  /** Adds the later group `newer` to the recovery file, by a note with an invite in some of the groups that the file already covers (`opened`). */
   async announce(
     file: KnownRecoveryFile,
     newer: OpenGroupSnapshot,

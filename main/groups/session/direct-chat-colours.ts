@@ -12,6 +12,11 @@ export class DirectChatColours {
     this.#context = context;
   }
 
+  /** Known already while the chat is being joined, when it has no status yet. */
+  get isDirectChat(): boolean {
+    return this.colours !== undefined;
+  }
+
   /** Undefined unless the group is a direct chat. */
   get colours(): ChatColours | undefined {
     const { ref, settings, store } = this.#context;

@@ -62,8 +62,8 @@ export class GroupSession {
   readonly groupListPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
   readonly traceSharing: TraceSharing;
-  readonly mailbox: MailboxSetup;
-  readonly directChat: DirectChatColours;
+  readonly mailboxSetup: MailboxSetup;
+  readonly directChatColours: DirectChatColours;
   readonly reachability: ReachabilityRequests;
   readonly turnedAway: TurnedAwayList;
   readonly earlyMessages: EarlyMessages;
@@ -79,9 +79,9 @@ export class GroupSession {
     this.#deps = deps;
     this.clockOffsets = new ClockOffsets(context);
     this.turnedAway = new TurnedAwayList(context);
-    this.directChat = new DirectChatColours(context);
+    this.directChatColours = new DirectChatColours(context);
     this.earlyMessages = new EarlyMessages(context);
-    this.mailbox = new MailboxSetup(context, { logger, provider: relayProvider });
+    this.mailboxSetup = new MailboxSetup(context, { logger, provider: relayProvider });
     this.presence = new PresenceTracker(context, {
       clockOffsetOf: (device) => this.clockOffsets.of(device),
       onViewChanged: () => this.#emitPresence(),
@@ -190,7 +190,7 @@ export class GroupSession {
       ref: this.ref,
       phase: this.phase,
       stored: this.#context.settings,
-      colours: this.directChat.colours,
+      colours: this.directChatColours.colours,
       status: this.#context.lastStatus,
       conversation: this.#context.conversation,
       route: this.#context.attempt?.params.route ?? null,

@@ -23,8 +23,8 @@ import type { TurnedAwayList } from './turned-away.ts';
 /** The session's parts that handle its peer's events. */
 export interface SessionParts {
   readonly clockOffsets: ClockOffsets;
-  readonly directChat: DirectChatColours;
-  readonly mailbox: MailboxSetup;
+  readonly directChatColours: DirectChatColours;
+  readonly mailboxSetup: MailboxSetup;
   readonly groupListPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
   readonly readTracker: ReadTracker;
@@ -74,10 +74,9 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   onOpened(peer: PeerHandle, hasWaited: boolean): void {
-    const { directChat } = this.#parts;
     this.onStatus(peer.status());
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
-    if (hasWaited && directChat.colours === undefined)
+    if (hasWaited && !this.#parts.directChatColours.isDirectChat)
       this.#notifier.onAdmitted(this.#context.ref, this.#context.settings?.title ?? '');
   }
 
@@ -93,7 +92,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   onStatus(reported: PeerStatus): void {
     const context = this.#context;
-    const { mailbox, presence, readTracker, turnedAway } = this.#parts;
+    const { mailboxSetup, presence, readTracker, turnedAway } = this.#parts;
     const status = context.completeStatus(reported);
     turnedAway.onStatus(status);
     const hasTopicCountChanged = status.topics?.length !== context.lastStatus?.topics?.length;
@@ -106,7 +105,7 @@ export class PeerEventHandler implements GroupOpenerListener {
     if (title !== null) context.updateSettings({ title });
     if (name !== null) context.updateSettings({ name });
     if (context.phase.kind === 'open') {
-      mailbox.onStatus(status);
+      mailboxSetup.onStatus(status);
       readTracker.sync.onStatus(status);
       context.emit({ kind: 'status-changed', payload: status });
     }

@@ -40,7 +40,7 @@ export class Shutdown {
     const failure = lifecycle.startError ?? (outcome.ok ? null : outcome.error);
     this.#hasStarted = true;
     if (failure === null) return outcome;
-    lifecycle.enter('muted');
+    lifecycle.enter('silenced');
     await this.close();
     return err(failure);
   }
@@ -140,7 +140,7 @@ export class Shutdown {
     await store.close();
     outbox.rejectAll(OUTCOME_UNKNOWN);
     lifecycle.emit({ kind: 'closed' });
-    lifecycle.enter('muted');
+    lifecycle.enter('silenced');
   }
 
   /** See `Peer.abandon`. */

@@ -105,9 +105,9 @@ export class Startup {
 
   /** Like {@link join}, after a welcome from the mailbox. The connections restart, since they were made for a peer without a group. */
   async joinByMail(learned: GroupIdentity): Promise<void> {
-    const { authoriser, lifecycle, network } = this.#deps;
-    // Called for its side effect: `GroupState` keeps the invite's credentials, which `join` persists.
-    authoriser.credentials(learned.id);
+    const { group, lifecycle, network } = this.#deps;
+    // `join` persists these credentials.
+    if (group.known === null) group.createJoinCredentials(learned.id);
     const closed = network.close();
     await Promise.all([closed, this.join(learned)]);
     const listening = lifecycle.isClosingOrFailed ? ok(null) : await network.listen();

@@ -19,7 +19,7 @@ import { Download } from './download.ts';
 import { FindResponder } from './find-responder.ts';
 import { DownloadFlowControl } from './flow-control.ts';
 import type { KnownFile } from './known-file.ts';
-import { ReplicaCheck } from './replica-check.ts';
+import { FileCopyCheck } from './copy-check.ts';
 import { Uploader } from './upload.ts';
 
 /** Limit on FINDs per round, since the files of a whole history may be missing. */
@@ -57,7 +57,7 @@ export class FileExchange {
   /** Downloads that have a source, smallest first, so that a voice message does not queue behind a video. */
   #withSources: Download[] = [];
   readonly #peers = new Map<PeerId, PeerKey>();
-  readonly #replicas = new ReplicaCheck((digest, to) => this.#send(to, { kind: 'find', digest }));
+  readonly #copyCheck = new FileCopyCheck((digest, to) => this.#send(to, { kind: 'find', digest }));
   readonly #flows = new DownloadFlowControl({
     ping: async (peer) => (await this.#deps.connections()?.ping(peer)) ?? null,
     onRoom: () => this.#fillWindows(),
@@ -96,13 +96,13 @@ export class FileExchange {
 
   /** Whether at least `enough` of these peers have the complete file. */
   async hasReplicas(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
-    return (await this.#replicas.holdersAmong(peers, enough, digest)).size >= enough;
+    return (await this.#copyCheck.holdersAmong(peers, enough, digest)).size >= enough;
   }
 
   /** Asks all connected peers whether they have a file. No reply counts as no. */
   async survey(digest: string): Promise<void> {
     const asked = [...this.#peers.keys()];
-    const owners = await this.#replicas.holdersAmong(asked, asked.length, digest);
+    const owners = await this.#copyCheck.holdersAmong(asked, asked.length, digest);
     for (const [id, key] of this.#peers) {
       if (asked.includes(id) && !owners.has(id)) this.#deps.onHolderReport(digest, key, false);
     }
@@ -183,7 +183,7 @@ export class FileExchange {
 
   /** Ends all downloads and replica checks. */
   close(): void {
-    this.#replicas.end();
+    this.#copyCheck.end();
     this.#offers.close();
     this.#deliveryCheck.clear();
     this.#peers.clear();
@@ -236,7 +236,7 @@ export class FileExchange {
     if (file === undefined) return;
     const count = fileChunkCount(blobs.holding(digest)?.size ?? file.size);
     const has = bitmapCount(pieces, count);
-    this.#replicas.onHave(from, digest, has, has === count);
+    this.#copyCheck.onHave(from, digest, has, has === count);
     const key = this.#peers.get(from);
     if (key !== undefined) onHolderReport(digest, key, has === count);
     const download = this.#downloads.get(digest);

@@ -4,7 +4,7 @@ import { encodeDeletion, isErased } from '../../../shared/record/record.ts';
 import { createIdentity } from '../keys/identity.ts';
 import { Author } from '../storage/testing/conversation.ts';
 import { SILENT, temporaryFolder } from '../testing/peers.ts';
-import { DETACHED_FILE } from './detached-file.ts';
+import { DETACHED_FILE } from '../data-folder/detached-file.ts';
 import { DETACHED_MAX, DetachedMessages } from './detached-messages.ts';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -11,7 +11,7 @@ import { wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
-import { DetachedFile } from './detached-file.ts';
+import { DetachedFile } from '../data-folder/detached-file.ts';
 import type { GroupState } from './group-state.ts';
 
 /** Maximum count and size of the detached messages, excluding control records. The oldest are evicted when either is exceeded. */

@@ -26,7 +26,7 @@ export class Directories {
   readonly topics: TopicDirectory;
   /** The group's relays, and its devices' mail keys. */
   readonly mail: MailDirectory;
-  readonly blobs: BlobDirectory;
+  readonly blobPointers: BlobDirectory;
   readonly push: PushDirectory;
   /** Empty unless the group is a direct chat. */
   readonly aliases = new AliasDirectory();
@@ -38,10 +38,10 @@ export class Directories {
     this.profile = new GroupProfile(hasValidSignature, () => group.roster);
     this.topics = new TopicDirectory(hasValidSignature);
     this.mail = new MailDirectory({ hasValidSignature, verify: verifySignature });
-    this.blobs = new BlobDirectory(hasValidSignature);
+    this.blobPointers = new BlobDirectory(hasValidSignature);
     this.push = new PushDirectory(hasValidSignature);
-    const { aliases, blobs, mail, profile, push, topics } = this;
-    this.#all = [aliases, blobs, group.learners, mail, profile, push, topics];
+    const { aliases, blobPointers, mail, profile, push, topics } = this;
+    this.#all = [aliases, blobPointers, group.learners, mail, profile, push, topics];
   }
 
   /** Whether a device is admitted, and has neither been removed nor left. Pending records count. */

@@ -4,7 +4,7 @@ import { asLearner, OWN_FEATURES } from '../../../shared/features.ts';
 import type { Member, PeerError, PeerId } from '../../../shared/model.ts';
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
-import type { Reachability } from '../../../shared/status/peer.ts';
+import type { NatTraversalState } from '../../../shared/status/peer.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { missingAddonError } from '../../util/missing-addon.ts';
@@ -49,7 +49,7 @@ export class PeerNetwork {
   readonly #gate: CatchUpGate;
   #connections: ConnectionManager | null = null;
   #listening: Listening | null = null;
-  #reachability: Reachability;
+  #reachability: NatTraversalState;
   /** The peer listens on loopback until its first invite: `PeerOptions.loopbackUntilInvite`. */
   #isLoopbackOnly = false;
   #opening: Promise<void> = Promise.resolve();
@@ -81,7 +81,7 @@ export class PeerNetwork {
   }
 
   /** Whether peers in other networks can reach this one through the DHT. */
-  get reachability(): Reachability {
+  get reachability(): NatTraversalState {
     return this.#reachability;
   }
 

@@ -103,7 +103,7 @@ export interface MailParts extends AdmissionParts {
   readonly inbox: MailInbox;
   readonly applier: LetterApplier;
   readonly poster: MailPoster;
-  readonly blobs: FileServerTransfers;
+  readonly transfers: FileServerTransfers;
   readonly pushSubscriptions: PushSubscriptionStore;
   /** Null on a platform without WebRTC. */
   readonly signalling: MailSignalling | null;
@@ -138,13 +138,13 @@ export function assembleMail(
       if (isNewest) readReceipts.onLetter(letter, postedAt);
       pushSubscriptions.merge(letter.push?.subscriptions ?? []);
       ringing.onLetter(letter);
-      blobs.onLetter(letter, isNewest);
+      transfers.onLetter(letter, isNewest);
     },
   });
-  const blobs = new FileServerTransfers({ ...common, composer, applier, onChange: wake });
+  const transfers = new FileServerTransfers({ ...common, composer, applier, onChange: wake });
   const poster: MailPoster = new MailPoster({
     ...common,
-    blobs,
+    transfers,
     composer,
     ringing,
     composeWelcome: (who, snapshot) => composeWelcome({ ...deps, composer }, who, snapshot),
@@ -185,7 +185,7 @@ export function assembleMail(
     inbox,
     applier,
     poster,
-    blobs,
+    transfers,
     pushSubscriptions,
     signalling,
   };

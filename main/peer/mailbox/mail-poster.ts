@@ -24,7 +24,7 @@ import type { Ringing } from './ringing.ts';
 import { postStamped } from './stamped-post.ts';
 
 export interface MailPosterDeps {
-  readonly blobs: Pick<FileServerTransfers, 'addSection' | 'isSectionDue' | 'onPosted'>;
+  readonly transfers: Pick<FileServerTransfers, 'addSection' | 'isSectionDue' | 'onPosted'>;
   readonly composer: LetterComposer;
   readonly composeWelcome: (who: PeerKey, snapshot: ReplicaSnapshot) => Promise<Letter | null>;
   readonly keys: MailIdentity;
@@ -173,7 +173,7 @@ export class MailPoster {
     }));
     const job = await composer.decide(snapshot, {
       claimUrgency,
-      hasBlobNews: this.#deps.blobs.isSectionDue,
+      hasBlobNews: this.#deps.transfers.isSectionDue,
       isFlushing: this.#flushes > 0,
       relays,
     });
@@ -217,7 +217,7 @@ export class MailPoster {
     const isStored = mailStore.machine.finish(outgoing.job, outgoing.letter, events, now());
     mailStore.scheduleSave();
     if (!isStored) return false;
-    this.#deps.blobs.onPosted(outgoing.letter);
+    this.#deps.transfers.onPosted(outgoing.letter);
     onStored();
     return true;
   }
@@ -240,7 +240,7 @@ export class MailPoster {
     };
     const { sentAt, wantsRefill } = mailStore.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
-    const letter = this.#deps.blobs.addSection(
+    const letter = this.#deps.transfers.addSection(
       { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } },
       job.task !== 'welcome' && job.task !== 'copy',
     );

@@ -48,8 +48,8 @@ export class MailService {
     this.wake();
   }
 
-  get blobs(): FileServerTransfers {
-    return this.#parts.blobs;
+  get transfers(): FileServerTransfers {
+    return this.#parts.transfers;
   }
 
   get relays(): readonly RelayStatus[] {
@@ -67,8 +67,8 @@ export class MailService {
   }
 
   /**
-   * Call it when the user's read mark has advanced. Without a quorum, this method makes a receipt due if a pending message was read. With a
-   * quorum, the message soon gets a seq, and the state machine makes the receipt due.
+   * Call it when the user's read mark has advanced. Without a quorum, reading a pending message makes a receipt due. With one, that waits
+   * until the message has its seq.
    */
   trackReadMark(): void {
     const { topology, mailStore } = this.#context;
@@ -100,7 +100,7 @@ export class MailService {
   /** Posts what is due. It waits for the rate limit, so the caller needs a timeout. */
   async flush(): Promise<void> {
     await this.#flushLetters();
-    if (await this.blobs.flush()) await this.#flushLetters();
+    if (await this.transfers.flush()) await this.#flushLetters();
   }
 
   async #flushLetters(): Promise<void> {
@@ -124,7 +124,7 @@ export class MailService {
     this.#isClosed = true;
     this.#alarm.clear();
     this.#joiner?.close();
-    this.blobs.close();
+    this.transfers.close();
     this.#parts.poster.close();
     this.#parts.notices.close();
     this.#parts.previewPoster.close();
@@ -199,7 +199,7 @@ export class MailService {
 
   async #postWhatIsDue(isForced: boolean): Promise<void> {
     const { onBacklogApplied, onChange, mailStore, topology } = this.#context;
-    const { admitter, bans, blobs, poster, previewPoster, applier, refusals } = this.#parts;
+    const { admitter, bans, transfers, poster, previewPoster, applier, refusals } = this.#parts;
     const { groupSync, pushSubscriptions } = this.#parts;
     onBacklogApplied();
     applier.adopt();
@@ -214,7 +214,7 @@ export class MailService {
     const admitAt = await admitter.admit(isForced || mailStore.machine.pacing.isPageHidden);
     if (admitAt !== null && !this.#isClosed) this.#alarm.set(admitAt);
     refusals.post();
-    blobs.wake();
+    transfers.wake();
     poster.wake();
     previewPoster.wake();
     onChange();

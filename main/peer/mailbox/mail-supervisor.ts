@@ -135,7 +135,7 @@ export class MailSupervisor {
 
   async #stop(service: MailService): Promise<void> {
     await service.close();
-    await service.blobs.clearSpools();
+    await service.transfers.clearSpools();
     this.#service = null;
   }
 

@@ -29,7 +29,7 @@ export class MailTopology {
 
   get fileServerChoice(): ReturnType<BlobDirectory['choice']> {
     const { directories, group } = this.#deps;
-    return directories.blobs.choice(group.roster);
+    return directories.blobPointers.choice(group.roster);
   }
 
   get fileServers(): readonly string[] {

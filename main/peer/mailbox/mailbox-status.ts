@@ -26,7 +26,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   const urls = isOn ? topology.relays : (joining?.relays ?? []);
   const markReplaced = (relay: RelayStatus): RelayStatus =>
     urls.includes(relay.url) ? relay : { ...relay, isReplaced: true };
-  const [blobs, choice] = [service?.blobs.status, topology.fileServerChoice];
+  const [transfers, choice] = [service?.transfers.status, topology.fileServerChoice];
   const connecting = urls.map((url) => ({ url, state: 'connecting' }) as const);
   const relays = takesPart ? (service?.relays.map(markReplaced) ?? connecting) : [];
   const mayAnswer = relays.some((relay) => relay.state === 'connecting' || relay.state === 'ok');
@@ -37,8 +37,8 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
     state: !takesPart ? 'opted-out' : isOn ? 'on' : 'joining',
     relays,
     unreachable: topology.unreachable,
-    ...blobs,
-    unposted: takesPart ? unposted + (blobs?.unposted ?? 0) : 0,
+    ...transfers,
+    unposted: takesPart ? unposted + (transfers?.unposted ?? 0) : 0,
     ...(takesPart && unwelcomed > 0 && { unwelcomed }),
     ...(choice !== null && { fileServers: choice.servers }),
     ...(mayLackExpiredMail && { mayLackExpiredMail }),
@@ -49,7 +49,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   };
 }
 
-/** Whether some member's browser peer can't send push notifications, according to its HELLO or else its newest letter. */
+/** Whether a computer must send the pushes for some member's phone, because that phone can't. Its HELLO says so, or else its newest letter. */
 function phonesNeedComputer({ online, mailStore, status }: StatusSources): boolean {
   const members = status.current().members.filter((member) => !isFormerMember(member));
   return members.some(({ features = 0, key, learner }) => {

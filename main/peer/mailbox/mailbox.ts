@@ -65,7 +65,7 @@ export class Mailbox implements StatusExtension {
 
   /** See `FileServerTransfers.reachesAllDevices`. */
   async carriesFile(message: MessageId): Promise<boolean> {
-    return (await this.#supervisor.service?.blobs.reachesAllDevices(message)) === true;
+    return (await this.#supervisor.service?.transfers.reachesAllDevices(message)) === true;
   }
 
   /** Keeps this peer out of the mailbox, or lets it take part again, also after a restart. */
@@ -144,7 +144,7 @@ export class Mailbox implements StatusExtension {
   async finishUploads(): Promise<void> {
     if (this.#topology.fileServers.length === 0) return;
     await this.flush();
-    await this.#supervisor.service?.blobs.flush();
+    await this.#supervisor.service?.transfers.flush();
   }
 
   /** Posts what the rate limit allows, for at most two seconds. */

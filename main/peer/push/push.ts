@@ -1,4 +1,4 @@
-/** The API of a peer's Web Push (../mailbox/README.md#ringing). Its parts are loaded once the group uses the mailbox. */
+/** The API of a peer's Web Push (README.md). Its parts are loaded once the group uses the mailbox. */
 import { isInviteUsable, type PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';

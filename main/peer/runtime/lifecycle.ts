@@ -25,7 +25,7 @@ export class Lifecycle {
   #isReadOnly = false;
   #isStopping = false;
   #isClosing = false;
-  #isMuted = false;
+  #isSilenced = false;
   #rollbackPromise: Epoch | null = null;
 
   constructor(logger: Logger, deps: LifecycleDeps) {
@@ -61,18 +61,18 @@ export class Lifecycle {
     return this.#rollbackPromise;
   }
 
-  enter(state: 'read-only' | 'stopping' | 'closing' | 'muted'): void {
+  enter(state: 'read-only' | 'stopping' | 'closing' | 'silenced'): void {
     if (state === 'read-only') this.#isReadOnly = true;
     else if (state === 'stopping') this.#isStopping = true;
     else if (state === 'closing') this.#isClosing = true;
-    else this.#isMuted = true;
+    else this.#isSilenced = true;
     if (state === 'closing') this.timeouts.close();
   }
 
   /** Emits an event. Errors are dropped once the peer is closing, because callers treat the last error as the cause of the close. */
   readonly emit = (event: PeerEvent): void => {
     if (event.kind === 'error' && this.#isClosing) return;
-    if (!this.#isMuted) this.#deps.onEvent(event);
+    if (!this.#isSilenced) this.#deps.onEvent(event);
   };
 
   /** Emits a fatal error and closes the peer. */

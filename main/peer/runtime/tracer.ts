@@ -25,7 +25,7 @@ export type PeerTraceListener = (events: readonly ReportedTraceEvent[]) => void;
 /** The most committed entries in the initial snapshot; a diagram can't show more. */
 const LOG_MAX = 200;
 
-interface Watched {
+interface TracerDeps {
   /** A function, because the id may change until it is bound. */
   readonly self: () => Member;
   /** Adds the members' newest names. */
@@ -34,12 +34,12 @@ interface Watched {
 }
 
 export class Tracer {
-  readonly #watched: Watched;
+  readonly #watched: TracerDeps;
   #members = '';
   #replica: Replica | null = null;
   #nextHealthAt = 0;
 
-  constructor(watched: Watched) {
+  constructor(watched: TracerDeps) {
     this.#watched = watched;
   }
 

@@ -42,8 +42,8 @@ export class OwnRemoval {
    * Stores the record that removes this peer, since at the next start no member may be online to send it again. A retirement that
    * is not final is not stored: a competing retirement may still void it, so the next start learns the outcome from the members.
    *
-   * The next start applies the pending records in their stored order. If two admins have removed each other, the first removal voids
-   * the second, so one that is already final goes to the 'front', ahead of this peer's own. 'back' keeps the order of arrival.
+   * The order decides which of two mutual removals wins, since the next start applies the pending records as they are stored. A removal that
+   * is already final goes to the 'front', ahead of this peer's own; 'back' keeps the order of arrival.
    */
   persist(evidence: RemovalEvidence, at: 'front' | 'back'): void {
     const { isFinal, message, vouchers = [] } = evidence;

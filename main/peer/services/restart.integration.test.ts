@@ -1,7 +1,7 @@
 import { idOf } from '../../../shared/protocol/testing/entries.ts';
 import { encodeList } from '../../../shared/record/contents.ts';
 import { LIST, MEMBER_NAME } from '../../../shared/record/record-types.ts';
-import { DetachedFile } from '../group/detached-file.ts';
+import { DetachedFile } from '../data-folder/detached-file.ts';
 import { identityFromPrivateKey } from '../keys/identity.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { Author } from '../storage/testing/conversation.ts';

@@ -1,5 +1,5 @@
 /** A database file that has lost its WAL is detected, without false positives. */
-import { CHECKPOINT_PAGES } from './checkpointer.ts';
+import { CHECKPOINT_PAGES } from './wal-checkpointer.ts';
 import { LogDatabase } from './database.ts';
 import { DATABASE_FILE } from './file-names.ts';
 import { metadata, group, messageOf, wideTail } from './store.acceptance.ts';

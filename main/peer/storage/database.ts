@@ -15,7 +15,7 @@ import { DELETION } from '../../../shared/record/record-types.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
-import { Checkpointer } from './checkpointer.ts';
+import { WalCheckpointer } from './wal-checkpointer.ts';
 import { Eraser } from './eraser.ts';
 import { checkChain, checkPages, checkRecent, checkRows, checkState } from './integrity-check.ts';
 import { type LogRow, MESSAGE, validLogRow } from './log-row.ts';
@@ -67,7 +67,7 @@ export class LogDatabase {
   readonly #checkFiles: () => PeerError | null;
   readonly #run: LogStatements;
   readonly #ranges: RangeReader;
-  readonly #checkpointer: Checkpointer;
+  readonly #checkpointer: WalCheckpointer;
   readonly #pending: PendingTable;
   /** Public keys of the known peers, hex. */
   readonly #known: Set<string>;
@@ -85,7 +85,7 @@ export class LogDatabase {
     this.#checkFiles = file.watch();
     this.#run = prepareLogStatements(db);
     this.#ranges = new RangeReader(db);
-    this.#checkpointer = new Checkpointer(db);
+    this.#checkpointer = new WalCheckpointer(db);
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
     this.#lastSeq = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
     this.#pending = new PendingTable(db);

@@ -22,7 +22,7 @@ export type Delivery =
   /** No file server has taken its file. The upload is retried. */
   | { readonly kind: 'refused' };
 
-type Facts = Pick<
+type DeliveryInputs = Pick<
   ChatState,
   'app' | 'conversation' | 'deliveries' | 'files' | 'presence' | 'status' | 'unsent'
 >;
@@ -35,10 +35,10 @@ const SENT: Delivery = { kind: 'sent' };
 const DELIVERED: Delivery = { kind: 'delivered' };
 
 /** A message's delivery state. Null for another person's message, if the user is the only member, or if this peer can't know it. */
-export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
-  const { files, status } = facts;
+export function deliveryOf(inputs: DeliveryInputs, row: MessageRow): Delivery | null {
+  const { files, status } = inputs;
   if (status === null || status.diverged || !isSelf(status, row.author)) return null;
-  const ofRecord = deliveryOfRecord(facts, status, row);
+  const ofRecord = deliveryOfRecord(inputs, status, row);
   if (ofRecord === null || row.content.kind !== 'text') return ofRecord;
   const { file, reduced } = row.content;
   const state = file === undefined ? undefined : files.get(file.digest);
@@ -49,16 +49,20 @@ export function deliveryOf(facts: Facts, row: MessageRow): Delivery | null {
   return ofFile.kind === 'sent' && ofRecord.kind !== 'delivered' ? ofRecord : ofFile;
 }
 
-function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): Delivery | null {
-  const [by, of] = [readersOf(facts, row).length, recipientsOf(status).length];
+function deliveryOfRecord(
+  inputs: DeliveryInputs,
+  status: PeerStatus,
+  row: MessageRow,
+): Delivery | null {
+  const [by, of] = [readersOf(inputs, row).length, recipientsOf(status).length];
   if (by > 0) return { kind: 'read', by, of };
-  const isSentAhead = selectedGroup(facts.app)?.sentAhead?.includes(row.id) === true;
-  if (isSentAhead && hasPartnerAnswered(facts, status, row)) return { kind: 'read', by: 1, of };
+  const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
+  if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };
   const isOther = (key: string): boolean => !isSelf(status, key);
-  const { lacking, leftFor, stored } = holdersOf(facts, row);
+  const { lacking, leftFor, stored } = holdersOf(inputs, row);
   if (stored.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
-  if (wasBroadcast(facts, status, row)) return DELIVERED;
+  if (wasBroadcast(inputs, status, row)) return DELIVERED;
   // A direct chat's first messages travel inside the invitation, so they are delivered once the other person has accepted it.
   if (isSentAhead) return partnerOf(status) === null ? SENT : DELIVERED;
   if (leftFor.some(isOther)) return SENT;
@@ -66,7 +70,7 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
   if (of === 0) return null;
   const isLacked = row.seq === null || lacking.some(isOther);
   if (!usesMailbox(status)) return isLacked ? SENDING : null;
-  return deliveryByMail(facts, status, row, isLacked);
+  return deliveryByMail(inputs, status, row, isLacked);
 }
 
 /**
@@ -74,7 +78,7 @@ function deliveryOfRecord(facts: Facts, status: PeerStatus, row: MessageRow): De
  * although they can send no read receipt until they are admitted.
  */
 function hasPartnerAnswered(
-  { app, conversation }: Facts,
+  { app, conversation }: DeliveryInputs,
   status: PeerStatus,
   { sentAt }: MessageRow,
 ): boolean {
@@ -90,7 +94,11 @@ function hasPartnerAnswered(
  * Infers delivery without an acknowledgement: a leader sends the messages that it has ordered to all connected peers at once, but
  * without a quorum they don't acknowledge them.
  */
-function wasBroadcast({ unsent }: Facts, status: PeerStatus, { id, state }: MessageRow): boolean {
+function wasBroadcast(
+  { unsent }: DeliveryInputs,
+  status: PeerStatus,
+  { id, state }: MessageRow,
+): boolean {
   if (state === 'pending' || unsent.has(id)) return false;
   if (status.peers.some((peer) => isLive(peer) && !isSelf(status, peer.key))) return true;
   // The message is not in `unsent`, so some peer was connected. If the user has only this device, that peer was another person's.
@@ -105,7 +113,7 @@ function isOnlyDevice(status: PeerStatus): boolean {
 
 /** The delivery state of a message that no other person has acknowledged, and that is not known to be stored on two relays. */
 function deliveryByMail(
-  { deliveries }: Facts,
+  { deliveries }: DeliveryInputs,
   status: PeerStatus,
   { author, content, id, seq }: MessageRow,
   isLacked: boolean,

@@ -3,7 +3,7 @@
  * only in memory, each start would otherwise lack them, and a browser peer on the static site could reach nobody.
  */
 import type { Peer } from '../../../main/peer/assembly/peer.ts';
-import { writeDetached } from '../../../main/peer/group/detached-file.ts';
+import { writeDetached } from '../../../main/peer/data-folder/detached-file.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';

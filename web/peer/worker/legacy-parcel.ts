@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { bytesOfBase64Url } from '../../../main/util/bytes.ts';
-import { writeDetached } from '../../../main/peer/group/detached-file.ts';
+import { writeDetached } from '../../../main/peer/data-folder/detached-file.ts';
 import type { OfferedParcel } from '../messages.ts';
 import type { FileTree } from '../platform/storage/file-tree.ts';
 

@@ -83,7 +83,7 @@ export class FileServerTransfers implements FileMailer {
       topology,
       mailStore,
       client: new BlossomClient(allowed, identity.privateKey),
-      directory: directories.blobs,
+      directory: directories.blobPointers,
       self: group.self,
       announce: () => {
         this.#news.made++;

@@ -58,6 +58,7 @@ export interface JoinRequest {
   readonly greetings: readonly Message[];
 }
 
+/** Where an invite's join requests are posted, and the key that encrypts them. */
 export interface Rendezvous {
   readonly tag: string;
   readonly key: Uint8Array;

@@ -13,7 +13,7 @@ import type { SqlDatabase, SqlStatement } from '#platform/sql';
 export const CHECKPOINT_PAGES = 4_096;
 
 /** The methods throw SQLite's errors, and must be called outside a transaction. */
-export class Checkpointer {
+export class WalCheckpointer {
   /** While true, {@link beforeWrite} lets the WAL grow. */
   isPaused = false;
   readonly #db: SqlDatabase;

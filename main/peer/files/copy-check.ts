@@ -14,7 +14,7 @@ interface ReplicaQuery {
   readonly settle: () => void;
 }
 
-export class ReplicaCheck {
+export class FileCopyCheck {
   readonly #find: (digest: string, to: PeerId) => void;
   readonly #questions = new Map<string, Set<ReplicaQuery>>();
 
