@@ -84,9 +84,9 @@ const deletedEdits: Case = (size) => {
           projector.applyChunk({ packed, verdicts: NO_VERDICTS, clocks: NO_CLOCKS }),
         );
       },
-      changed: ({ seq }) => void (applied = seq),
+      onChange: ({ seq }) => void (applied = seq),
       onRebuild: () => undefined,
-      failed: ({ message }) => {
+      onFailed: ({ message }) => {
         throw new Error(message);
       },
     },

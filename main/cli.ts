@@ -90,7 +90,7 @@ async function main(argv: readonly string[]): Promise<number> {
       webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, logger),
       pages: pages.value?.attach,
     },
-    opened: (peer) => {
+    onOpened: (peer) => {
       commands?.close();
       commands = serveControlSocket(options.data, controlHandlersOf(peer, pages.value), logger);
     },

@@ -317,10 +317,10 @@ function openGroups(
     nameOf: (group) => manager.get(group)?.card().name,
     inviteTo: async (group) =>
       (await manager.get(group)?.openGroup?.invites.makeSingleUseLink()) ?? null,
-    asked: (group, name) =>
+    onInviteRequest: (group, name) =>
       notifier.onInviteRequest(group, manager.get(group)?.card().name ?? '', name),
-    invited: (link, name) => void controller.startScreen.joinWithName(link, name),
-    changed: () => manager.changed(),
+    onInvited: (link, name) => void controller.startScreen.joinWithName(link, name),
+    onChanged: () => manager.notifyChanged(),
   });
   const quota = new DiskQuota(() => store.settings().fileRoom * GIGABYTE);
   const pages: PhonePages = openPages(store, () => manager);
@@ -347,9 +347,9 @@ function openGroups(
   const sleeper = user.devices.withReadMarkFlush(suspendable);
   const suspend = suspendOnSleep(powerMonitor, sleeper, () => delaySleep(logger), logger);
   // Timers stand still during sleep, so a mute may have ended meanwhile.
-  powerMonitor.on('resume', () => manager.changed());
+  powerMonitor.on('resume', () => manager.notifyChanged());
   powerMonitor.on('resume', () => relayProvider?.recheck());
-  const updates = openUpdates(() => manager.changed());
+  const updates = openUpdates(() => manager.notifyChanged());
   const controller: WindowController = new WindowController({
     drafts,
     user,
@@ -362,7 +362,7 @@ function openGroups(
       hasFileServers: relayProvider !== null && relayProvider.fileServers.candidates.length > 0,
     },
     prefill: prefillFrom(line),
-    update: () => updates.found,
+    update: () => updates.available,
     region: systemRegion(),
     accountName,
     download: () => site() ?? releases,
@@ -419,7 +419,7 @@ function openUpdates(changed: () => void): Updates {
     canInstall: installs,
     quit: () => app.quit(),
     restart: () => app.relaunch(),
-    changed,
+    onAvailable: changed,
     logger,
   });
   updates.start();

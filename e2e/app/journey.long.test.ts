@@ -48,7 +48,7 @@ test(
       .getByText(t.situation.members(3, 1), { exact: true })
       .waitFor();
     await ada.say('I will bring the tickets.');
-    await expect.poll(() => ada.messages('unsent')).toEqual(['I will bring the tickets.']);
+    await expect.poll(() => ada.messages('written-alone')).toEqual(['I will bring the tickets.']);
     await ada.saveScreenshots('evening');
     const question = t.closing.question(1, [t.groups.ofPeople(['Ben', 'Cleo'], 0)]);
     expect(await ada.cancelClose()).toBe(question);

@@ -76,7 +76,7 @@ test('members reply, react, edit and mention, also while the other member is off
   await ben.kill();
   await expect.poll(() => ada.statusLine()).toContain(t.situation.alone('Ben'));
   await ada.say('Anybody?');
-  await expect.poll(() => ada.messages('unsent')).toEqual(['Anybody?']);
+  await expect.poll(() => ada.messages('written-alone')).toEqual(['Anybody?']);
   expect(await ada.messages('final')).toEqual(said);
   await ada.saveScreenshots('alone');
   await ada.page.getByRole('button', { name: `👍 1 ${t.message.reactedAloud('Ben')}` }).click();

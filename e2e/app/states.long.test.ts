@@ -88,7 +88,7 @@ test('a member can write while alone, and the messages are sent when a peer conn
   await Promise.all([ben.kill(), two.kill()]);
   await expect.poll(() => app.statusLine()).toBe(ALONE);
   await app.say('Is anybody there?');
-  const row = app.page.locator('article[data-state=unsent]');
+  const row = app.page.locator('article[data-state=written-alone]');
   await expect
     .poll(() => row.getAttribute('aria-label'))
     .toMatch(like(`Ada, ${ANY}, ${t.delivery.sending}`));
@@ -206,9 +206,9 @@ test('a joining member can write at once, and the window explains why others hav
   await two.event('provisional', ({ text }) => text === 'Hello, I am new here.');
   two.send({ cmd: 'send', text: 'Welcome!' });
   const both = ['Hello, I am new here.', 'Welcome!'];
-  await expect.poll(() => app.messages('provisional')).toEqual(both);
+  await expect.poll(() => app.messages('handed-on')).toEqual(both);
   await expect.poll(() => app.statusLine()).toBe(`${members(3, 2)} ${few}`);
-  const row = app.page.locator('article[data-state=provisional]');
+  const row = app.page.locator('article[data-state=handed-on]');
   expect(await row.locator('.row-number').allInnerTexts()).toEqual(['', '']);
   await app.saveScreenshots('too-few');
   const back = await cluster.startPeer(3);
@@ -306,7 +306,7 @@ test('a diverged history stops only that app, with a visible error', async () =>
   await expect.poll(() => again.messages('doubtful')).toEqual(['We meet at nine.']);
   expect(await again.messages('final')).toEqual([]);
   await again.say('Did you not get this?');
-  await again.page.locator('article[data-state=stranded]').waitFor();
+  await again.page.locator('article[data-state=unsendable]').waitFor();
   await again.saveScreenshots('diverged');
 
   await two.event('error', ({ code }) => code === 'DIVERGED');

@@ -51,7 +51,12 @@ test('a former invitee at an offline member’s address does not learn who dials
       stream.write(knockFrame([parsed.value.groupId], 'acceptor', binding));
     };
     const nothing = (): void => undefined;
-    const host = { enter: () => ({ release: nothing }), accepted, found: nothing, moved: nothing };
+    const host = {
+      enter: () => ({ release: nothing }),
+      accepted,
+      onDhtReachability: nothing,
+      onAddressChanged: nothing,
+    };
     const listening = await carrier.listen(
       { host: '127.0.0.1', port },
       { ...host, failed: nothing },

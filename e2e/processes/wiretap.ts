@@ -86,8 +86,8 @@ export class TlsInterceptor {
     const listening = await this.#carrier.listen(at, {
       enter: (from, close) => this.#gate.enter(from, close),
       accepted: ({ stream }) => void this.#passOn(stream),
-      moved: () => undefined,
-      found: () => undefined,
+      onAddressChanged: () => undefined,
+      onDhtReachability: () => undefined,
       failed: () => undefined,
     });
     if (!listening.ok) throw listening.error;

@@ -31,7 +31,7 @@ afterAll(() => {
 });
 
 /** Opens a window whose user is alone in a group with an open invite. Returns a function that closes it. */
-function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
+function inviteAndOpen(updates: { readonly isQuittingToInstall: boolean }): () => void {
   story.length = 0;
   const window = Object.assign(new EventEmitter(), {
     isDestroyed: () => false,
@@ -66,14 +66,14 @@ function inviteAndOpen(updates: { readonly isTaken: boolean }): () => void {
     tray: { applySettings: async () => false },
     discovery: { hideAll: nothing },
     notifications: { hideAll: nothing },
-    updates: { ...updates, keep: () => story.push('stay'), replace: nothing },
+    updates: { ...updates, cancelInstall: () => story.push('stay'), installIfAccepted: nothing },
   };
   hideOrQuitOnClose(window as unknown as BrowserWindow, closing as unknown as ShutdownOptions);
   return () => void window.emit('close', { preventDefault: nothing });
 }
 
 test('closing warns once that invitees cannot join', async () => {
-  const close = inviteAndOpen({ isTaken: false });
+  const close = inviteAndOpen({ isQuittingToInstall: false });
   close();
   await vi.waitFor(() => expect(story).toContain('stay'));
   expect(story).toEqual(['Nobody can join while Lockstep is closed.', 'minimise', 'stay']);
@@ -83,7 +83,7 @@ test('closing warns once that invitees cannot join', async () => {
 });
 
 test('restarting for an update skips that warning', async () => {
-  inviteAndOpen({ isTaken: true })();
+  inviteAndOpen({ isQuittingToInstall: true })();
   await vi.waitFor(() => expect(story).toContain('quit'));
   expect(story).toEqual(['hide', 'end the thread', 'end', 'quit']);
 });

@@ -29,7 +29,7 @@ import { focusWindow } from './window/window.ts';
 /** Timeout for a notification to show and for a worker to end. */
 const SHUTDOWN_STEP_MS = 500;
 /** Time for the renderer to persist a voice recording and unsent attachments. */
-const HAND_OVER_MS = 3_000;
+const RENDERER_FLUSH_TIMEOUT_MS = 3_000;
 /** How long quitting waits for the renderer to finish sending attachments before it asks the user. */
 const SENDING_MS = 3_000;
 
@@ -41,7 +41,7 @@ export interface ShutdownOptions {
   readonly tray: Pick<TrayIcon, 'applySettings'>;
   readonly discovery: Pick<AppDiscovery, 'hideAll'>;
   readonly notifications: Pick<Notifications, 'hideAll'>;
-  readonly updates: Pick<Updates, 'isTaken' | 'keep' | 'replace'>;
+  readonly updates: Pick<Updates, 'cancelInstall' | 'installIfAccepted' | 'isQuittingToInstall'>;
   /** Suspends all peers, and resumes them if the user turns out to be still active. */
   readonly suspend: () => void;
 }
@@ -80,7 +80,7 @@ export function hideOrQuitOnClose(window: BrowserWindow, closing: ShutdownOption
       if (staysInTray || (await closing.tray.applySettings())) window.hide();
       quits = false;
       isClosing = false;
-      closing.updates.keep();
+      closing.updates.cancelInstall();
       if (staysInTray) await explainStay(closing.store);
     })();
   });
@@ -155,7 +155,8 @@ async function staysOpenForInvitees(
   { store, manager, updates }: ShutdownOptions,
   sessionEnd: AbortSignal,
 ): Promise<boolean> {
-  if (sessionEnd.aborted || updates.isTaken || manager.unreplicated.length > 0) return false;
+  if (sessionEnd.aborted || updates.isQuittingToInstall || manager.unreplicated.length > 0)
+    return false;
   const unasked = manager.groupsWithoutOtherAdmitter.filter(
     ({ ref }) => store.group(ref)?.hasSeenQuitWarning !== true,
   );
@@ -200,7 +201,7 @@ async function shutDownAndQuit(window: BrowserWindow, closing: ShutdownOptions):
   window.destroy();
   // The updated app may start before this one has exited.
   app.releaseSingleInstanceLock();
-  updates.replace();
+  updates.installIfAccepted();
   app.quit();
 }
 
@@ -209,7 +210,7 @@ async function shutDownAndQuit(window: BrowserWindow, closing: ShutdownOptions):
  * or recording (renderer/store/before-unload.ts). A hung renderer runs into the timeout.
  */
 async function flushRenderer(window: BrowserWindow): Promise<void> {
-  await askRenderer(window, 'pagehide', HAND_OVER_MS);
+  await askRenderer(window, 'pagehide', RENDERER_FLUSH_TIMEOUT_MS);
 }
 
 /**

@@ -203,9 +203,9 @@ describe('the end of input', () => {
   test("waits until the peer's own messages are persisted, final and shown", async () => {
     const { exit } = await open();
     const lefts: number[] = [];
-    input?.line('hello');
+    input?.onLine('hello');
     peer.unstoredCount = 1;
-    input?.end();
+    input?.onEnd();
     // Anything that is not blocked finishes within one event loop turn.
     await turn();
     lefts.push(peer.stopped);
@@ -234,7 +234,7 @@ describe('the end of input', () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     accept(1);
     peer.unstoredCount = unstoredCount;
-    input?.end();
+    input?.onEnd();
     await vi.advanceTimersByTimeAsync(9_999);
     // Progress resets the timeout.
     accept(2);
@@ -250,11 +250,11 @@ describe('input', () => {
   test('pauses while too many sends are not yet persisted', async () => {
     await open();
     peer.unstoredCount = 8_191;
-    input?.line('a');
+    input?.onLine('a');
     expect(flow).toEqual([]);
     peer.unstoredCount = 8_192;
-    input?.line('b');
-    input?.line('c');
+    input?.onLine('b');
+    input?.onLine('c');
     peer.unstoredCount = 4_097;
     accept(1);
     expect(flow).toEqual(['pause']);
@@ -270,7 +270,7 @@ describe('input', () => {
         yield '\n';
       });
     }
-    input?.line('/history');
+    input?.onLine('/history');
     expect(flow).toEqual(['pause']);
     await vi.waitFor(() => expect(flow).toEqual(['pause', 'resume']));
   });
@@ -281,9 +281,9 @@ describe('input', () => {
     behind = new Promise((resolve) => {
       found = resolve;
     });
-    input?.line('about an earlier message');
+    input?.onLine('about an earlier message');
     expect(flow).toEqual(['pause']);
-    input?.end();
+    input?.onEnd();
     await turn();
     expect(peer.stopped).toBe(0);
     found();
@@ -292,7 +292,7 @@ describe('input', () => {
 
   test('reports an unreadable line', async () => {
     await open();
-    input?.unreadable('the line is too long');
+    input?.onUnreadable('the line is too long');
     expect(shown).toEqual(['BAD_COMMAND']);
   });
 });

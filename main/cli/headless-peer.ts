@@ -17,19 +17,19 @@ import type { HeadlessInterface } from './user-interface.ts';
 import type { ForkRequest } from '../peer/peer-options.ts';
 
 /** At the end of input, how long to wait without progress for this peer's messages to become final and be shown. */
-const OWN_FINAL_MS = 10_000;
+const END_OF_INPUT_STALL_MS = 10_000;
 /**
- * At shutdown, the output's reader may be idle for what is left of `LEAVE_MS`, but at least for `FLUSH_MS_MIN`. Then the
+ * At shutdown, the output's reader may be idle for the rest of `SHUTDOWN_TIMEOUT_MS`, but at least for `FLUSH_MS_MIN`. Then the
  * process exits without writing the rest.
  */
-const LEAVE_MS = 2_900;
+const SHUTDOWN_TIMEOUT_MS = 2_900;
 const FLUSH_MS_MIN = 200;
 /** How long the output's reader may stall on a streamed `history` event before the peer leaves anyway. */
 const HISTORY_STALL_MS = 400;
 /** Number of unpersisted sends at which input is paused. */
 const UNSTORED_MAX = 8_192;
 /** Entries per disk read when a slow reader catches up. */
-const REFILL_ENTRIES = 500;
+const ENTRIES_PER_READ = 500;
 
 /** Exit codes for an invalid option and for any other fatal error. */
 export const EXIT_BAD_OPTION = 2;
@@ -44,7 +44,7 @@ export interface HeadlessPeerOptions {
   /** The host's optional services, passed on to the peer. */
   readonly services?: Pick<PeerOptions, 'mailbox' | 'nearby' | 'pages' | 'webRtc'>;
   /** Called each time the peer has opened. */
-  readonly opened?: (peer: Peer) => void;
+  readonly onOpened?: (peer: Peer) => void;
 }
 
 /** One run of the headless peer; `run` resolves with the exit code. */
@@ -54,18 +54,18 @@ export class HeadlessPeer {
   readonly #input: LineInput | null;
   readonly #logger: Logger;
   readonly #services: HeadlessPeerOptions['services'];
-  readonly #opened: HeadlessPeerOptions['opened'];
+  readonly #onOpened: HeadlessPeerOptions['onOpened'];
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
   #exitCode = 0;
-  #ending = false;
+  #isQuitting = false;
   /** The fork to apply once the peer has closed. */
   #pendingFork: ForkRequest | null = null;
   /** The data folder was an old copy: the peer closes and reopens with a new id. */
   #hasNewId = false;
   /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
   #announcedFork: Uint8Array | null = null;
-  #endingSince: number | null = null;
+  #quitStartedAt: number | null = null;
   #finish: (code: number) => void = () => {};
   readonly #finished: Promise<number>;
   /** This peer's messages that are persisted but not final. */
@@ -73,19 +73,19 @@ export class HeadlessPeer {
   /** Called whenever a message is persisted, becomes final or is shown. */
   #onProgress: (() => void) | null = null;
   /** Sequence numbers of the last entry shown and of the last final entry. */
-  #shown: Seq = 0;
-  #final: Seq = 0;
-  #refilling = false;
+  #lastShownSeq: Seq = 0;
+  #lastFinalSeq: Seq = 0;
+  #isReadingFromDisk = false;
   #inputPaused = false;
   #waitsForOutput = false;
 
-  constructor({ options, output, input, logger, services, opened }: HeadlessPeerOptions) {
+  constructor({ options, output, input, logger, services, onOpened }: HeadlessPeerOptions) {
     this.#options = options;
     this.#output = output;
     this.#input = input;
     this.#logger = logger;
     this.#services = services;
-    this.#opened = opened;
+    this.#onOpened = onOpened;
     this.#finished = new Promise((resolve) => {
       this.#finish = resolve;
     });
@@ -101,7 +101,7 @@ export class HeadlessPeer {
     this.#interface = shown;
     const error = await this.#open();
     if (error !== null) return this.#flushOutput(exitCodeOf(error));
-    if (this.#ending) void this.#peer?.stop();
+    if (this.#isQuitting) void this.#peer?.stop();
     else if (this.#input !== null) this.#readInput(this.#input);
     return this.#flushOutput(await this.#finished);
   }
@@ -119,7 +119,7 @@ export class HeadlessPeer {
       return opened.error;
     }
     this.#peer = opened.value;
-    this.#opened?.(this.#peer);
+    this.#onOpened?.(this.#peer);
     if (facts) this.#peer.setTraceListener((events) => this.#interface?.showFacts?.(events));
     return null;
   }
@@ -129,9 +129,9 @@ export class HeadlessPeer {
    * no such fork.
    */
   fork(how: ForkRequest['kind']): boolean {
-    if (this.#ending || this.#pendingFork !== null || this.#peer === null) return true;
+    if (this.#isQuitting || this.#pendingFork !== null || this.#peer === null) return true;
     this.#pendingFork = forkDecisionOf(how, this.#announcedFork);
-    // Leave rather than close, so that submitted messages are persisted first.
+    // Use `stop` rather than `close`, so that submitted messages are persisted first.
     if (this.#pendingFork !== null) void this.#peer.stop();
     return this.#pendingFork !== null;
   }
@@ -143,10 +143,10 @@ export class HeadlessPeer {
     this.#hasNewId = false;
     const error = await this.#open(fork);
     if (error !== null) this.#finish(exitCodeOf(error));
-    else if (this.#ending) void this.#peer?.stop();
+    else if (this.#isQuitting) void this.#peer?.stop();
   }
 
-  /** The output has failed: its reader closed, or its disk is full. */
+  /** Call when the output has failed: its reader has closed it, or its disk is full. */
   outputGone(readerGone: boolean): void {
     if (!readerGone && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
@@ -154,13 +154,13 @@ export class HeadlessPeer {
 
   /** Stops the peer and exits; `depart` also leaves the group. */
   quit(mode?: StopMode): void {
-    if (this.#ending) return;
-    this.#ending = true;
-    this.#endingSince = performance.now();
+    if (this.#isQuitting) return;
+    this.#isQuitting = true;
+    this.#quitStartedAt = performance.now();
     void this.#stop(mode);
   }
 
-  /** Finishes long answers before the log closes, as long as the reader keeps reading. */
+  /** Lets streamed output lines finish before the peer closes its log, unless the reader stalls. */
   async #stop(mode?: StopMode): Promise<void> {
     await this.#output.longLinesWritten(HISTORY_STALL_MS);
     await this.#peer?.stop(mode);
@@ -175,8 +175,8 @@ export class HeadlessPeer {
   async #flushOutput(code: number): Promise<number> {
     // An interface may hold lines back until the end of a turn.
     await new Promise((resolve) => process.nextTick(resolve));
-    const used = this.#endingSince === null ? 0 : performance.now() - this.#endingSince;
-    await this.#output.flushed(Math.max(FLUSH_MS_MIN, LEAVE_MS - used));
+    const used = this.#quitStartedAt === null ? 0 : performance.now() - this.#quitStartedAt;
+    await this.#output.flushed(Math.max(FLUSH_MS_MIN, SHUTDOWN_TIMEOUT_MS - used));
     return code;
   }
 
@@ -184,7 +184,8 @@ export class HeadlessPeer {
     switch (event.kind) {
       case 'closed':
         this.#interface?.flush?.();
-        if (!this.#ending && (this.#pendingFork !== null || this.#hasNewId)) void this.#reopen();
+        if (!this.#isQuitting && (this.#pendingFork !== null || this.#hasNewId))
+          void this.#reopen();
         else this.#finish(this.#exitCode);
         return;
       case 'final':
@@ -197,7 +198,7 @@ export class HeadlessPeer {
         if (event.followsAutomatically) this.fork('follow');
         break;
       case 'ready':
-        this.#shown = event.commit;
+        this.#lastShownSeq = event.commit;
         break;
       case 'accepted':
         this.#ownPending.add(event.message.id);
@@ -221,11 +222,11 @@ export class HeadlessPeer {
   }
 
   #onFinal(entries: readonly Entry[]): void {
-    this.#final = entries.at(-1)?.seq ?? this.#final;
+    this.#lastFinalSeq = entries.at(-1)?.seq ?? this.#lastFinalSeq;
     // If the output's reader is slow, the entries are read again from disk later, which bounds memory. If such a read ended
     // early, these entries are not shown either, because the output would have a gap.
-    const follows = entries[0]?.seq === this.#shown + 1;
-    if (!follows || this.#refilling || this.#output.congested) void this.#refill();
+    const follows = entries[0]?.seq === this.#lastShownSeq + 1;
+    if (!follows || this.#isReadingFromDisk || this.#output.isCongested) void this.#showFromDisk();
     else this.#show(entries);
     if (this.#ownPending.size > 0) for (const { id } of entries) this.#ownPending.delete(id);
     this.#onProgress?.();
@@ -233,20 +234,21 @@ export class HeadlessPeer {
 
   #show(entries: readonly Entry[]): void {
     this.#interface?.showFinal(entries);
-    this.#shown = entries.at(-1)?.seq ?? this.#shown;
+    this.#lastShownSeq = entries.at(-1)?.seq ?? this.#lastShownSeq;
   }
 
-  async #refill(): Promise<void> {
-    if (this.#refilling) return;
-    this.#refilling = true;
-    while (this.#shown < this.#final && !this.#ending) {
+  async #showFromDisk(): Promise<void> {
+    if (this.#isReadingFromDisk) return;
+    this.#isReadingFromDisk = true;
+    while (this.#lastShownSeq < this.#lastFinalSeq && !this.#isQuitting) {
       await this.#output.drained();
-      const entries = (await this.#peer?.history.entries(this.#shown + 1, REFILL_ENTRIES)) ?? [];
+      const entries =
+        (await this.#peer?.history.entries(this.#lastShownSeq + 1, ENTRIES_PER_READ)) ?? [];
       if (entries.length === 0) break;
       this.#show(entries);
       this.#onProgress?.();
     }
-    this.#refilling = false;
+    this.#isReadingFromDisk = false;
   }
 
   /** Number of sends that are not persisted yet. */
@@ -256,27 +258,27 @@ export class HeadlessPeer {
 
   #readInput(input: LineInput): void {
     input.start({
-      line: (line) => {
+      onLine: (line) => {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
         const behind = this.#interface?.idle?.() ?? null;
-        const isFree = !this.#output.overfull && this.#unstoredCount < UNSTORED_MAX;
+        const isFree = !this.#output.isOverfull && this.#unstoredCount < UNSTORED_MAX;
         if (isFree && behind === null) return;
         this.#inputPaused = true;
         input.pause();
         if (behind === null) this.#maybeResumeInput();
         else void behind.then(() => this.#maybeResumeInput());
       },
-      unreadable: (message) => {
+      onUnreadable: (message) => {
         this.#interface?.showError({ code: 'BAD_COMMAND', message, fatal: false });
       },
-      end: () => void this.#endOfInput(),
+      onEnd: () => void this.#endOfInput(),
     });
   }
 
   #maybeResumeInput(): void {
     if (!this.#inputPaused || this.#unstoredCount > UNSTORED_MAX / 2) return;
-    if (this.#output.overfull) {
+    if (this.#output.isOverfull) {
       void this.#resumeWithRoom();
       return;
     }
@@ -294,23 +296,23 @@ export class HeadlessPeer {
 
   /** Waits for this peer's messages, then leaves. The exit code is 1 if any was never persisted. */
   async #endOfInput(): Promise<void> {
-    if (this.#ending) return;
+    if (this.#isQuitting) return;
     await this.#interface?.idle?.();
-    await this.#ownShown();
+    await this.#untilOwnMessagesShown();
     await this.#peer?.mailbox.finishUploads();
     if (this.#unstoredCount > 0 && this.#exitCode === 0) this.#exitCode = EXIT_FATAL;
     this.quit();
   }
 
-  /** Resolves once all of this peer's messages are final and shown, or after `OWN_FINAL_MS` without progress. */
-  async #ownShown(): Promise<void> {
+  /** Resolves once all of this peer's messages are final and shown, or after `END_OF_INPUT_STALL_MS` without progress. */
+  async #untilOwnMessagesShown(): Promise<void> {
     await new Promise<void>((resolve) => {
       let timer: NodeJS.Timeout | undefined;
       const check = (): void => {
         clearTimeout(timer);
         const stored = this.#unstoredCount === 0 && this.#ownPending.size === 0;
-        if (stored && this.#shown >= this.#final) resolve();
-        else timer = setTimeout(resolve, OWN_FINAL_MS);
+        if (stored && this.#lastShownSeq >= this.#lastFinalSeq) resolve();
+        else timer = setTimeout(resolve, END_OF_INPUT_STALL_MS);
       };
       this.#onProgress = check;
       check();

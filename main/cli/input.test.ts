@@ -9,9 +9,9 @@ function typed(...pieces: readonly Buffer[]): string[] {
   const stdin = new PassThrough();
   const terminal = new TerminalInput(() => undefined, { stdin, stdout: new PassThrough() });
   terminal.start({
-    line: (line) => told.push(line),
-    unreadable: (why) => told.push(`!! ${why}`),
-    end: () => undefined,
+    onLine: (line) => told.push(line),
+    onUnreadable: (why) => told.push(`!! ${why}`),
+    onEnd: () => undefined,
   });
   for (const piece of pieces) stdin.emit('data', piece);
   return told;

@@ -8,11 +8,11 @@ import { clearLine, createInterface, cursorTo, type Interface } from 'node:readl
 import { LineSplitter } from '../platform/line-splitter.ts';
 
 export interface InputHandlers {
-  readonly line: (line: string) => void;
+  readonly onLine: (line: string) => void;
   /** Called with the reason when a line is skipped. */
-  readonly unreadable: (why: string) => void;
+  readonly onUnreadable: (why: string) => void;
   /** Called at the end of input. */
-  readonly end: () => void;
+  readonly onEnd: () => void;
 }
 
 /** A source of lines. */
@@ -29,14 +29,14 @@ export function pipeInput(): LineInput | null {
   const { stdin } = process;
   return {
     start: (handlers) => {
-      const splitter = new LineSplitter(handlers.line, handlers.unreadable);
+      const splitter = new LineSplitter(handlers.onLine, handlers.onUnreadable);
       stdin.on('data', (bytes: Buffer) => splitter.feed(bytes));
       stdin.on('end', () => {
         splitter.end();
-        handlers.end();
+        handlers.onEnd();
       });
       // An error means that the writer is gone, which counts as the end of input.
-      stdin.on('error', handlers.end);
+      stdin.on('error', handlers.onEnd);
     },
     pause: () => void stdin.pause(),
     resume: () => void stdin.resume(),
@@ -52,7 +52,7 @@ export function parentInput(): LineInput | null {
   };
   if (parentPort === undefined) return null;
   return {
-    start: ({ line }) => parentPort.on('message', ({ data }) => line(String(data))),
+    start: ({ onLine }) => parentPort.on('message', ({ data }) => onLine(String(data))),
     pause: () => undefined,
     resume: () => undefined,
   };
@@ -88,7 +88,7 @@ export class TerminalInput implements LineInput {
   readonly #onInterrupt: () => void;
   #closed = false;
   /**
-   * Whether the input is valid UTF-8. A terminal with another encoding shows itself by its first non-ASCII character.
+   * Whether the input is valid UTF-8. Another encoding is detected at the first non-ASCII character.
    */
   #isUtf8 = true;
 
@@ -106,14 +106,14 @@ export class TerminalInput implements LineInput {
 
   start(handlers: InputHandlers): void {
     this.#editor.on('line', (line) => {
-      if (this.#isUtf8 || !line.includes(REPLACEMENT)) handlers.line(line);
-      else handlers.unreadable(NOT_UTF8);
+      if (this.#isUtf8 || !line.includes(REPLACEMENT)) handlers.onLine(line);
+      else handlers.onUnreadable(NOT_UTF8);
       if (!this.#closed) this.#editor.prompt();
     });
     this.#editor.on('SIGINT', this.#onInterrupt);
     this.#editor.on('close', () => {
       this.#closed = true;
-      handlers.end();
+      handlers.onEnd();
     });
     this.#editor.prompt();
   }

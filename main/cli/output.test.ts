@@ -26,16 +26,16 @@ test('stays congested until a slow reader has read everything', async () => {
   const output = new BufferedStdout(stream, () => {});
   output.line('x'.repeat(5 * 1024 * 1024));
   await turn();
-  expect(output.congested).toBe(true);
+  expect(output.isCongested).toBe(true);
   stream.resume();
   await output.drained();
-  expect(output.congested).toBe(false);
+  expect(output.isCongested).toBe(false);
 });
 
 test('counts unflushed lines in bytes', () => {
   const output = new BufferedStdout(new PassThrough(), () => {});
   output.line('ö'.repeat(3 * 1024 * 1024));
-  expect(output.congested).toBe(true);
+  expect(output.isCongested).toBe(true);
 });
 
 test('reports a closed reader once and stops waiting for it', async () => {
@@ -127,12 +127,12 @@ test('becomes overfull when too much is buffered', async () => {
   const stream = new PassThrough();
   const output = new BufferedStdout(stream, () => {});
   for (let i = 0; i < 1_002; i++) output.longLine(() => parts(0, []));
-  expect(output.overfull).toBe(true);
+  expect(output.isOverfull).toBe(true);
   stream.resume();
   await output.untilNotOverfull();
-  expect(output.overfull).toBe(false);
+  expect(output.isOverfull).toBe(false);
   for (let i = 0; i < 65; i++) output.line('x'.repeat(1024 * 1024));
-  expect(output.overfull).toBe(true);
+  expect(output.isOverfull).toBe(true);
   await output.untilNotOverfull();
-  expect(output.overfull).toBe(false);
+  expect(output.isOverfull).toBe(false);
 });

@@ -20,7 +20,7 @@ export class BufferedStdout {
   /** Lines not yet flushed, and their total size. */
   #lines: Buffer[] = [];
   #lineBytes = 0;
-  /** The lines after those, less than a chunk: encoding them together costs less than one by one. */
+  /** Later lines that are not encoded yet, less than one chunk. Encoding them together is cheaper. */
   #text = '';
   #scheduled = false;
   #gone = false;
@@ -103,12 +103,12 @@ export class BufferedStdout {
   }
 
   /** The reader is behind: producers should await `drained`. */
-  get congested(): boolean {
+  get isCongested(): boolean {
     return this.#waitingBytes + this.#lineBytes > CONGESTED_BYTES;
   }
 
   /** The reader is so far behind that input should be paused. */
-  get overfull(): boolean {
+  get isOverfull(): boolean {
     const bytes = this.#waitingBytes + this.#lineBytes;
     return bytes > OVERFULL_BYTES || this.#longLines > OVERFULL_LONG_LINES;
   }
@@ -123,7 +123,7 @@ export class BufferedStdout {
 
   /** Resolves once the output is no longer overfull, or the reader has closed. */
   async untilNotOverfull(): Promise<void> {
-    while (this.overfull && !this.#gone) await this.#awaitProgress(null);
+    while (this.isOverfull && !this.#gone) await this.#awaitProgress(null);
   }
 
   /** Resolves once all long lines are written, or the reader has been idle for `idleMs`. */

@@ -15,7 +15,12 @@ vi.mock('../platform/mdns/discovery.ts', () => ({
 function discovery(startsLate: boolean): AppDiscovery {
   opened.mockClear();
   const nothing = (): undefined => undefined;
-  const around = { nameOf: nothing, asked: nothing, invited: nothing, changed: nothing };
+  const around = {
+    nameOf: nothing,
+    onInviteRequest: nothing,
+    onInvited: nothing,
+    onChanged: nothing,
+  };
   const logger = createLogger({ level: 'silent' });
   const inviteTo = (): Promise<null> => Promise.resolve(null);
   const made = new AppDiscovery({ ...around, logger, startsLate, inviteTo, isWanted: () => true });

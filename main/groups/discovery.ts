@@ -39,11 +39,11 @@ interface AppDiscoveryDeps {
   readonly nameOf: (ref: GroupRef) => string | undefined;
   /** Creates a single-use invite link; null if that is not possible now. */
   readonly inviteTo: (ref: GroupRef) => Promise<string | null>;
-  /** An invite request under this name has arrived. */
-  readonly asked: (ref: GroupRef, name: string) => void;
+  /** An invite request has arrived; `name` is the requester's. */
+  readonly onInviteRequest: (ref: GroupRef, name: string) => void;
   /** A member has accepted this user's request, which was made under `name`. */
-  readonly invited: (link: string, name: string) => void;
-  readonly changed: () => void;
+  readonly onInvited: (link: string, name: string) => void;
+  readonly onChanged: () => void;
 }
 
 interface PendingInviteRequest {
@@ -75,18 +75,18 @@ export class AppDiscovery {
 
   /** Starts or stops discovery according to the settings. */
   applySettings(): void {
-    const { changed, isWanted, logger } = this.#deps;
+    const { onChanged, isWanted, logger } = this.#deps;
     const isOn = isWanted() && this.#isNeeded;
     if (isOn === (this.#nearby !== null)) return;
     if (this.#nearby === null) {
-      this.#nearby = network.openLocalDiscovery(logger, changed);
+      this.#nearby = network.openLocalDiscovery(logger, onChanged);
       for (const seeker of this.#seekers.keys()) this.#seek(seeker);
     } else {
       this.hideAll();
       this.#nearby.close();
       this.#nearby = null;
     }
-    changed();
+    onChanged();
   }
 
   /** Lets a peer of this app and others of its group find each other, until the returned function is called. */
@@ -107,7 +107,7 @@ export class AppDiscovery {
   searchNearby(): null {
     this.#isSearching = true;
     this.#begin();
-    this.#deps.changed();
+    this.#deps.onChanged();
     return null;
   }
 
@@ -168,13 +168,13 @@ export class AppDiscovery {
         hide();
       },
     });
-    this.#deps.changed();
+    this.#deps.onChanged();
   }
 
   #hide(ref: GroupRef): void {
     this.#visible.get(ref)?.hide();
     this.#visible.delete(ref);
-    this.#deps.changed();
+    this.#deps.onChanged();
   }
 
   /** Called at shutdown, and when discovery is turned off. */
@@ -196,14 +196,14 @@ export class AppDiscovery {
       return null;
     this.#lastId += 1;
     const id = this.#lastId;
-    this.#deps.asked(ref, sanitizeLine(asker.name));
+    this.#deps.onInviteRequest(ref, sanitizeLine(asker.name));
     const isAccepted = await new Promise<boolean>((answer) => {
       this.#inviteRequests = [...this.#inviteRequests, { id, group: ref, asker, answer }];
       void asker.gone.then(() => answer(false));
-      this.#deps.changed();
+      this.#deps.onChanged();
     });
     this.#inviteRequests = this.#inviteRequests.filter((each) => each.id !== id);
-    this.#deps.changed();
+    this.#deps.onChanged();
     return isAccepted ? this.#deps.inviteTo(ref) : null;
   }
 
@@ -221,7 +221,7 @@ export class AppDiscovery {
     const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
       this.#ownRequest = { id, name: sanitizeLine(ref.name), number, state };
-      this.#deps.changed();
+      this.#deps.onChanged();
     };
     report('waiting');
     const shown = (number: string): void => report('waiting', number);
@@ -229,7 +229,7 @@ export class AppDiscovery {
     if (signal.aborted) return;
     if (answer.ok) {
       this.#cancelRequest();
-      this.#deps.invited(answer.value, name);
+      this.#deps.onInvited(answer.value, name);
     } else {
       if (answer.error === 'no-answer') this.#nearby?.forget(id);
       report(answer.error);
@@ -241,6 +241,6 @@ export class AppDiscovery {
     this.#abort.abort();
     this.#abort = new AbortController();
     this.#ownRequest = null;
-    this.#deps.changed();
+    this.#deps.onChanged();
   }
 }

@@ -24,7 +24,7 @@ export interface GroupListener {
   readonly onGroupsChanged?: () => void;
   /** A new group was added to the list. */
   readonly onAdded?: (ref: GroupRef) => void;
-  /** A new group could not be opened; its opener has the reason. */
+  /** A new group could not be opened; `session.opener.failure` has the reason. */
   readonly onOpenFailed?: (session: GroupSession) => void;
   /** A group was removed from the list. */
   readonly onRemoved?: (ref: GroupRef) => void;
@@ -184,7 +184,7 @@ export class GroupManager {
     return known.find((session) => session?.hasMembershipEnded === false) ?? null;
   }
 
-  /** Takes a group out of the list and leaves it. */
+  /** Removes a group from the list and stops its peer. */
   async removeAndStop(session: GroupSession, mode?: StopMode): Promise<void> {
     this.#deps.store.forgetJoin(session.ref);
     this.#listed.delete(session.ref);
@@ -214,11 +214,11 @@ export class GroupManager {
       presence.applySettings();
       traceSharing.applySettings();
     }
-    this.changed();
+    this.notifyChanged();
   }
 
   /** Notifies the listeners that a card or app-wide state may have changed. */
-  changed(): void {
+  notifyChanged(): void {
     if (!this.#isShutDown) for (const listener of this.#listeners) listener.onGroupsChanged?.();
   }
 
@@ -238,11 +238,11 @@ export class GroupManager {
       emit: (event) => {
         for (const listener of this.#listeners) listener.onGroupEvent?.(ref, event);
       },
-      onCardChanged: () => this.changed(),
+      onCardChanged: () => this.notifyChanged(),
       onOpenFailed: () => {
         this.#deps.store.forgetJoin(ref);
         for (const listener of this.#listeners) listener.onOpenFailed?.(session);
-        this.changed();
+        this.notifyChanged();
       },
     });
     return session;

@@ -1,5 +1,5 @@
 /**
- * Begins joins and stores them, so that they resume after a restart. It has the rules against a double membership: the user has one join
+ * Begins joins and stores them, so that they resume after a restart. Two rules prevent a double membership: the user has one join
  * for each group, and a join request that may be in the mailbox keeps its key.
  */
 import type { FormError, GroupRef, NewIdentity } from '../../shared/ipc/contract.ts';

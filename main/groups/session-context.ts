@@ -108,7 +108,7 @@ export class SessionContext {
   }
 }
 
-/** The context as `GroupOpener` gets it: no other class may write these fields. */
+/** The writable context, for `GroupOpener` only: no other class may write these fields. */
 export interface WritableContext extends SessionContext {
   phase: GroupPhase;
   attempt: OpeningAttempt | null;

@@ -20,7 +20,7 @@ import type { DraftListener } from './composer/draft-manager.ts';
 import { Windows } from './user/windows.ts';
 
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
-const FIRST_SCREEN_MS = 1_000;
+const SERVICE_LOAD_DELAY_MS = 1_000;
 /** Timeout for sending notes before leaving a group. */
 const LEAVING_MS = 5_000;
 
@@ -37,7 +37,7 @@ export class UserServices implements GroupListener, DraftListener {
   readonly #store: UserServicesDeps['store'];
   readonly #direct: OnDemand<DirectService>;
   readonly #recovery: OnDemand<RecoveryService>;
-  readonly #afterFirstScreen = lazy(() => sleep(FIRST_SCREEN_MS));
+  readonly #afterFirstScreen = lazy(() => sleep(SERVICE_LOAD_DELAY_MS));
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
 

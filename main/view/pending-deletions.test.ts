@@ -29,9 +29,9 @@ test.each([0, 1, 2, 3])(
       { folder, origin: group, selfPerson: ben.key },
       {
         requestEntries: () => undefined,
-        changed: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
+        onChange: ({ rows }) => rows.forEach(({ id, kind }) => told.set(id, kind)),
         onRebuild: (why) => expect.unreachable(why),
-        failed: ({ message }) => expect.unreachable(message),
+        onFailed: ({ message }) => expect.unreachable(message),
       },
     );
     const read = (entries: typeof log): void => {

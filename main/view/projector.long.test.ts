@@ -88,9 +88,9 @@ class Reader {
             this.follower.applyChunk({ packed: packEntries(entries), verdicts, clocks });
           });
         },
-        changed: (change) => void this.changes.push(change),
+        onChange: (change) => void this.changes.push(change),
         onRebuild: (why) => void this.rebuilds.push(why),
-        failed: (error) => {
+        onFailed: (error) => {
           throw new Error(error.message);
         },
       },

@@ -7,7 +7,7 @@ import { runtime } from '#platform/runtime';
 import type { PeerError, Seq } from '../../shared/model.ts';
 import { AssertionError, assertNever } from '../../shared/util/assert.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
-import { viewAfter } from '../../shared/view/fold.ts';
+import { emptyViewAfter } from '../../shared/view/fold.ts';
 import type { ListNotice, Unread } from '../../shared/view/results.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import { Alarm, wallNow } from '../util/clock.ts';
@@ -51,11 +51,11 @@ export interface ProjectorSource extends ViewSource {
 export interface ProjectorDeps {
   /** Requests final entries from this seq on, to be passed to {@link Projector.applyChunk}. */
   readonly requestEntries: (from: Seq) => void;
-  readonly changed: (change: ViewChange) => void;
+  readonly onChange: (change: ViewChange) => void;
   /** The file is corrupt or of another history, and is being rebuilt. */
   readonly onRebuild: (why: string) => void;
   /** The rebuild failed too, and the projector has stopped. */
-  readonly failed: (error: PeerError) => void;
+  readonly onFailed: (error: PeerError) => void;
 }
 
 export class Projector {
@@ -191,7 +191,7 @@ export class Projector {
     if (isFirst && commitIndex - onDisk.seq > LAG_THRESHOLD) {
       this.#inMemory = ViewDatabase.inMemory(
         this.#source.origin,
-        viewAfter(commitIndex - IN_MEMORY_ENTRIES),
+        emptyViewAfter(commitIndex - IN_MEMORY_ENTRIES),
       );
     }
     const newest = this.#inMemory;
@@ -262,7 +262,7 @@ export class Projector {
       .flatMap((rowIndex) => view.rows(rowIndex, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
-    this.#deps.changed({
+    this.#deps.onChange({
       isFresh,
       seq,
       rowCount,
@@ -341,7 +341,7 @@ export class Projector {
     this.#releaseViews();
     if (this.#hasRebuilt) {
       const message = `The conversation in ${this.#source.folder} cannot be prepared for reading (${why}).`;
-      this.#deps.failed({ code: 'DISK', message, fatal: true });
+      this.#deps.onFailed({ code: 'DISK', message, fatal: true });
       return;
     }
     this.#hasRebuilt = true;

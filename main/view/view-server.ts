@@ -16,9 +16,9 @@ export function serveViews(
   const projectors = new Map<number, Projector>();
   const handlersOf = (view: number): ProjectorDeps => ({
     requestEntries: (from) => post({ kind: 'wants', view, from }),
-    changed: (change) => post({ kind: 'changed', view, change }),
+    onChange: (change) => post({ kind: 'changed', view, change }),
     onRebuild: (why) => post({ kind: 'rebuilds', view, why }),
-    failed: (error) => post({ kind: 'failed', view, error }),
+    onFailed: (error) => post({ kind: 'failed', view, error }),
   });
   listen((request) => {
     const { view } = request;

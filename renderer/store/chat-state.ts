@@ -31,7 +31,7 @@ export type ScrollRequest =
       readonly kind: 'row';
       readonly rowIndex: RowIndex;
       /** The jump continues a series, so the position to return to is unchanged. */
-      readonly keepsOrigin: boolean;
+      readonly keepsReturnPosition: boolean;
     }
   /** Return to the position before the jumps. */
   | { readonly kind: 'back' };
@@ -83,7 +83,7 @@ export interface ForwardedMessage {
 export interface MessageSelection {
   readonly messages: ReadonlySet<MessageId>;
   /** The last toggled message, which anchors range selection. Initially null. */
-  readonly last: MessageId | null;
+  readonly lastToggled: MessageId | null;
 }
 
 /** A request to open the search. Each request is a new object, compared by identity. */
@@ -109,7 +109,7 @@ export interface ListFormDraft {
 export interface GroupListSearch {
   readonly query: string;
   /** A command has requested the focus for the field, which has not taken it yet. */
-  readonly isWanted: boolean;
+  readonly isFocusRequested: boolean;
 }
 
 /** The user's read state in the conversation. */
@@ -117,7 +117,7 @@ export interface AttentionState {
   /** The window has the focus and shows the end. */
   readonly isViewingEnd: boolean;
   /** The last row that was visible while `isViewingEnd`. */
-  readonly seen: RowIndex;
+  readonly lastSeenRow: RowIndex;
   /** The first row that arrived while not `isViewingEnd`; the unread divider is above it. */
   readonly dividerIndex: RowIndex | null;
   /** The message at `dividerIndex` while it is pending, since its position may still change. */
@@ -131,9 +131,9 @@ export interface AttentionState {
   /** Missed messages have arrived, and the end has not been visible since. */
   readonly hasMissedMessages: boolean;
   /** The group had never been read on this computer, so messages from before the user joined don't count as unread. */
-  readonly firstVisit: boolean;
+  readonly isFirstVisit: boolean;
   /** Number of unread messages from other members; a lower bound once it reaches UNREAD_MAX. */
-  readonly unseen: number;
+  readonly unreadCount: number;
 }
 
 /** The app with all its groups, and the conversation of the selected one. */
@@ -143,7 +143,7 @@ export interface ChatState {
    * Number of settings changes that the main process has not persisted yet. While there are any, its settings are older
    * than the renderer's.
    */
-  readonly settingsUnsaved: number;
+  readonly unsavedSettingsCount: number;
   /** The selected group's state comes from a cache of the last visit; false once the first snapshot has arrived. */
   readonly isCached: boolean;
   readonly phase: GroupPhase | LocalPhase;
@@ -154,11 +154,11 @@ export interface ChatState {
   readonly deliveries: readonly MailDelivery[];
   /** Members whose keys the user has verified on this computer, by comparing the safety number. */
   readonly verifiedKeys: readonly PersonKey[];
-  /** The group's saved messages. */
+  /** The group's bookmarked messages. */
   readonly bookmarks: ReadonlySet<MessageId>;
   readonly attention: AttentionState;
   /** The user's messages that were written while no other member was online. Cleared as soon as a member connects. */
-  readonly unsent: ReadonlySet<MessageId>;
+  readonly writtenWhileAlone: ReadonlySet<MessageId>;
   /** The message that this window sent last; null before the first. */
   readonly lastSent: MessageId | null;
   /** The draft at the time its group or topic was selected; the composer owns it from then on. */
@@ -172,15 +172,15 @@ export interface ChatState {
   /** Draft attachments of all groups. */
   readonly draftAttachments: readonly DraftAttachment[];
   /** The last discarded recording, while it can be restored. */
-  readonly discarded: VoiceRecording | null;
+  readonly discardedRecording: VoiceRecording | null;
   /** Null outside selection mode. */
   readonly selection: MessageSelection | null;
   /** Cache of referenced or selected messages, independent of the loaded rows; null for one that this peer lacks. */
-  readonly referenced: ReadonlyMap<MessageId, Row | null>;
-  /** The latest scroll request; initially null. */
-  readonly destination: ScrollRequest | null;
+  readonly referencedRows: ReadonlyMap<MessageId, Row | null>;
+  /** Null until the first request. */
+  readonly scrollRequest: ScrollRequest | null;
   /** The latest search request in the selected group, until the search is closed. */
-  readonly searching: OpenSearchRequest | null;
+  readonly searchRequest: OpenSearchRequest | null;
   readonly groupListSearch: GroupListSearch;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;

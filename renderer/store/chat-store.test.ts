@@ -339,7 +339,7 @@ test('an opening group is not marked read until its conversation has loaded', as
   // The conversation still appears empty.
   chat.actions.setViewingEnd(true);
   await settle();
-  expect(chat.store.getState().attention).toMatchObject({ dividerIndex: 6, unseen: 2 });
+  expect(chat.store.getState().attention).toMatchObject({ dividerIndex: 6, unreadCount: 2 });
   expect(asked(fake, 'markRead')).toEqual([]);
   chat.actions.setViewingEnd(true);
   expect(asked(fake, 'markRead').at(-1)).toEqual({ group: 'here', seq: 7 });
@@ -397,7 +397,7 @@ test('every message that one render needs is looked up, however many there are',
   await settle();
   for (let i = 0; i < 250; i += 1) chat.actions.ensureMessageLoaded(`quoted ${i}`);
   await settle();
-  expect(chat.store.getState().referenced.size).toBe(250);
+  expect(chat.store.getState().referencedRows.size).toBe(250);
   chat.close();
 });
 

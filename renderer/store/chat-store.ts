@@ -68,9 +68,9 @@ export function createChatStore(
     ...changes,
     forwardMessage: createForwarding(requests, store, changes.openDialog),
     ...createNavigation(bridge, store, apply),
-    ...createSelectionActions(store, apply, fileActions.report),
+    ...createSelectionActions(store, apply, fileActions.showNotice),
     ...fileActions,
-    ...createAttachmentActions(requests, store, fileActions.report),
+    ...createAttachmentActions(requests, store, fileActions.showNotice),
     pinMessage: async (args) => {
       const outcome = await requests.pinMessage(args);
       if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
@@ -172,7 +172,7 @@ function createNavigation(
     );
   }
 
-  async function goTo(seq: Seq, keepsOrigin: boolean): Promise<void> {
+  async function goTo(seq: Seq, keepsReturnPosition: boolean): Promise<void> {
     const group = selected();
     if (group === null) return;
     latestJump += 1;
@@ -188,8 +188,12 @@ function createNavigation(
     // Drop the result if a newer jump or another group has superseded it.
     if (generation !== latestJump || group !== selected()) return;
     const last = store.getState().conversation.rowCount;
-    const destination = { kind: 'row', rowIndex: Math.min(rowIndex, last), keepsOrigin } as const;
-    apply({ kind: 'fields-set', destination });
+    const scrollRequest = {
+      kind: 'row',
+      rowIndex: Math.min(rowIndex, last),
+      keepsReturnPosition,
+    } as const;
+    apply({ kind: 'fields-set', scrollRequest });
   }
 
   /** Selects the group, and leaves its topic if necessary. */
@@ -210,34 +214,40 @@ function createNavigation(
     const rowIndex =
       loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.rowIndex ?? null;
     if (rowIndex !== null && !isSuperseded() && group === selected())
-      apply({ kind: 'fields-set', destination: { kind: 'row', rowIndex, keepsOrigin: false } });
+      apply({
+        kind: 'fields-set',
+        scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition: false },
+      });
   }
 
   return {
     openMessage: (group, message) => ignoreFailure(openMessage(group, message)),
-    goTo: (seq, keepsOrigin = false) => ignoreFailure(goTo(seq, keepsOrigin)),
-    goToMessage: (message, keepsOrigin = false) => {
+    goTo: (seq, keepsReturnPosition = false) => ignoreFailure(goTo(seq, keepsReturnPosition)),
+    goToMessage: (message, keepsReturnPosition = false) => {
       const { conversation } = store.getState();
       const waiting = conversation.foldedPending.rows.findIndex(({ id }) => id === message);
       const seq = messageById(store.getState(), message)?.seq;
-      if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsOrigin));
+      if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsReturnPosition));
       if (waiting === -1) return;
       latestJump += 1;
       const rowIndex = conversation.rowCount + waiting + 1;
-      apply({ kind: 'fields-set', destination: { kind: 'row', rowIndex, keepsOrigin } });
+      apply({
+        kind: 'fields-set',
+        scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition },
+      });
     },
     goBack: () => {
       latestJump += 1;
-      apply({ kind: 'fields-set', destination: { kind: 'back' } });
+      apply({ kind: 'fields-set', scrollRequest: { kind: 'back' } });
     },
     openSearch: (query = null) =>
       apply({
         kind: 'fields-set',
         dialog: null,
-        searching: { query },
+        searchRequest: { query },
         highlightedQuery: query ?? '',
       }),
-    endSearch: () => apply({ kind: 'fields-set', searching: null, highlightedQuery: '' }),
+    endSearch: () => apply({ kind: 'fields-set', searchRequest: null, highlightedQuery: '' }),
     highlightMatches: (query) => apply({ kind: 'fields-set', highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
 }
@@ -277,23 +287,23 @@ function createMessageLoader(
   store: StoreApi<ChatState>,
   apply: (event: ChatEvent) => void,
 ): ChatActions['ensureMessageLoaded'] {
-  const wanted = new Set<MessageId>();
+  const queuedIds = new Set<MessageId>();
 
   /** Looks up the messages that one render needs in as few requests as possible. */
   async function load(): Promise<void> {
     const group = store.getState().app.selected;
-    const messages = [...wanted].slice(0, LOOKUP_BATCH_MAX);
-    for (const message of messages) wanted.delete(message);
-    if (wanted.size > 0) ignoreFailure(load());
+    const messages = [...queuedIds].slice(0, LOOKUP_BATCH_MAX);
+    for (const message of messages) queuedIds.delete(message);
+    if (queuedIds.size > 0) ignoreFailure(load());
     if (group === null) return;
     const rows = await bridge.findMessages({ group, messages });
     if (store.getState().app.selected === group)
-      apply({ kind: 'referenced-loaded', asked: messages, rows });
+      apply({ kind: 'referenced-loaded', requestedIds: messages, rows });
   }
 
   return (message) => {
-    if (wanted.size === 0) queueMicrotask(() => ignoreFailure(load()));
-    wanted.add(message);
+    if (queuedIds.size === 0) queueMicrotask(() => ignoreFailure(load()));
+    queuedIds.add(message);
   };
 }
 
@@ -311,7 +321,7 @@ function createFeed(
   apply: (event: ChatEvent) => void,
 ): { readonly refresh: () => void; readonly close: () => void } {
   let buffered: StateEvent[] | null = null;
-  let asked = 0;
+  let latestGeneration = 0;
   let closed = false;
 
   function handleEvent(event: StateEvent): void {
@@ -343,17 +353,17 @@ function createFeed(
   }
 
   function refresh(): void {
-    asked += 1;
-    const generation = asked;
+    latestGeneration += 1;
+    const generation = latestGeneration;
     buffered ??= [];
     load(bridge).then(
       (loaded) => {
-        if (closed || generation !== asked) return;
+        if (closed || generation !== latestGeneration) return;
         apply({ kind: 'snapshot-loaded', ...loaded });
         release();
       },
       (error: unknown) => {
-        if (closed || generation !== asked) return;
+        if (closed || generation !== latestGeneration) return;
         apply({ kind: 'snapshot-failed', message: describeFailure(error) });
         release();
       },
@@ -394,7 +404,7 @@ interface PageRange {
   readonly first: number;
   readonly last: number;
   /** Pages with a request in flight. */
-  readonly asked: Set<number>;
+  readonly loadingPages: Set<number>;
 }
 
 /**
@@ -421,26 +431,26 @@ function createPageLoader(
     const { rowGeneration, viewport } = conversation;
     const group = app.selected;
     if (group === null) return;
-    const asked = range !== null && isShown(range) ? range.asked : new Set<number>();
-    range = { group, rowGeneration, first, last, asked };
+    const asked = range !== null && isShown(range) ? range.loadingPages : new Set<number>();
+    range = { group, rowGeneration, first, last, loadingPages: asked };
     if (pageOf(Math.max(1, viewport)) !== first) {
       apply({ kind: 'viewport-moved', rowIndex: Math.max(1, from) });
     }
-    complete();
+    loadMissingPages();
   }
 
-  function complete(): void {
+  function loadMissingPages(): void {
     if (range === null || !isShown(range)) return;
     const { conversation } = store.getState();
     for (let page = range.first; page <= range.last; page += 1) {
-      if (range.asked.has(page) || isPageComplete(conversation, page)) continue;
+      if (range.loadingPages.has(page) || isPageComplete(conversation, page)) continue;
       if (page * PAGE_SIZE < conversation.rowCount) ignoreFailure(load(range, page));
     }
   }
 
   async function load(of: PageRange, page: number): Promise<void> {
-    const { asked, group } = of;
-    asked.add(page);
+    const { loadingPages, group } = of;
+    loadingPages.add(page);
     try {
       const from = page * PAGE_SIZE + 1;
       const rows = await bridge.loadRows({
@@ -458,12 +468,12 @@ function createPageLoader(
       );
       apply({ kind: 'rows-loaded', rows: missing });
     } finally {
-      asked.delete(page);
+      loadingPages.delete(page);
     }
   }
 
   const close = store.subscribe(({ conversation }, before) => {
-    if (conversation !== before.conversation) complete();
+    if (conversation !== before.conversation) loadMissingPages();
   });
   return { showRange, close };
 }

@@ -18,7 +18,7 @@ export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatSt
     if (
       !attention.isViewingEnd ||
       attention.hasMissedMessages ||
-      attention.seen < conversation.rowCount
+      attention.lastSeenRow < conversation.rowCount
     )
       return;
     const isSame =
@@ -26,7 +26,7 @@ export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatSt
     const wasViewingEnd =
       before.attention.isViewingEnd && !before.attention.hasMissedMessages && isSame;
     const isOld =
-      before.attention.seen === attention.seen &&
+      before.attention.lastSeenRow === attention.lastSeenRow &&
       before.conversation.pending.length >= conversation.pending.length;
     if (wasViewingEnd && isOld && !before.isCached) return;
     void requests.markRead({ seq: conversation.seq, ...topicFilterOf(conversation) });

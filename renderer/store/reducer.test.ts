@@ -67,11 +67,11 @@ test('a snapshot replaces the state', () => {
     phase: openPhase(),
     draft: 'half a',
     conversation: { rowCount: 2 },
-    attention: { seen: 2, unseen: 0, dividerIndex: null },
+    attention: { lastSeenRow: 2, unreadCount: 0, dividerIndex: null },
   });
 });
 
-test('an own message is pending, then provisional, then final, and appears once', () => {
+test('an own message is pending, then handed on, then final, and appears once', () => {
   const mine = waitingMessage('hello', { id: 'id' });
   const accepted = after(opened(1), { kind: 'message-accepted', payload: mine });
   expect(texts(accepted)).toEqual(['final message 1', 'pending hello']);
@@ -79,7 +79,7 @@ test('an own message is pending, then provisional, then final, and appears once'
     kind: 'message-pending',
     payload: [{ ...mine, provisionalSeq: 1 }],
   });
-  expect(texts(ordered)).toEqual(['final message 1', 'provisional hello']);
+  expect(texts(ordered)).toEqual(['final message 1', 'handed-on hello']);
   const done = applyEvent(ordered, final(2, { id: 'id', author: keyOf(1), text: 'hello' }));
   expect(texts(done)).toEqual(['final message 1', 'final hello']);
 });
@@ -88,7 +88,7 @@ test('events that the snapshot already holds change nothing', () => {
   const mine = waitingMessage('m', { id: 'm2', author: keyOf(2) });
   const state = after(opened(2), { kind: 'message-accepted', payload: mine }, final(2));
   expect(texts(state)).toEqual(['final message 1', 'final message 2']);
-  expect(state.attention.unseen).toBe(0);
+  expect(state.attention.unreadCount).toBe(0);
 });
 
 test('older rows loaded while scrolling replace their placeholders', () => {
@@ -106,30 +106,30 @@ describe('the unread divider', () => {
   const cases: readonly (readonly [
     what: string,
     events: readonly ChatEvent[],
-    expected: { readonly dividerIndex: number | null; readonly unseen: number },
+    expected: { readonly dividerIndex: number | null; readonly unreadCount: number },
   ])[] = [
-    ['nothing while looking', [lookAt, final(3)], { dividerIndex: null, unseen: 0 }],
-    ['from the first one', [final(3), final(4)], { dividerIndex: 3, unseen: 2 }],
+    ['nothing while looking', [lookAt, final(3)], { dividerIndex: null, unreadCount: 0 }],
+    ['from the first one', [final(3), final(4)], { dividerIndex: 3, unreadCount: 2 }],
     [
       'own messages are not unread',
       [final(3, { author: keyOf(1) }), final(4)],
-      { dividerIndex: 4, unseen: 1 },
+      { dividerIndex: 4, unreadCount: 1 },
     ],
-    ['looking clears the count alone', [final(3), lookAt], { dividerIndex: 3, unseen: 0 }],
+    ['looking clears the count alone', [final(3), lookAt], { dividerIndex: 3, unreadCount: 0 }],
     [
       'the divider stays while scrolling back to it',
       [final(3), lookAt, lookAway],
-      { dividerIndex: 3, unseen: 0 },
+      { dividerIndex: 3, unreadCount: 0 },
     ],
     [
       'later messages move the divider',
       [final(3), lookAt, lookAway, final(4)],
-      { dividerIndex: 4, unseen: 1 },
+      { dividerIndex: 4, unreadCount: 1 },
     ],
     [
       'sending removes the divider',
       [final(3), lookAt, { kind: 'message-accepted', payload: waitingMessage('x') }],
-      { dividerIndex: null, unseen: 0 },
+      { dividerIndex: null, unreadCount: 0 },
     ],
     [
       'a provisional message from another member counts once',
@@ -140,7 +140,7 @@ describe('the unread divider', () => {
         },
         final(3, { id: 'y' }),
       ],
-      { dividerIndex: 3, unseen: 1 },
+      { dividerIndex: 3, unreadCount: 1 },
     ],
     [
       'a message read while pending is not unread once final',
@@ -153,7 +153,7 @@ describe('the unread divider', () => {
         lookAway,
         final(3, { id: 'y' }),
       ],
-      { dividerIndex: null, unseen: 0 },
+      { dividerIndex: null, unreadCount: 0 },
     ],
   ];
   test.each(cases)('%s', (_, events, expected) => {
@@ -161,31 +161,42 @@ describe('the unread divider', () => {
   });
 
   test('messages from while the app was closed are below the divider, and unread until seen', () => {
-    expect(after(opened(9, 6)).attention).toMatchObject({ dividerIndex: 7, unseen: 3, seen: 6 });
-    expect(after(opened(9, 6), lookAt).attention).toMatchObject({ dividerIndex: 7, seen: 9 });
+    expect(after(opened(9, 6)).attention).toMatchObject({
+      dividerIndex: 7,
+      unreadCount: 3,
+      lastSeenRow: 6,
+    });
+    expect(after(opened(9, 6), lookAt).attention).toMatchObject({
+      dividerIndex: 7,
+      lastSeenRow: 9,
+    });
     expect(after(opened(9, 9)).attention).toMatchObject({ dividerIndex: null });
     expect(after(opened(9, null)).attention).toMatchObject({ dividerIndex: null });
   });
 
   test.each([
-    ['before the first look', [opened(9, 9), missed(10), missed(11), lookAt], { seen: 11 }],
+    ['before the first look', [opened(9, 9), missed(10), missed(11), lookAt], { lastSeenRow: 11 }],
     [
       'while the user is looking',
       [opened(9, 9), lookAt, missed(10), missed(11)],
-      { seen: 9, unseen: 2 },
+      { lastSeenRow: 9, unreadCount: 2 },
     ],
     [
       'live ones behind them',
       [opened(9, 9), lookAt, missed(10), final(11)],
-      { seen: 9, unseen: 2 },
+      { lastSeenRow: 9, unreadCount: 2 },
     ],
-    ['until it is on screen', [opened(9, 9), lookAt, missed(10), lookAt], { seen: 10, unseen: 0 }],
+    [
+      'until it is on screen',
+      [opened(9, 9), lookAt, missed(10), lookAt],
+      { lastSeenRow: 10, unreadCount: 0 },
+    ],
     [
       'until the user looks again',
       [opened(9, 9), lookAt, missed(10), lookAway, lookAt],
-      { seen: 10 },
+      { lastSeenRow: 10 },
     ],
-    ['in two parts', [opened(9, 9), missed(10), lookAt, lookAway, missed(11)], { seen: 10 }],
+    ['in two parts', [opened(9, 9), missed(10), lookAt, lookAway, missed(11)], { lastSeenRow: 10 }],
   ] as const)(
     'missed messages that arrive late are below the divider: %s',
     (_, events, expected) => {
@@ -285,7 +296,11 @@ describe('the unread divider', () => {
         unread: { count: 0, first: null, mentions: 0, pending: ['a', 'b'], isFirstVisit: true },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
-      expect(attention).toMatchObject({ dividerIndex: 11, unseen: 1, hasMissedMessages: true });
+      expect(attention).toMatchObject({
+        dividerIndex: 11,
+        unreadCount: 1,
+        hasMissedMessages: true,
+      });
     });
 
     test.each([
@@ -303,13 +318,17 @@ describe('the unread divider', () => {
         unread: { count: 0, first: null, mentions: 0, pending: ['b'] },
       });
       const { attention } = after({ kind: 'snapshot-loaded', app: appView(), snapshot: loaded });
-      expect(attention).toMatchObject({ dividerIndex: 11, unseen: 1, hasMissedMessages: true });
+      expect(attention).toMatchObject({
+        dividerIndex: 11,
+        unreadCount: 1,
+        hasMissedMessages: true,
+      });
     });
   });
 
   test.each([
-    ['all were read', 12, { dividerIndex: null, unseen: 0, hasMissedMessages: false }],
-    ['two are unread', 10, { dividerIndex: 11, unseen: 2, hasMissedMessages: true }],
+    ['all were read', 12, { dividerIndex: null, unreadCount: 0, hasMissedMessages: false }],
+    ['two are unread', 10, { dividerIndex: 11, unreadCount: 2, hasMissedMessages: true }],
   ])('a log that is fetched again, where %s', (_, readTo, expected) => {
     const payload = { ...changeTo(...textRows(1, 12)), missedTo: 12, readTo };
     expect(after(opened(0, 0), { kind: 'rows-changed', payload }).attention).toMatchObject(
@@ -320,7 +339,7 @@ describe('the unread divider', () => {
   test('a pending message that was read before a reload is not new', () => {
     const payload = waitingMessage('y', { author: keyOf(2), id: 'y', isRead: true });
     const { attention } = after(opened(0, 0), { kind: 'message-pending', payload: [payload] });
-    expect(attention).toMatchObject({ dividerIndex: null, unseen: 0 });
+    expect(attention).toMatchObject({ dividerIndex: null, unreadCount: 0 });
   });
 
   describe('many missed messages', () => {
@@ -343,11 +362,16 @@ describe('the unread divider', () => {
     const [first, ...others] = pieces as [ChatEvent, ...ChatEvent[]];
 
     test('are counted once each, below a single divider', () => {
-      const attention = { dividerIndex: 10, seen: 9, unseen: 6_041, hasMissedMessages: true };
+      const attention = {
+        dividerIndex: 10,
+        lastSeenRow: 9,
+        unreadCount: 6_041,
+        hasMissedMessages: true,
+      };
       expect(after(opened(9, 9), lookAt, ...pieces).attention).toMatchObject(attention);
-      expect(after(opened(9, null), ...pieces).attention).toMatchObject({ unseen: 0 });
+      expect(after(opened(9, null), ...pieces).attention).toMatchObject({ unreadCount: 0 });
       // A snapshot may hold some of them already.
-      expect(after(opened(3_000, 9), first).attention).toMatchObject({ unseen: 2_991 });
+      expect(after(opened(3_000, 9), first).attention).toMatchObject({ unreadCount: 2_991 });
     });
 
     test.each([
@@ -357,7 +381,7 @@ describe('the unread divider', () => {
       const state = after(opened(9, 9), behind, lookAt, ...events);
       expect(state.attention.dividerIndex).toBe(10);
       expect(after(opened(9, 9), behind, lookAt, ...events, lookAt, write).attention).toMatchObject(
-        { dividerIndex: null, unseen: 0 },
+        { dividerIndex: null, unreadCount: 0 },
       );
     });
   });
@@ -366,14 +390,14 @@ describe('the unread divider', () => {
     const members = [{ ...member(1), voter: true, joined: 10 }];
     const joined: ChatEvent = { kind: 'status-changed', payload: status({ members }) };
     const events = [opened(9, null), joined, final(10), final(11)];
-    expect(after(...events).attention).toMatchObject({ dividerIndex: 11, unseen: 1 });
-    expect(after(...events, lookAt, final(12)).attention).toMatchObject({ unseen: 0 });
+    expect(after(...events).attention).toMatchObject({ dividerIndex: 11, unreadCount: 1 });
+    expect(after(...events, lookAt, final(12)).attention).toMatchObject({ unreadCount: 0 });
   });
 
   test('missed messages after a snapshot’s unread ones do not move the divider', () => {
     expect(after(opened(9, 6), lookAt, missed(10)).attention).toMatchObject({
       dividerIndex: 7,
-      seen: 9,
+      lastSeenRow: 9,
     });
   });
 
@@ -398,7 +422,7 @@ describe('the unread divider', () => {
       ],
     ],
   ] as const)('not counted as missed: %s', (_, events) => {
-    expect(after(...events).attention).toMatchObject({ dividerIndex: null, unseen: 0 });
+    expect(after(...events).attention).toMatchObject({ dividerIndex: null, unreadCount: 0 });
   });
 });
 
@@ -425,9 +449,12 @@ describe('phases', () => {
     const pending = [mine, waitingMessage('b', { author: keyOf(2) })];
     const alone = status({ established: false, leader: 1, peers: [] });
     const here = { kind: 'snapshot-loaded', app: appView() } as const;
-    const unsent = after({ ...here, snapshot: snapshot({ pending, status: alone }) }).unsent;
+    const unsent = after({
+      ...here,
+      snapshot: snapshot({ pending, status: alone }),
+    }).writtenWhileAlone;
     expect([...unsent]).toEqual(['mine']);
-    expect(after({ ...here, snapshot: snapshot({ pending }) }).unsent.size).toBe(0);
+    expect(after({ ...here, snapshot: snapshot({ pending }) }).writtenWhileAlone.size).toBe(0);
   });
 
   test('a repeated open phase or the ended phase keeps the conversation', () => {

@@ -56,7 +56,7 @@ export type ChatEvent =
   | { readonly kind: 'selection-changed'; readonly selection: MessageSelection | null }
   | {
       readonly kind: 'referenced-loaded';
-      readonly asked: readonly MessageId[];
+      readonly requestedIds: readonly MessageId[];
       readonly rows: readonly Row[];
     }
   | { readonly kind: 'attention-changed'; readonly isViewingEnd: boolean }
@@ -71,32 +71,32 @@ export type ChatEvent =
 type PlainField =
   | 'draftTarget'
   | 'verifiedKeys'
-  | 'destination'
+  | 'scrollRequest'
   | 'dialog'
-  | 'discarded'
+  | 'discardedRecording'
   | 'draftAddition'
   | 'groupListSearch'
   | 'highlightedQuery'
   | 'isCached'
   | 'notice'
   | 'draftAttachments'
-  | 'searching'
+  | 'searchRequest'
   | 'listNotice';
 
 const NOTHING_SEEN: AttentionState = {
   isViewingEnd: false,
-  seen: 0,
+  lastSeenRow: 0,
   dividerIndex: null,
   dividerMessage: null,
   isDividerStale: false,
   cameAt: null,
   leftAt: null,
   hasMissedMessages: false,
-  firstVisit: false,
-  unseen: 0,
+  isFirstVisit: false,
+  unreadCount: 0,
 };
 
-const NONE_UNSENT: ReadonlySet<MessageId> = new Set();
+const NO_MESSAGE_IDS: ReadonlySet<MessageId> = new Set();
 
 const NO_PRESENCE: PresenceView = { typing: [], readTo: {}, lastSeen: {}, traceSubscribers: [] };
 
@@ -113,16 +113,16 @@ const NO_GROUP = {
   verifiedKeys: [],
   bookmarks: new Set<MessageId>(),
   attention: NOTHING_SEEN,
-  unsent: NONE_UNSENT,
+  writtenWhileAlone: NO_MESSAGE_IDS,
   lastSent: null,
   draft: '',
   draftAddition: '',
   draftTarget: null,
   selection: null,
-  referenced: NONE_REFERENCED,
+  referencedRows: NONE_REFERENCED,
   files: NO_FILES,
-  destination: null,
-  searching: null,
+  scrollRequest: null,
+  searchRequest: null,
   highlightedQuery: '',
   listNotice: null,
   notice: null,
@@ -131,9 +131,9 @@ const NO_GROUP = {
 export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
   draftAttachments: [],
-  discarded: null,
-  settingsUnsaved: 0,
-  groupListSearch: { query: '', isWanted: false },
+  discardedRecording: null,
+  unsavedSettingsCount: 0,
+  groupListSearch: { query: '', isFocusRequested: false },
   dialog: null,
   app: {
     groups: [],
@@ -183,7 +183,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'bookmarks-changed':
       return { ...state, bookmarks: new Set(event.payload) };
     case 'message-wanted':
-      return applyWanted(state, event.payload);
+      return applyJumpToMessage(state, event.payload);
     case 'fields-set': {
       const { kind: _, ...fields } = event;
       return { ...state, ...fields };
@@ -203,8 +203,8 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'attention-changed':
       return applyAttention(state, event.isViewingEnd);
     case 'partly-read':
-      return event.unread < state.attention.unseen
-        ? { ...state, attention: { ...state.attention, unseen: event.unread } }
+      return event.unread < state.attention.unreadCount
+        ? { ...state, attention: { ...state.attention, unreadCount: event.unread } }
         : state;
     case 'visit-changed':
       return { ...state, attention: withVisit(state.attention, event) };
@@ -213,17 +213,17 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'mute-chosen':
       return applyMute(state, event.group, event.mute);
     case 'settings-saved':
-      return { ...state, settingsUnsaved: state.settingsUnsaved - 1 };
+      return { ...state, unsavedSettingsCount: state.unsavedSettingsCount - 1 };
     default:
       return assertNever(event, 'event');
   }
 }
 
 /** Jumps to a message if it is loaded. Otherwise the group opens at the first unread message, as usual. */
-function applyWanted(state: ChatState, message: MessageId): ChatState {
+function applyJumpToMessage(state: ChatState, message: MessageId): ChatState {
   const rowIndex = rowIndexOf(state.conversation, message);
   if (rowIndex === null) return state;
-  return { ...state, destination: { kind: 'row', rowIndex, keepsOrigin: false } };
+  return { ...state, scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition: false } };
 }
 
 function applyFile(state: ChatState, file: FileState): ChatState {
@@ -232,8 +232,8 @@ function applyFile(state: ChatState, file: FileState): ChatState {
 
 /** Applies settings optimistically, before the main process has persisted them. */
 function applySettings(state: ChatState, settings: Settings): ChatState {
-  const settingsUnsaved = state.settingsUnsaved + 1;
-  return { ...state, app: { ...state.app, settings }, settingsUnsaved };
+  const unsavedSettingsCount = state.unsavedSettingsCount + 1;
+  return { ...state, app: { ...state.app, settings }, unsavedSettingsCount };
 }
 
 type Mute = Pick<GroupCard, 'notificationLevel' | 'mutedUntil'>;
@@ -255,32 +255,35 @@ function applySelection(state: ChatState, selection: MessageSelection | null): C
   const rows = [...(selection?.messages ?? [])].flatMap(
     (id) => loadedRow(state.conversation, id) ?? [],
   );
-  const referenced = new Map([...state.referenced, ...rows.map((row) => [row.id, row] as const)]);
-  return { ...state, selection, referenced };
+  const referencedRows = new Map([
+    ...state.referencedRows,
+    ...rows.map((row) => [row.id, row] as const),
+  ]);
+  return { ...state, selection, referencedRows };
 }
 
 /** Caches the results of a lookup of referenced messages, including misses. */
 function applyReferenced(
   state: ChatState,
-  { asked, rows }: Extract<ChatEvent, { readonly kind: 'referenced-loaded' }>,
+  { requestedIds, rows }: Extract<ChatEvent, { readonly kind: 'referenced-loaded' }>,
 ): ChatState {
-  const referenced = new Map(state.referenced);
-  for (const id of asked) referenced.set(id, null);
-  for (const row of rows) referenced.set(row.id, row);
-  return { ...state, referenced };
+  const referencedRows = new Map(state.referencedRows);
+  for (const id of requestedIds) referencedRows.set(id, null);
+  for (const row of rows) referencedRows.set(row.id, row);
+  return { ...state, referencedRows };
 }
 
 /**
  * Structural sharing: IPC always delivers new objects, so unchanged parts are replaced with the old ones to avoid
  * re-rendering. Unsaved settings are preserved.
  */
-function appAfter({ app: before, settingsUnsaved }: ChatState, now: AppView): AppView {
+function appAfter({ app: before, unsavedSettingsCount }: ChatState, now: AppView): AppView {
   const parts = Object.entries(now).map(([key, given]) => {
     const old = before[key as keyof AppView];
     return [key, JSON.stringify(old) === JSON.stringify(given) ? old : given];
   });
   const app = Object.fromEntries(parts) as AppView;
-  return settingsUnsaved > 0 ? { ...app, settings: before.settings } : app;
+  return unsavedSettingsCount > 0 ? { ...app, settings: before.settings } : app;
 }
 
 /** Reopening a group clears its state; the next snapshot fills it again. */
@@ -305,8 +308,15 @@ function applySnapshot(
 ): ChatState {
   const { snapshot } = given;
   const app = appAfter(state, given.app);
-  const { dialog, discarded, groupListSearch, draftAttachments, settingsUnsaved } = state;
-  const outside = { app, discarded, groupListSearch, draftAttachments, settingsUnsaved };
+  const { dialog, discardedRecording, groupListSearch, draftAttachments, unsavedSettingsCount } =
+    state;
+  const outside = {
+    app,
+    discardedRecording,
+    groupListSearch,
+    draftAttachments,
+    unsavedSettingsCount,
+  };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
   const { verifiedKeys, draft, notice, phase, presence, status, pending } = snapshot;
   const conversation = conversationFromSnapshot(
@@ -318,19 +328,27 @@ function applySnapshot(
     ...attentionAt(snapshot, conversation),
     ...(state.app.selected === app.selected && keptAttention(state, snapshot)),
   };
-  const unsent = unsentIn(snapshot);
+  const writtenWhileAlone = writtenWhileAloneIn(snapshot);
   // Within the same group, the composer and the search keep their state.
   const isSame = state.app.selected === app.selected;
-  const searching = isSame ? state.searching : null;
-  const highlightedQuery = searching === null ? '' : state.highlightedQuery;
+  const searchRequest = isSame ? state.searchRequest : null;
+  const highlightedQuery = searchRequest === null ? '' : state.highlightedQuery;
   const isSameDraft = isSame && state.conversation.topic === conversation.topic;
   const kept = {
     dialog,
-    searching,
+    searchRequest,
     highlightedQuery,
     draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.draftTarget,
   };
-  const shown = { phase, status, conversation, presence, verifiedKeys, attention, unsent };
+  const shown = {
+    phase,
+    status,
+    conversation,
+    presence,
+    verifiedKeys,
+    attention,
+    writtenWhileAlone,
+  };
   const { deliveries = [] } = snapshot;
   const bookmarks = new Set(snapshot.bookmarks);
   return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice, bookmarks };
@@ -341,13 +359,13 @@ function applyStatus(state: ChatState, status: PeerStatus): ChatState {
     ...state,
     status,
     conversation: withOrder(state.conversation, pendingOrderOf(status)),
-    unsent: isAlone(status) ? state.unsent : NONE_UNSENT,
+    writtenWhileAlone: isAlone(status) ? state.writtenWhileAlone : NO_MESSAGE_IDS,
   };
 }
 
-/** While no other member is online, the user's pending messages are unsent. */
-function unsentIn({ status, pending }: GroupSnapshot): ReadonlySet<MessageId> {
-  if (status === null || !isAlone(status)) return NONE_UNSENT;
+/** While no other member is online, the user's pending messages count as written while alone. */
+function writtenWhileAloneIn({ status, pending }: GroupSnapshot): ReadonlySet<MessageId> {
+  if (status === null || !isAlone(status)) return NO_MESSAGE_IDS;
   const own = pending.filter(({ author }) => isSelf(status, author));
   return new Set(own.map(({ id }) => id));
 }
@@ -358,20 +376,20 @@ function attentionAt(
   conversation: ChatState['conversation'],
 ): AttentionState {
   const { foldedPending, rowCount } = conversation;
-  if (unread === null) return { ...NOTHING_SEEN, seen: rowCount, firstVisit: true };
+  if (unread === null) return { ...NOTHING_SEEN, lastSeenRow: rowCount, isFirstVisit: true };
   const { count, first } = unread;
   const ids = new Set(unread.pending);
-  const opening = { ...NOTHING_SEEN, firstVisit: unread.isFirstVisit === true };
+  const opening = { ...NOTHING_SEEN, isFirstVisit: unread.isFirstVisit === true };
   const pending = foldedPending.rows.filter(
-    (row) => ids.has(row.id) && !isHistory({ attention: opening, status }, row),
+    (row) => ids.has(row.id) && !predatesAdmission({ attention: opening, status }, row),
   );
   const attention = {
     ...opening,
-    seen: first === null ? rowCount : first - 1,
+    lastSeenRow: first === null ? rowCount : first - 1,
     dividerIndex: first,
     dividerMessage: first === null ? (pending[0]?.id ?? null) : null,
     hasMissedMessages: first !== null || pending.length > 0,
-    unseen: count + pending.length,
+    unreadCount: count + pending.length,
   };
   return withDividerPlaced(attention, conversation);
 }
@@ -402,7 +420,7 @@ function withVisit(
 ): AttentionState {
   if (isPresent) return { ...attention, cameAt: attention.cameAt ?? now };
   if (attention.cameAt === null) return attention;
-  const isDividerStale = attention.unseen === 0 && !attention.hasMissedMessages;
+  const isDividerStale = attention.unreadCount === 0 && !attention.hasMissedMessages;
   return { ...attention, cameAt: null, leftAt: now, isDividerStale };
 }
 
@@ -454,7 +472,9 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
   return clearDivider({
     ...state,
     attention: withDividerPlaced(state.attention, conversation),
-    unsent: isUnsent ? new Set([...state.unsent, id]) : state.unsent,
+    writtenWhileAlone: isUnsent
+      ? new Set([...state.writtenWhileAlone, id])
+      : state.writtenWhileAlone,
     // Sending a reaction to an older message must not scroll to the end.
     lastSent: hasPendingRow(conversation, id) ? id : state.lastSent,
     conversation,
@@ -471,7 +491,7 @@ function applyPendingMessages(state: ChatState, messages: readonly PendingMessag
       row.author !== selfPerson &&
       !known.has(row.id) &&
       !wasReadAsGuest(state, row) &&
-      !(row.isDetached === true && isHistory(state, row)),
+      !(row.isDetached === true && predatesAdmission(state, row)),
   );
   const next = attentionAfterPending(state, arrived);
   const attention = withDividerPlaced(next, conversation, { before: state, selfPerson, arrived });
@@ -486,11 +506,11 @@ function wasReadAsGuest(
 }
 
 /** Whether a pending message that arrives during the user's first visit was written before the user's admission. */
-function isHistory(
+function predatesAdmission(
   { attention, status }: Pick<ChatState, 'attention' | 'status'>,
   { isDetached, sentAt }: PendingMessageRow,
 ): boolean {
-  if (!attention.firstVisit) return false;
+  if (!attention.isFirstVisit) return false;
   const self = ownMemberOf(status);
   // Pending messages follow a final admission in the log. Detached ones have no position.
   if (self?.admitted !== undefined && isDetached !== true) return false;
@@ -512,15 +532,23 @@ function attentionAfterPending(
   incoming: readonly PendingMessageRow[],
 ): AttentionState {
   const { attention } = state;
-  const { dividerIndex, isDividerStale, isViewingEnd, unseen } = attention;
-  const missed = incoming.find((row) => !isHistory(state, row) && isMissed(state, row.sentAt));
+  const { dividerIndex, isDividerStale, isViewingEnd, unreadCount } = attention;
+  const missed = incoming.find(
+    (row) => !predatesAdmission(state, row) && isMissed(state, row.sentAt),
+  );
   const hasMissedMessages = attention.hasMissedMessages || missed !== undefined;
   if (incoming[0] === undefined || (isViewingEnd && !hasMissedMessages)) return attention;
   const first = isViewingEnd ? missed : incoming[0];
-  const moves = dividerIndex === null || isDividerStale || (missed === undefined && unseen === 0);
+  const moves =
+    dividerIndex === null || isDividerStale || (missed === undefined && unreadCount === 0);
   const divider = first !== undefined &&
     moves && { dividerMessage: first.id, isDividerStale: false };
-  return { ...attention, ...divider, hasMissedMessages, unseen: unseen + incoming.length };
+  return {
+    ...attention,
+    ...divider,
+    hasMissedMessages,
+    unreadCount: unreadCount + incoming.length,
+  };
 }
 
 function applyRows(state: ChatState, change: RowsChange): ChatState {
@@ -531,7 +559,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   const selfPerson = userIn(state.phase);
   const joined = ownMemberOf(state.status)?.joined ?? Number.MAX_SAFE_INTEGER;
   const incoming = incomingIn(change, selfPerson, state.conversation).filter(
-    (row) => (!attention.firstVisit || row.seq > joined) && !wasReadAsGuest(state, row),
+    (row) => (!attention.isFirstVisit || row.seq > joined) && !wasReadAsGuest(state, row),
   );
   const unseen = incoming.filter(({ id }) => id === null || !wasPending.has(id));
   const missed = unseen.find(
@@ -542,34 +570,34 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   // While `isViewingEnd`, mark new rows as seen, unless messages were missed: a catch-up may deliver more than fits on screen.
   const next: AttentionState =
     attention.isViewingEnd && !hasMissedMessages
-      ? { ...attention, seen: conversation.rowCount }
+      ? { ...attention, lastSeenRow: conversation.rowCount }
       : {
           ...attention,
           hasMissedMessages,
           // If nothing is unread, the divider ignores rows that were pending, because the user saw them before they became final.
-          ...dividerAfter(attention, attention.unseen === 0 ? unseen : incoming, missed),
-          unseen: unseen.reduce((sum, { count }) => sum + count, attention.unseen),
+          ...dividerAfter(attention, attention.unreadCount === 0 ? unseen : incoming, missed),
+          unreadCount: unseen.reduce((sum, { count }) => sum + count, attention.unreadCount),
         };
   const moves = { before: state, selfPerson, final: change.rows, arrived: unseen };
   return {
     ...state,
     conversation,
     attention: withDividerPlaced(next, conversation, moves),
-    referenced: referencedAfter(state, change.rows),
+    referencedRows: referencedAfter(state, change.rows),
   };
 }
 
-/** Applies changed rows to the `referenced` cache, and adds the selected messages that have just become final. */
+/** Applies changed rows to `referencedRows`, and adds the selected messages that have just become final. */
 function referencedAfter(
-  { selection, referenced }: ChatState,
+  { selection, referencedRows }: ChatState,
   rows: readonly Row[],
-): ChatState['referenced'] {
+): ChatState['referencedRows'] {
   const isKept = ({ id }: Row): boolean =>
-    referenced.has(id) || selection?.messages.has(id) === true;
+    referencedRows.has(id) || selection?.messages.has(id) === true;
   const changed = rows.filter(isKept);
   return changed.length === 0
-    ? referenced
-    : new Map([...referenced, ...changed.map((row) => [row.id, row] as const)]);
+    ? referencedRows
+    : new Map([...referencedRows, ...changed.map((row) => [row.id, row] as const)]);
 }
 
 /** One unread divider precedes all missed messages. It moves to later messages only after the user has seen it. */
@@ -578,12 +606,13 @@ function dividerAfter(
   incoming: readonly Incoming[],
   missed: Incoming | undefined,
 ): Partial<AttentionState> {
-  const { dividerIndex, dividerMessage, isDividerStale, isViewingEnd, seen, unseen } = attention;
+  const { dividerIndex, dividerMessage, isDividerStale, isViewingEnd, lastSeenRow, unreadCount } =
+    attention;
   const first = isViewingEnd ? missed : incoming[0];
   if (first === undefined) return {};
   if (dividerIndex !== null && !isDividerStale) {
     // The divider marks a row that the user has not seen yet.
-    const isStanding = dividerMessage === null ? seen < dividerIndex : unseen > 0;
+    const isStanding = dividerMessage === null ? lastSeenRow < dividerIndex : unreadCount > 0;
     if (isStanding || missed !== undefined) return {};
   }
   return { dividerIndex: first.rowIndex, dividerMessage: null, isDividerStale: false };
@@ -598,9 +627,9 @@ function applyAttention(state: ChatState, isViewingEnd: boolean): ChatState {
     ? {
         ...attention,
         isViewingEnd,
-        seen: conversation.rowCount,
+        lastSeenRow: conversation.rowCount,
         hasMissedMessages: false,
-        unseen: 0,
+        unreadCount: 0,
       }
     : { ...attention, isViewingEnd };
   return { ...state, attention: next };
@@ -609,14 +638,17 @@ function applyAttention(state: ChatState, isViewingEnd: boolean): ChatState {
 /** Lowers the unread count after the user has read messages on another device. */
 function applyReadElsewhere(state: ChatState, unread: number): ChatState {
   const { attention, conversation } = state;
-  if (unread >= attention.unseen) return state;
+  if (unread >= attention.unreadCount) return state;
   const allRead = {
-    seen: conversation.rowCount,
+    lastSeenRow: conversation.rowCount,
     dividerIndex: null,
     dividerMessage: null,
     hasMissedMessages: false,
   };
-  return { ...state, attention: { ...attention, ...(unread === 0 && allRead), unseen: unread } };
+  return {
+    ...state,
+    attention: { ...attention, ...(unread === 0 && allRead), unreadCount: unread },
+  };
 }
 
 /** Sending removes the unread divider, unless missed messages remain unseen. */

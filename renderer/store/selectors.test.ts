@@ -155,9 +155,9 @@ test.each([
   ],
 ])(
   'the window title for %i unread messages plus those of other groups',
-  (unseen, others, title) => {
+  (unreadCount, others, title) => {
     const app = appView({ groups: [groupCard({ unread: 99 }), ...others] });
-    const attention = { ...INITIAL_STATE.attention, unseen };
+    const attention = { ...INITIAL_STATE.attention, unreadCount };
     expect(titleOf({ ...INITIAL_STATE, app, attention })).toBe(title);
   },
 );

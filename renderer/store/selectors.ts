@@ -29,7 +29,7 @@ import { coloursOf, preferredColourOf } from './colours.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** Maximum number of offline members that are listed by name, as in “Ben or Cleo”. */
-const AWAITED_MAX = 2;
+const OFFLINE_NAMES_MAX = 2;
 
 /** The display name for a peer id. An unknown member is “Peer 3” in a group with typed ids, and otherwise “Somebody new”. */
 export function nameOf(status: PeerStatus | null, id: PeerId): string {
@@ -114,7 +114,7 @@ export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberDe
   return personsOf(members).find((one) => one.key === person);
 }
 
-/** The name for one computer: its owner's, or “your other device”. */
+/** The name for one device: its owner's, or “your other device”. */
 export function deviceName(status: PeerStatus, key: PeerKey): string {
   if (isSelf(status, key) && key !== status.key) return t.people.ownDevice;
   const name = authorName(status, key);
@@ -272,7 +272,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
  * name.
  */
 export function offlineNamesText(offline: readonly Person[]): string {
-  return offline.length > AWAITED_MAX ? '' : t.or(offline.map(({ name }) => name));
+  return offline.length > OFFLINE_NAMES_MAX ? '' : t.or(offline.map(({ name }) => name));
 }
 
 /**
@@ -281,21 +281,21 @@ export function offlineNamesText(offline: readonly Person[]): string {
  */
 export function awaitedVoters(status: PeerStatus): string {
   const { absent, anyOneOf } = viewQuorum(status);
-  if (absent.length > AWAITED_MAX) return '';
+  if (absent.length > OFFLINE_NAMES_MAX) return '';
   const voters = status.members.filter((one) => anyOneOf.includes(one.id) && !isFormerMember(one));
   const names = new Set(voters.map(({ key }) => deviceName(status, key)));
   return t.or([...names].toSorted(t.compare));
 }
 
-/** Absence after which a voter may be gone for good. Long enough to allow for holidays and illness. */
-const LOST_MS = 7 * DAY_MS;
+/** Absence after which a voter may never return. Long enough to allow for holidays and illness. */
+const VOTER_LOST_AFTER_MS = 7 * DAY_MS;
 
 /** Time without a quorum after which the app offers to fork a group with the mailbox, where weeks without a quorum are normal. */
-const WITHOUT_QUORUM_MS = 14 * DAY_MS;
+const QUORUM_LOST_AFTER_MS = 14 * DAY_MS;
 
 /**
- * The voters missing from the quorum, if none has been seen for {@link LOST_MS}, or with the mailbox, if there has been
- * no quorum for {@link WITHOUT_QUORUM_MS}. The group can then fork without them.
+ * The voters missing from the quorum, if none has been seen for {@link VOTER_LOST_AFTER_MS}, or with the mailbox, if there has been
+ * no quorum for {@link QUORUM_LOST_AFTER_MS}. The group can then fork without them.
  * Empty if there is a quorum or a voter may still return. `now`: milliseconds since 1970.
  */
 export function lostVoters(
@@ -310,12 +310,12 @@ export function lostVoters(
   const lost = status.members.filter(({ id, voter }) => voter && absent.includes(id));
   const names = [...new Set(lost.map(({ key }) => deviceName(status, key)))];
   if (status.mailbox?.state === 'on')
-    return now - (status.mailbox.withoutQuorumSince ?? now) >= WITHOUT_QUORUM_MS ? names : [];
+    return now - (status.mailbox.withoutQuorumSince ?? now) >= QUORUM_LOST_AFTER_MS ? names : [];
   // This peer cannot know about absences from before it joined.
   const joinedAt = selectedGroup(app)?.joinedAt ?? now;
   const isGone = ({ heard, key }: MemberDevice): boolean => {
     const { aliveAt = 0, at = 0 } = presence.lastSeen[key] ?? {};
-    return heard !== true && now - Math.max(joinedAt, aliveAt, at) >= LOST_MS;
+    return heard !== true && now - Math.max(joinedAt, aliveAt, at) >= VOTER_LOST_AFTER_MS;
   };
   return lost.every(isGone) ? names : [];
 }
@@ -379,7 +379,7 @@ export function unreadIn(
   { ref, unread }: GroupCard,
 ): number {
   // In a topic view the renderer does not see other topics' messages, so use the main process's count.
-  return ref === app.selected && conversation.topic === undefined ? attention.unseen : unread;
+  return ref === app.selected && conversation.topic === undefined ? attention.unreadCount : unread;
 }
 
 /** Whether a group's own notification level is below “all”, regardless of the app's settings. */
@@ -387,7 +387,7 @@ export function hasReducedNotifications(group: GroupCard | undefined): boolean {
   return group !== undefined && (isMuted(group) || group.notificationLevel === 'calls');
 }
 
-/** Whether a group is muted, for a while or for good. */
+/** Whether a group is muted, temporarily or permanently. */
 export function isMuted({ notificationLevel, mutedUntil }: GroupCard): boolean {
   return notificationLevel === 'off' || mutedUntil !== undefined;
 }

@@ -96,19 +96,21 @@ export function createCommandRunner(
   const { chooseSettings, openDialog, openSearch, selectGroup, setNotificationLevel } = actions;
 
   /** The most recently requested group, until the selection changes. The next command starts from it. */
-  let wanted: { readonly group: GroupRef | null } | null = null;
+  let requestedSelection: { readonly group: GroupRef | null } | null = null;
   store.subscribe(({ app }, before) => {
-    if (app.selected !== before.app.selected) wanted = null;
+    if (app.selected !== before.app.selected) requestedSelection = null;
   });
 
   /** The state as it will be once the requested group is selected. */
   function withRequestedGroup(state: ChatState): ChatState {
-    return wanted === null ? state : { ...state, app: { ...state.app, selected: wanted.group } };
+    return requestedSelection === null
+      ? state
+      : { ...state, app: { ...state.app, selected: requestedSelection.group } };
   }
 
   /** Selects a group and closes any dialog, which would cover it. */
   function show(group: GroupRef | null): void {
-    wanted = { group };
+    requestedSelection = { group };
     openDialog(null);
     void selectGroup({ group });
   }
@@ -135,7 +137,7 @@ export function createCommandRunner(
         return;
       case 'search-all':
         openDialog(null);
-        actions.setGroupListSearch({ isWanted: true });
+        actions.setGroupListSearch({ isFocusRequested: true });
         return;
       case 'mark-unread':
         void actions.markUnread({ isOn: true });

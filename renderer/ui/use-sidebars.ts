@@ -56,11 +56,11 @@ export function useSidebars(): Sidebars {
   }, [invite, isTouch, selected]);
 
   // Open the group list when its search field is requested, and close it on a jump to a message.
-  const wantsSearch = useChat((state) => state.groupListSearch.isWanted);
+  const wantsSearch = useChat((state) => state.groupListSearch.isFocusRequested);
   useEffect(() => {
     if (wantsSearch && !groupsFit) setOver('groups');
   }, [groupsFit, wantsSearch]);
-  const destination = useChat((state) => state.destination);
+  const destination = useChat((state) => state.scrollRequest);
   useEffect(() => {
     if (destination !== null) setOver((now) => (isTouch || now === 'groups' ? null : now));
   }, [destination, isTouch]);

@@ -17,15 +17,15 @@ const LATE_ANSWERS = 3;
 export class CongestionWindow {
   /** The limit on bytes in flight. */
   bytes = WINDOW_BYTES_FIRST;
-  #bestMs = Infinity;
+  #minRttMs = Infinity;
   #hasBeenLate = false;
   /** Late replies minus timely ones since the window last shrank; never below 0. */
   #late = 0;
 
   /** Records the round-trip time of a PING. */
   addSample(pingMs: number): void {
-    this.#bestMs = Math.min(this.#bestMs, pingMs);
-    const lateMs = pingMs - this.#bestMs;
+    this.#minRttMs = Math.min(this.#minRttMs, pingMs);
+    const lateMs = pingMs - this.#minRttMs;
     if (lateMs <= DELAY_TARGET_MS) {
       this.#late = Math.max(0, this.#late - 1);
       this.#resize(this.#hasBeenLate ? 1.1 : 2);

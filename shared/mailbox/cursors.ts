@@ -13,7 +13,7 @@ const OVERLAP_MS = 2 * HOUR_MS;
 /** A join request may carry any timestamp, so at this interval all events under the open invites' tags are fetched again. */
 const SWEEP_MS = HOUR_MS;
 /** The times of events are whole seconds. */
-export const TICK_MS = 1_000;
+export const EVENT_TIME_RESOLUTION_MS = 1_000;
 const KEY_DIGITS = 8;
 
 /** What to subscribe to: the relays, and the Nostr authors and tags to request from them. */
@@ -75,7 +75,7 @@ export class Cursors {
     const byOwnClock = Math.min(cursor.at, wall) - OVERLAP_MS;
     if (!this.#watch.authors.includes(key)) return byOwnClock;
     // After a long absence, request the newest known event again: if it is still there, the later ones have not expired either.
-    const skipMs = wall - cursor.at > RETENTION_MS ? 0 : TICK_MS;
+    const skipMs = wall - cursor.at > RETENTION_MS ? 0 : EVENT_TIME_RESOLUTION_MS;
     return Math.min(byOwnClock, (cursor.newest[short(key)] ?? -skipMs) + skipMs);
   }
 
@@ -134,7 +134,8 @@ export class Cursors {
     }
     for (const { author, createdAt } of this.#held.values()) {
       const time = newest[short(author)];
-      if (time !== undefined) newest[short(author)] = Math.min(time, createdAt - TICK_MS);
+      if (time !== undefined)
+        newest[short(author)] = Math.min(time, createdAt - EVENT_TIME_RESOLUTION_MS);
     }
     return {
       at: reading.syncedAt,

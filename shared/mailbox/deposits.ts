@@ -8,7 +8,7 @@ import { type Deposit, type MailState, RETENTION_MS } from './state.ts';
 /** A deposit counts as gone a day early, so that it is renewed before a reader finds nothing. */
 export const LIFETIME_MS = RETENTION_MS - DAY_MS;
 /** After this long, a relay is asked again whether it still has an event. */
-const CHECK_MS = HOUR_MS;
+const RECHECK_INTERVAL_MS = HOUR_MS;
 /** How many of the newest events are remembered, so that a copy of one on another relay is recognised. */
 const EVENTS_MAX = 5_000;
 /** The maximum number of deposits. The oldest are evicted first, which causes reposts. */
@@ -38,7 +38,7 @@ export class Deposits {
     this.#state = state;
   }
 
-  served(relay: string, id: string, createdAt: number, { monotonic }: Now): void {
+  trackServed(relay: string, id: string, createdAt: number, { monotonic }: Now): void {
     const sighting = this.#sighting(id);
     this.#trackChecked(relay, id, monotonic);
     if (sighting.relays.has(relay)) return;
@@ -48,14 +48,14 @@ export class Deposits {
   }
 
   /** Records that the events `ids` make up one letter with these contents. */
-  opened(ids: readonly string[], contents: LetterContents): void {
+  trackLetter(ids: readonly string[], contents: LetterContents): void {
     const events = ids.map((id) => this.#sighting(id));
     for (const event of events) event.letter = { contents, events };
     if (events[0] !== undefined) this.#deposit(events[0]);
   }
 
   /**
-   * Notes that records were posted for some devices, without a relay that is known to hold them: for example, in envelopes that this
+   * Tracks records that were posted for some devices, but that no relay is known to hold: for example, in envelopes that this
    * peer can't open.
    */
   assumePosted(contents: LetterContents): void {
@@ -138,7 +138,7 @@ export class Deposits {
     );
     const [oldest] = live.toSorted((a, b) => a.createdAt - b.createdAt);
     const isDue = (event: string): boolean =>
-      now.monotonic - (this.#checkedAt.get(relay)?.get(event) ?? -Infinity) >= CHECK_MS;
+      now.monotonic - (this.#checkedAt.get(relay)?.get(event) ?? -Infinity) >= RECHECK_INTERVAL_MS;
     const event = [live[0]?.event, oldest?.event].find((one) => one !== undefined && isDue(one));
     if (event === undefined) return null;
     this.#trackChecked(relay, event, now.monotonic);
@@ -151,7 +151,7 @@ export class Deposits {
     this.#checkedAt.set(relay, times.set(event, monotonic));
   }
 
-  lost(relay: string, event: string): void {
+  trackLost(relay: string, event: string): void {
     this.#events.get(event)?.relays.delete(relay);
     for (const one of this.#state.deposits)
       if (one.relay === relay && one.event === event) one.relay = null;

@@ -245,7 +245,7 @@ test('a welcome counts only on a relay that has served the request, and goes the
   expect(job).toMatchObject({ kind: 'welcome', relays: ['c'] });
   const relays = RELAYS.map((url) => ({ url, state: 'read', tokens: url === 'c' ? 0 : 10 }));
   expect(plan({ relays })).toMatchObject({ kind: 'welcome', relays: RELAYS });
-  machine.pacing.failed('welcome', 0);
+  machine.pacing.trackFailed('welcome', 0);
   expect(plan({ isFlushing: true })).toMatchObject({ kind: 'welcome', relays: RELAYS });
   write();
   const leftAfter = (storedAt) => {

@@ -13,7 +13,7 @@ import {
 import { recipientOf } from '../recipient.ts';
 import type { MailDelivery } from '../status/mailbox.ts';
 import { DAY_MS, HOUR_MS, type Now } from '../util/durations.ts';
-import { Cursors, type StoredEvent, TICK_MS } from './cursors.ts';
+import { Cursors, type StoredEvent, EVENT_TIME_RESOLUTION_MS } from './cursors.ts';
 import { Deliveries } from './deliveries.ts';
 import { type LetterContents, Deposits } from './deposits.ts';
 import { DEVICES_MAX } from './directory.ts';
@@ -27,7 +27,7 @@ import {
   type Job,
   Planner,
   type Planning,
-  type Situation,
+  type PlannerInput,
 } from './planner.ts';
 import {
   CLOCK_ERROR_MS,
@@ -42,7 +42,7 @@ import {
 } from './state.ts';
 
 /** If a device's receipt is dated this long after a letter and does not acknowledge it, assume that the device never got the letter. */
-const MISSED_MS = 2 * DAY_MS;
+const ACK_TIMEOUT_MS = 2 * DAY_MS;
 /** A device that has posted nothing for this long asks for a refill: its mail may have expired, and is no longer reposted. */
 const SILENCE_MS = 7 * DAY_MS;
 /**
@@ -54,7 +54,7 @@ const WELCOME_LOST_MS = DAY_MS;
 const SUBSCRIPTIONS_BYTES = 48 * 1024;
 
 /** The parts of a letter that the machine reads. */
-export type LetterFacts = Pick<
+export type LetterSummary = Pick<
   Letter,
   'messages' | 'push' | 'receipt' | 'recipients' | 'segment' | 'sender' | 'sentAt' | 'welcome'
 >;
@@ -98,7 +98,7 @@ export class MailMachine {
    */
   readonly #reading = { lastMailedSeq: 0, reportedReadSeq: 0 };
   /** The last pending record that came by mail. Until it is final, `lastMailedSeq` follows the commit index. */
-  #unnumbered: MessageId | null = null;
+  #lastMailedPendingId: MessageId | null = null;
   /** When this device last read a relay or heard from another device. */
   #lastContactAt: number;
   /** The length of the long absence that has ended since startup; Infinity if none has. */
@@ -161,7 +161,7 @@ export class MailMachine {
     this.cursors.served(relay, event, now.wall);
     const device = this.#group.devices.find(({ nostr }) => nostr === author);
     if (device === undefined) return;
-    this.#deposits.served(relay, id, createdAt, now);
+    this.#deposits.trackServed(relay, id, createdAt, now);
     const keptMs = this.#keptMs.get(relay);
     if (keptMs !== undefined) this.#keptMs.set(relay, Math.max(keptMs, now.wall - createdAt));
     if (device.member.key === this.#group.self) this.onStored(createdAt);
@@ -193,7 +193,7 @@ export class MailMachine {
    * Processes a member's letter, or this device's welcome. Call it after the letter is applied, in `sentAt` order. Entries above the seq
    * `final` are ignored, because any member can forge entries. Returns whether the letter has another device's newest receipt.
    */
-  onLetter(letter: LetterFacts, events: readonly string[], final: Seq, now: Now): boolean {
+  onLetter(letter: LetterSummary, events: readonly string[], final: Seq, now: Now): boolean {
     const { receipt, sender, welcome } = letter;
     this.#advanceClock(letter, now);
     const isOwn = sender.key === this.#group.self;
@@ -215,11 +215,11 @@ export class MailMachine {
     return isNewest;
   }
 
-  #advanceClock({ sentAt }: LetterFacts, { wall }: Now): void {
+  #advanceClock({ sentAt }: LetterSummary, { wall }: Now): void {
     this.#state.clock = Math.max(this.#state.clock, Math.min(sentAt, wall + CLOCK_ERROR_MS));
   }
 
-  #applyReceipt(letter: LetterFacts, now: Now): boolean {
+  #applyReceipt(letter: LetterSummary, now: Now): boolean {
     const { push, receipt, recipients, sender, sentAt } = letter;
     const { commit, heads, seen, wantsRefill } = receipt;
     const state = this.#state;
@@ -235,7 +235,7 @@ export class MailMachine {
     // A newer letter ends this device's wait for expired mail, unless it requests a refill too: its sender may have the same gap.
     if (!wantsRefill && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) progress.refillAt = now.wall;
-    const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - MISSED_MS;
+    const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - ACK_TIMEOUT_MS;
     progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
     const own = heads.find(({ author }) => author === this.#group.self);
     this.deliveries.received(sender.key, commit, own ?? null);
@@ -246,12 +246,12 @@ export class MailMachine {
       if (!wantsRefill || !this.#awaitsExpiredMail(now.wall)) this.requireReceipt('due');
       this.pacing.trackText(now.monotonic);
       this.#reading.lastMailedSeq = this.#group.commit;
-      this.#unnumbered = letter.messages.at(-1)?.id ?? this.#unnumbered;
+      this.#lastMailedPendingId = letter.messages.at(-1)?.id ?? this.#lastMailedPendingId;
     }
     return true;
   }
 
-  #contentsOf(letter: LetterFacts, final: Seq): LetterContents {
+  #contentsOf(letter: LetterSummary, final: Seq): LetterContents {
     const { recipients, segment, sender, sentAt, welcome } = letter;
     const first = (segment?.prev.seq ?? 0) + 1;
     const last = Math.min(first - 1 + (segment?.entries.length ?? 0), final);
@@ -268,9 +268,9 @@ export class MailMachine {
     };
   }
 
-  #trackStored(letter: LetterFacts, events: readonly string[], contents: LetterContents): void {
+  #trackStored(letter: LetterSummary, events: readonly string[], contents: LetterContents): void {
     if (contents.ids.length === 0 && contents.runs.length === 0) return;
-    this.#deposits.opened(events, contents);
+    this.#deposits.trackLetter(events, contents);
     if (letter.welcome === null) return;
     for (const device of this.#group.devices) {
       const progress =
@@ -279,8 +279,8 @@ export class MailMachine {
     }
   }
 
-  /** Records a welcome that a member has posted for another device. Its entries are trusted only up to this peer's commit index. */
-  onOthersWelcome(letter: LetterFacts, events: readonly string[], now: Now): void {
+  /** Records a welcome that a member has posted for another device. Its entries count only up to this peer's commit index. */
+  onOthersWelcome(letter: LetterSummary, events: readonly string[], now: Now): void {
     this.#advanceClock(letter, now);
     const commit = Math.min(letter.receipt.commit, this.#group.commit);
     const believed = { ...letter, receipt: { ...letter.receipt, commit } };
@@ -294,7 +294,14 @@ export class MailMachine {
   onSealedWelcome(who: PeerKey, event: string): void {
     const sentAt = Math.max(1, this.#state.clock);
     const to = [recipientOf(who)];
-    this.#deposits.opened([event], { sentAt, from: null, to, isWelcome: true, ids: [], runs: [] });
+    this.#deposits.trackLetter([event], {
+      sentAt,
+      from: null,
+      to,
+      isWelcome: true,
+      ids: [],
+      runs: [],
+    });
   }
 
   /** A connected device has reported its commit index. */
@@ -316,11 +323,11 @@ export class MailMachine {
   }
 
   onLost(relay: string, event: string): void {
-    this.#deposits.lost(relay, event);
+    this.#deposits.trackLost(relay, event);
   }
 
   /** Decides what to post now. May be called again before that post is done. */
-  plan(situation: Situation): Planning<Decision> {
+  plan(situation: PlannerInput): Planning<Decision> {
     const state = this.#state;
     const group = this.#group;
     const { now, relays } = situation;
@@ -328,8 +335,9 @@ export class MailMachine {
     if (relays.some((one) => one.state === 'read')) this.#trackAbsence(situation);
     const hasConnection = group.absent.length < group.devices.length - 1;
     if (hasConnection) [state.returnedAt, this.#lastContactAt] = [0, now.wall];
-    if (this.#unnumbered !== null) this.#reading.lastMailedSeq = group.commit;
-    if (!situation.pending.some(({ id }) => id === this.#unnumbered)) this.#unnumbered = null;
+    if (this.#lastMailedPendingId !== null) this.#reading.lastMailedSeq = group.commit;
+    if (!situation.pending.some(({ id }) => id === this.#lastMailedPendingId))
+      this.#lastMailedPendingId = null;
     const { lastMailedSeq, reportedReadSeq } = this.#reading;
     if (reportedReadSeq < Math.min(lastMailedSeq, situation.readTo)) this.requireReceipt('due');
     if (group.absent.length === 0) state.receipt = 'none';
@@ -345,7 +353,7 @@ export class MailMachine {
    * Whether this device holds every record that the absent devices' unexpired receipts acknowledge. Those receipts must be conclusive:
    * either every absent device has sent a receipt, or at least one receipt requests no refill.
    */
-  #hasCaughtUp({ committed, now, pending }: Situation): boolean {
+  #hasCaughtUp({ committed, now, pending }: PlannerInput): boolean {
     const receipts = this.#group.absent
       .map((device) => this.#progressOf(device))
       .filter(({ letterAt }) => now.wall - letterAt < RETENTION_MS);
@@ -361,8 +369,8 @@ export class MailMachine {
   }
 
   /**
-   * Whether the relays have shown that they keep letters for as long as this device was away. One may fail to, since each letter is on two.
-   * That says nothing about the letters of older apps, which ask for less, and have no push section.
+   * Whether the relays have shown that they keep letters for as long as this device was away. One relay may fall short: each letter is on two.
+   * False if an absent device runs an older app (its letters have no push section), since those request a shorter expiry.
    */
   #hasMailOutlastedAbsence(): boolean {
     const keeping = [...this.#keptMs.values()].filter((ms) => ms + HOUR_MS > this.#absenceMs);
@@ -373,7 +381,7 @@ export class MailMachine {
     );
   }
 
-  #trackAbsence(situation: Situation): void {
+  #trackAbsence(situation: PlannerInput): void {
     const state = this.#state;
     const { wall } = situation.now;
     if (Math.abs(wall - state.postedAt) > SILENCE_MS) this.requireReceipt('refill');
@@ -414,7 +422,7 @@ export class MailMachine {
     };
   }
 
-  #prune({ detached, now, pending }: Situation): void {
+  #prune({ detached, now, pending }: PlannerInput): void {
     const { commit, devices, self } = this.#group;
     const others = devices.filter(({ member }) => member.key !== self);
     const kept = new Set([
@@ -455,28 +463,31 @@ export class MailMachine {
    * The timestamp for this device's next event. It exceeds the timestamps of all events that this device has stored on relays, because
    * readers request only events after their cursor.
    */
-  stamp(wall: number): number {
+  nextEventTime(wall: number): number {
     const { stamp } = this.#state;
     if (stamp > wall + 2 * CLOCK_ERROR_MS) this.#state.stamp = 0;
-    return Math.max(wall - (wall % TICK_MS), this.#state.stamp + TICK_MS);
+    return Math.max(
+      wall - (wall % EVENT_TIME_RESOLUTION_MS),
+      this.#state.stamp + EVENT_TIME_RESOLUTION_MS,
+    );
   }
 
-  /** A relay has stored this device's event with that time. */
+  /** Call it when a relay has stored an event of this device. */
   onStored(createdAt: number): void {
     this.#state.stamp = Math.max(this.#state.stamp, createdAt);
   }
 
   /** Records the result of posting a job's letter. Returns whether each of its events is stored on a relay. */
-  finish(job: Job, letter: LetterFacts, events: readonly PostedEvent[], now: Now): boolean {
+  finish(job: Job, letter: LetterSummary, events: readonly PostedEvent[], now: Now): boolean {
     const state = this.#state;
     if (events.length === 0 || events.some(({ storedAt }) => storedAt.length === 0)) {
       if (this.#isForAll(job)) this.requireReceipt(letter.receipt.wantsRefill ? 'refill' : 'due');
       // A second copy goes to one relay, whose own backoff paces it.
-      if (job.task !== 'copy') this.pacing.failed(job.task, now.monotonic);
+      if (job.task !== 'copy') this.pacing.trackFailed(job.task, now.monotonic);
       return false;
     }
     for (const { createdAt, id, storedAt } of events)
-      for (const relay of storedAt) this.#deposits.served(relay, id, createdAt, now);
+      for (const relay of storedAt) this.#deposits.trackServed(relay, id, createdAt, now);
     const ids = events.map(({ id }) => id);
     this.#trackStored(letter, ids, this.#contentsOf(letter, Infinity));
     if (this.#isForAll(job))
@@ -486,7 +497,11 @@ export class MailMachine {
       const before = state.refill.day === day ? state.refill.bytes : 0;
       state.refill = { day, bytes: before + job.selection.dueBytes };
     }
-    this.pacing.posted(job.task, job.kind === 'records' && job.selection.isFull, now.monotonic);
+    this.pacing.trackPosted(
+      job.task,
+      job.kind === 'records' && job.selection.isFull,
+      now.monotonic,
+    );
     return true;
   }
 

@@ -21,7 +21,7 @@ import {
   RETENTION_MS,
 } from './state.ts';
 
-/** Unless a device asks for a refill, only this many of the newest entries are posted: relays are no place for long histories. */
+/** Unless a device asks for a refill, only this many of the newest entries are posted: relays are not meant to store long histories. */
 const WINDOW_ENTRIES = 2_048;
 /** A device that lacks more entries than this is not sent them in letters. */
 export const REFILL_ENTRIES_MAX = 10_000;

@@ -2,7 +2,7 @@ import { Pacing } from './pacing.ts';
 import { expect, test } from 'vitest';
 
 function pauseAfterReceipt(pacing) {
-  pacing.posted('receipt', false, 0);
+  pacing.trackPosted('receipt', false, 0);
   return pacing.readyAt('receipt', 0, 0);
 }
 

@@ -13,10 +13,10 @@ const LOW_LATENCY_BATCH_MS = 200;
 const RECEIPT_PAUSE_MS = 60_000;
 /** The first two delays between receipts after startup are shorter, because a phone may keep the app open for less than a minute. */
 const FIRST_RECEIPT_PAUSES_MS = [4_000, 15_000];
-/** A task's wait after a post that no relay has stored. It doubles up to {@link IDLE_MS}. */
+/** The initial backoff after a post that no relay has stored. It doubles up to {@link IDLE_REPLAN_INTERVAL_MS}. */
 const RETRY_MS = 20_000;
 /** How often an idle peer plans again, to notice mail that has expired. */
-export const IDLE_MS = HOUR_MS;
+export const IDLE_REPLAN_INTERVAL_MS = HOUR_MS;
 
 /** The kinds of things to post, the most urgent first. */
 export type MailTask =
@@ -78,7 +78,7 @@ export class Pacing {
     for (const retry of this.#retries.values()) retry.at = -Infinity;
   }
 
-  posted(task: MailTask, isFull: boolean, now: number): void {
+  trackPosted(task: MailTask, isFull: boolean, now: number): void {
     this.#retries.delete(task);
     if (task === 'receipt') {
       const { count } = this.#receipts;
@@ -92,9 +92,9 @@ export class Pacing {
     return this.#retries.has(task);
   }
 
-  failed(task: MailTask, now: number): void {
+  trackFailed(task: MailTask, now: number): void {
     const failures = this.#retries.get(task)?.failures ?? 0;
-    const at = now + backoffMs(failures, RETRY_MS, IDLE_MS);
+    const at = now + backoffMs(failures, RETRY_MS, IDLE_REPLAN_INTERVAL_MS);
     this.#retries.set(task, { at, failures: failures + 1 });
   }
 }

@@ -6,31 +6,31 @@ import type { SignedSubscription } from '../push/section.ts';
 import { must } from '../util/assert.ts';
 import { DAY_MS, type Now } from '../util/durations.ts';
 import type { Need, Needs } from './needs.ts';
-import { type MailTask, IDLE_MS, type Pacing } from './pacing.ts';
+import { type MailTask, IDLE_REPLAN_INTERVAL_MS, type Pacing } from './pacing.ts';
 import { type Selection, selectMail, type LetterBudget, type Urgency } from './select-records.ts';
 import type { MailPeer, MailGroup, MailState } from './state.ts';
 
-/** A follower posts what its leader has not posted within this time: the leader may be cut off from the relays. */
-const LEADER_MS = 100_000;
+/** Other peers post what the poster has not posted within this time: the poster may be cut off from the relays. */
+const NON_POSTER_DELAY_MS = 100_000;
 /** With a quorum, a pending record gets this long to become final, so that it is posted only once. */
-const FINAL_MS = 3_000;
+const COMMIT_WAIT_MS = 3_000;
 /** Devices that see the same need stagger their posts by this interval, so that the later ones find the need already met. */
 const STAGGER_MS = 1_000;
 const STAGGER_STEPS_MAX = 30;
 /** The extra delay while a relay has not been read yet: the mail there may already meet the need. */
-const UNREAD_MS = 20_000;
+const UNREAD_RELAY_DELAY_MS = 20_000;
 /** For this long after an admission, only the device that admitted the joining peer posts its welcome. */
-const ADMITTER_MS = 600_000;
+const ADMITTER_HEAD_START_MS = 600_000;
 /** Repairs take at most this many bytes a day. */
 const REPAIR_BYTES_A_DAY = 256 * 1024;
 /** Repairs and receipts leave this many rate-limit tokens unused, as a reserve for chat messages. */
-const RESERVE = 2;
+const RESERVED_TOKENS = 2;
 /** How often to plan again while waiting for rate-limit tokens. */
-const TOKEN_MS = 10_000;
+const TOKEN_POLL_INTERVAL_MS = 10_000;
 /** How many entries before the first due entry are also read, to fill spare room in the letter with retransmissions. */
-const REPEATS_MAX = 64;
+const LOOKBACK_ENTRIES_MAX = 64;
 
-export interface RelayView {
+export interface RelayAvailability {
   readonly url: string;
   /** `out` means that the relay is unreachable. */
   readonly state: 'read' | 'unread' | 'out';
@@ -38,7 +38,7 @@ export interface RelayView {
 }
 
 /** The planner's input: this peer's state at the time of planning. */
-export interface Situation {
+export interface PlannerInput {
   readonly now: Now;
   /** The records that are not final, in author order. */
   readonly pending: readonly Message[];
@@ -59,7 +59,7 @@ export interface Situation {
   /** This peer is about to stop, so delays are skipped. */
   readonly isFlushing: boolean;
   /** The state of each relay in `MailMachine.relays`. */
-  readonly relays: readonly RelayView[];
+  readonly relays: readonly RelayAvailability[];
   readonly space: LetterBudget;
 }
 
@@ -96,19 +96,19 @@ export interface PlannerParts {
 
 export class Planner {
   readonly #parts: PlannerParts;
-  readonly #situation: Situation;
-  readonly #messages: readonly Need[];
-  readonly #entries: readonly Need[];
+  readonly #situation: PlannerInput;
+  readonly #messageNeeds: readonly Need[];
+  readonly #entryNeeds: readonly Need[];
   readonly #firstSeq: Seq;
   #wakeAt: number;
 
-  constructor(parts: PlannerParts, situation: Situation) {
+  constructor(parts: PlannerParts, situation: PlannerInput) {
     this.#parts = parts;
     this.#situation = situation;
-    this.#messages = parts.needs.ofMessages(situation.pending, situation.committed);
-    this.#entries = parts.needs.ofEntries();
+    this.#messageNeeds = parts.needs.ofMessages(situation.pending, situation.committed);
+    this.#entryNeeds = parts.needs.ofEntries();
     this.#firstSeq = parts.needs.firstSeq;
-    this.#wakeAt = situation.now.monotonic + IDLE_MS;
+    this.#wakeAt = situation.now.monotonic + IDLE_REPLAN_INTERVAL_MS;
   }
 
   *decide(): Planning<Decision> {
@@ -126,12 +126,12 @@ export class Planner {
   *#news(): Planning<Job | null> {
     const { hasQuorum, isPoster } = this.#situation;
     const isFresh = ({ kind }: Need): boolean => kind === 'fresh';
-    const delayMs = isPoster ? 0 : LEADER_MS;
+    const delayMs = isPoster ? 0 : NON_POSTER_DELAY_MS;
     const waitsForSeq = hasQuorum && !this.#parts.pacing.isPageHidden;
     const takesMessages = this.#isReady(
       'messages',
-      this.#messages.some(isFresh),
-      Math.max(delayMs, waitsForSeq ? FINAL_MS : 0),
+      this.#messageNeeds.some(isFresh),
+      Math.max(delayMs, waitsForSeq ? COMMIT_WAIT_MS : 0),
     );
     const selection = yield* this.#select(isFresh, takesMessages);
     const takesEntries = this.#isReady('entries', selection !== null, delayMs);
@@ -144,20 +144,20 @@ export class Planner {
     const { group, needs, pacing } = this.#parts;
     const { canWelcome, now, relays } = this.#situation;
     const unwelcomed = canWelcome ? needs.unwelcomed : [];
-    // Skip a welcome for other relays than the group's while none of them has a rate-limit token: it would block all later posts.
+    // Skip a welcome to relays other than the group's while none of them has a rate-limit token: it would block all later posts.
     const postable = unwelcomed.filter(
       (one) =>
         one.relays === group.relays ||
         relays.some(({ tokens, url }) => tokens > 0 && one.relays.includes(url)),
     );
-    if (postable.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_MS);
+    if (postable.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
     // A device may have several candidate relay lists. Use its first list, or its last if the previous post of a welcome failed.
     const neighbour = pacing.hasFailed('welcome') ? 1 : -1;
     const all = postable.filter((one, index) => one.device !== postable[index + neighbour]?.device);
     const isNew = ({ device }: { readonly device: MailPeer }): boolean =>
-      Math.abs(now.wall - device.publishedAt) < ADMITTER_MS;
+      Math.abs(now.wall - device.publishedAt) < ADMITTER_HEAD_START_MS;
     const own = all.find((one) => one.device.publishedBy === group.self && isNew(one));
-    if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_MS / 10);
+    if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_HEAD_START_MS / 10);
     // Devices that are online together start at different positions, so that they welcome different joining peers.
     const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
     const next = own ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
@@ -209,16 +209,16 @@ export class Planner {
   /** Plans a missing copy, but only on a relay that has a rate-limit token now: a waiting post would hold up new messages. */
   *#copy(): Planning<Job | null> {
     const { now, relays } = this.#situation;
-    const underReplicated = [...this.#messages, ...this.#entries].filter(
+    const underReplicated = [...this.#messageNeeds, ...this.#entryNeeds].filter(
       (need) => need.kind === 'under-replicated',
     );
     if (underReplicated.length === 0) {
       this.#parts.pacing.notDue('copy');
       return null;
     }
-    this.#wakeBy(now.monotonic + TOKEN_MS);
+    this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
     // Wait longer while a relay is unread, because that relay may already store the missing copy.
-    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
+    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_RELAY_DELAY_MS : 0;
     const delayMs = underReplicated.some(({ isResponsible }) => isResponsible)
       ? unreadMs
       : this.#sharedDelayMs;
@@ -246,14 +246,14 @@ export class Planner {
   /** The wait before work that any device could do. */
   get #sharedDelayMs(): number {
     const { isPoster, relays } = this.#situation;
-    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_MS : 0;
-    return (isPoster ? staggerMsOf(this.#parts.group) : LEADER_MS) + unreadMs;
+    const unreadMs = relays.some(({ state }) => state === 'unread') ? UNREAD_RELAY_DELAY_MS : 0;
+    return (isPoster ? staggerMsOf(this.#parts.group) : NON_POSTER_DELAY_MS) + unreadMs;
   }
 
   #hasSpareTokens(): boolean {
     const { isFlushing, now, relays } = this.#situation;
-    if (isFlushing || relays.some(({ tokens }) => tokens > RESERVE)) return true;
-    this.#wakeBy(now.monotonic + TOKEN_MS);
+    if (isFlushing || relays.some(({ tokens }) => tokens > RESERVED_TOKENS)) return true;
+    this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
     return false;
   }
 
@@ -282,29 +282,29 @@ export class Planner {
     };
     const messages = pending.map((item, index) => ({
       item,
-      urgency: urgencyOf(this.#messages[index], takesMessages),
+      urgency: urgencyOf(this.#messageNeeds[index], takesMessages),
     }));
     let selection: Selection | null = null;
-    let index = this.#entries.findIndex(isDue);
+    let index = this.#entryNeeds.findIndex(isDue);
     if (index < 0 && !messages.some(({ urgency }) => urgency === 'due')) return null;
-    if (this.#entries.length === 0) return selectMail([], messages, space);
-    if (index < 0) index = this.#entries.length - 1;
+    if (this.#entryNeeds.length === 0) return selectMail([], messages, space);
+    if (index < 0) index = this.#entryNeeds.length - 1;
     // `selectMail` returns null if none of the due entries that were read is a message. In that case, continue at the next due entry.
     while (selection === null && index >= 0) {
       const read = yield* this.#readAround(this.#firstSeq + index);
       const entries = read.map((item) => ({
         item,
-        urgency: urgencyOf(this.#entries[item.seq - this.#firstSeq]),
+        urgency: urgencyOf(this.#entryNeeds[item.seq - this.#firstSeq]),
       }));
       selection = selectMail(entries, messages, space);
       const end = must(read.at(-1), 'at least one entry').seq - this.#firstSeq;
-      index = this.#entries.findIndex((need, at) => at > end && isDue(need));
+      index = this.#entryNeeds.findIndex((need, at) => at > end && isDue(need));
     }
     return selection;
   }
 
   *#readAround(seq: Seq): Planning<readonly Entry[]> {
-    const entries = yield Math.max(this.#firstSeq, seq - REPEATS_MAX);
+    const entries = yield Math.max(this.#firstSeq, seq - LOOKBACK_ENTRIES_MAX);
     return (entries.at(-1)?.seq ?? 0) >= seq ? entries : yield seq;
   }
 }

@@ -5,7 +5,7 @@ import { DAY_MS } from '../util/durations.ts';
 import type { MailDevice, ReplacedRelays } from './directory.ts';
 import * as v from 'valibot';
 
-/** Relays are relied on to keep an event for this long after its time. */
+/** Relays are assumed to keep an event for this long after its timestamp. */
 export const RETENTION_MS = 14 * DAY_MS;
 /** Relays are asked to keep a letter for this long, so that it outlasts a holiday during which no member renews it. */
 export const LETTER_EXPIRY_MS = 42 * DAY_MS;

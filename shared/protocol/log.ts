@@ -24,7 +24,7 @@ const VOTER_SETS_MAX = 3;
 export class Log {
   #entries: Entry[];
   /** For each message entry, its author's previous message in the log; undefined if unknown. */
-  #earlier: (MessageId | null | undefined)[] = [];
+  #predecessorIds: (MessageId | null | undefined)[] = [];
   /** Position and chain hash just before the first entry in memory. */
   #before: { readonly position: Position; readonly hash: Uint8Array };
   #bytes = 0;
@@ -136,12 +136,12 @@ export class Log {
     this.#bytes += entry.body.length;
     if (entry.kind === 'message') {
       assert(!this.#seqs.has(entry.id), 'a message stands in the log once');
-      this.#earlier.push(this.headOf(entry.author));
+      this.#predecessorIds.push(this.headOf(entry.author));
       this.#seqs.set(entry.id, entry.seq);
       this.#heads.set(entry.author, entry.id);
       return;
     }
-    this.#earlier.push(undefined);
+    this.#predecessorIds.push(undefined);
     if (entry.kind === 'voters') this.#pushVoterSet(entry);
   }
 
@@ -150,7 +150,7 @@ export class Log {
     assert(seq >= this.#before.position.seq, 'a cut stays in memory: final entries are never cut');
     const keep = seq - this.#before.position.seq;
     const removed = this.#entries.splice(keep);
-    const earlier = this.#earlier.splice(keep);
+    const earlier = this.#predecessorIds.splice(keep);
     for (let i = removed.length - 1; i >= 0; i--) this.#forget(removed[i] as Entry, earlier[i]);
     this.#voterSets = this.#voterSets.filter((voterSet) => voterSet.seq <= seq);
     return removed;
@@ -168,7 +168,7 @@ export class Log {
     // Evicting in large steps keeps the amortised cost per entry constant.
     if (count < Math.max(16, this.#entries.length / 8)) return;
     const removed = this.#entries.splice(0, count);
-    this.#earlier.splice(0, count);
+    this.#predecessorIds.splice(0, count);
     for (const entry of removed) if (entry.kind === 'message') this.#seqs.delete(entry.id);
     const newest = must(removed.at(-1), 'something was removed');
     this.#before = { position: { epoch: newest.epoch, seq: newest.seq }, hash: newest.hash };

@@ -46,8 +46,8 @@ export interface Writes {
   /** Number of the last urgent one. */
   lastUrgent: number;
   /** Every write up to this number is on disk. */
-  stored: number;
-  after: { readonly write: number; readonly action: AfterWrite }[];
+  lastDurable: number;
+  deferredActions: { readonly write: number; readonly action: AfterWrite }[];
 }
 
 export function emptyOutput(): OutputBuffer {
@@ -87,7 +87,7 @@ export function numberWrite(s: ReplicaState, { ops, urgent }: OutputBuffer): Wri
 /** The disk has stored every write up to this number. */
 export function trackStored(s: ReplicaState, upTo: number): void {
   const writes = s.writes as Writes;
-  writes.stored = Math.max(writes.stored, upTo);
+  writes.lastDurable = Math.max(writes.lastDurable, upTo);
 }
 
 /** Runs, in order, the deferred actions whose writes are now durable. */
@@ -97,13 +97,13 @@ export function runDeferredActions(
 ): void {
   const writes = s.writes as Writes;
   let done = 0;
-  while (done < writes.after.length) {
-    const next = writes.after[done];
-    if (next === undefined || next.write > writes.stored) break;
+  while (done < writes.deferredActions.length) {
+    const next = writes.deferredActions[done];
+    if (next === undefined || next.write > writes.lastDurable) break;
     done += 1;
     perform(s, next.action);
   }
-  if (done > 0) writes.after.splice(0, done);
+  if (done > 0) writes.deferredActions.splice(0, done);
 }
 
 /** Queues a write operation. Pass `urgent` = false only if no action will ever depend on it. */
@@ -116,12 +116,16 @@ export function write(s: ReplicaState, op: WriteOp, urgent = true): void {
 /** Defers `action` until all urgent writes queued so far are durable. */
 export function afterWrites(s: ReplicaState, action: AfterWrite): void {
   const writes = s.writes as Writes;
-  writes.after.push({ write: s.out.urgent ? writes.last + 1 : writes.lastUrgent, action });
+  writes.deferredActions.push({
+    write: s.out.urgent ? writes.last + 1 : writes.lastUrgent,
+    action,
+  });
 }
 
 /** Sends at once if the peer has a connection. Delivery is best effort: the protocol recovers from lost frames. */
 export function send(s: ReplicaState, to: PeerId, message: ProtocolMessage): void {
-  if (s.peers.get(to)?.hasConnection === true) (s.out as OutputBuffer).sends.push({ to, message });
+  if (s.peers.get(to)?.isTransportOpen === true)
+    (s.out as OutputBuffer).sends.push({ to, message });
 }
 
 /** Sends once everything queued so far is on disk. */
@@ -132,7 +136,7 @@ export function sendAfterWrites(s: ReplicaState, to: PeerId, message: ProtocolMe
 /** Cancels deferred ACKs that cover entries after this seq, which are being truncated (S1). */
 export function cancelDeferredAcks(s: ReplicaState, after: Seq): void {
   const writes = s.writes as Writes;
-  writes.after = writes.after.filter(
+  writes.deferredActions = writes.deferredActions.filter(
     ({ action }) =>
       action.kind !== 'send' || action.message.kind !== 'ack' || action.message.seq <= after,
   );
@@ -141,7 +145,8 @@ export function cancelDeferredAcks(s: ReplicaState, after: Seq): void {
 /** Sends to every peer that has a connection. */
 export function broadcast(s: ReplicaState, message: ProtocolMessage): void {
   const { sends } = s.out as OutputBuffer;
-  for (const peer of s.peers.values()) if (peer.hasConnection) sends.push({ to: peer.id, message });
+  for (const peer of s.peers.values())
+    if (peer.isTransportOpen) sends.push({ to: peer.id, message });
 }
 
 /** Sends a message towards the leader, batching consecutive messages into one SUBMIT frame. */
@@ -196,8 +201,8 @@ export function read(s: ReplicaState, question: Read): void {
 
 /** A new request number, for a peer or the disk. */
 export function nextRequest(s: ReplicaState): number {
-  (s as { requests: number }).requests += 1;
-  return s.requests;
+  (s as { lastRequestNumber: number }).lastRequestNumber += 1;
+  return s.lastRequestNumber;
 }
 
 /** Asks the host to close the connection to a peer. */

@@ -17,8 +17,8 @@ export class PeerState {
   name: string;
   address: string;
   nonce: number;
-  /** A connection is open, so frames can be sent. */
-  hasConnection = true;
+  /** A connection is open, so frames can be sent, even if the peer is suspected or has diverged. */
+  isTransportOpen = true;
   suspected = false;
   /** When this process first met the peer's current process. */
   metAt: number;
@@ -30,7 +30,7 @@ export class PeerState {
   heartbeatAt = 0;
   nextHeartbeatAt = 0;
   /** The local provisional run whose messages have been offered to the peer on the current connection. */
-  offered: ProvisionalRun | null = null;
+  offeredRun: ProvisionalRun | null = null;
   rttMs: number | null = null;
   /** Leader only: the peer's match index at the previous heartbeat. */
   matchedBefore = 0;
@@ -65,10 +65,10 @@ export class PeerState {
       this.detector = new FailureDetector(this.#config, now);
     }
     this.nonce = peer.nonce;
-    this.hasConnection = true;
+    this.isTransportOpen = true;
     this.suspected = false;
     this.hearsUs = true;
-    this.offered = null;
+    this.offeredRun = null;
     this.nextHeartbeatAt = now;
     this.detector.restart(now);
   }
@@ -82,9 +82,9 @@ export class PeerState {
     return !this.suspected && this.hearsUs && !this.diverged;
   }
 
-  /** Connected, and a connection is open right now. The status calls this `connected`. */
-  get isConnectedNow(): boolean {
-    return this.hasConnection && this.isConnected;
+  /** `isConnected` and `isTransportOpen` both hold. The status calls this `connected`. */
+  get isReachable(): boolean {
+    return this.isTransportOpen && this.isConnected;
   }
 
   /**

@@ -184,14 +184,14 @@ export type CoreEvent =
   | { readonly kind: 'became-voter' }
   /** The leader reported that this peer's id is bound to another key; fatal while joining. */
   | { readonly kind: 'join-refused'; readonly code: 'ID_TAKEN' }
-  /** `peer`'s history differs from ours at final number `seq`. */
+  /** `peer`'s history differs from this peer's at the final entry `seq`. */
   | {
       readonly kind: 'diverged';
       readonly peer: PeerId;
       readonly seq: Seq;
       readonly stopped: boolean;
     }
-  /** The leave is complete as far as the group is concerned. */
+  /** The graceful leave is complete. */
   | { readonly kind: 'left' };
 
 /** A connection that the host must close, and the reason to send to the peer. */

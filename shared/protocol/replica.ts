@@ -258,7 +258,7 @@ function dispatch(s: ReplicaState, input: Input): void {
       break;
     case 'message': {
       const peer = s.peers.get(input.from);
-      if (peer === undefined || !peer.hasConnection) break;
+      if (peer === undefined || !peer.isTransportOpen) break;
       peer.detector.onBytesReceived(s.now);
       if (!peer.diverged) onMessage(s, peer, input.message);
       break;
@@ -341,7 +341,7 @@ function onMessage(s: ReplicaState, peer: PeerState, message: ProtocolMessage): 
     case 'ack':
       // An ACK implies a promise for its epoch, just as a PROMISE does (S7).
       if (
-        compareEpochs(message.epoch, s.known.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
+        compareEpochs(message.epoch, s.knownPeers.get(peer.key)?.promised ?? EPOCH_ZERO) > 0 &&
         isTrustedPeer(s, peer)
       ) {
         persistReportedPromise(s, peer, message.epoch);
@@ -418,7 +418,7 @@ function affectsRole(input: Input): boolean {
 
 /** Re-evaluates whether this peer still leads or follows, and whether it should campaign. */
 function reevaluateRole(s: ReplicaState): void {
-  if (s.stopped) return;
+  if (s.hasDiverged) return;
   const { role } = s;
   switch (role.kind) {
     case 'following': {
@@ -546,7 +546,7 @@ function wakeAt(s: ReplicaState): number {
   const idleTickAt = s.tickedAt + config.heartbeatMs * config.quietFactor;
   let at = canTickSlowly ? Math.max(soon, idleTickAt) : soon;
   for (const peer of peers.values()) {
-    if (peer.hasConnection) at = Math.min(at, peer.nextHeartbeatAt);
+    if (peer.isTransportOpen) at = Math.min(at, peer.nextHeartbeatAt);
     if (!peer.suspected) at = Math.min(at, Math.max(soon, peer.detector.floorEndsAt(now)));
   }
   at = nextElectionTimer(s, at);

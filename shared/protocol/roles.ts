@@ -39,7 +39,7 @@ export interface Following {
   matched: Seq;
   /** Last seq whose ACK was sent or waits for its write. */
   acked: Seq;
-  /** An ACCEPT did not match: the leader waits to hear that this peer has caught up. */
+  /** An ACCEPT did not match this log, so the leader waits until this peer reports that it has caught up. */
   behind: boolean;
 }
 

@@ -61,9 +61,9 @@ export class ReplicaState {
   // replica.ts: the monotonic time of this step, and its offset to the wall clock.
   readonly now: number = 0;
   readonly wallOffset: number = 0;
-  /** When the first step was. */
+  /** Time of the first step. */
   readonly startedAt: number = 0;
-  /** When the last tick was. */
+  /** Time of the last tick. */
   readonly tickedAt: number = 0;
   /** idle.ts: time of the last activity other than a heartbeat. */
   readonly busyAt: number = 0;
@@ -85,10 +85,10 @@ export class ReplicaState {
   /** submission.ts: this peer's last message. */
   readonly lastOwn: MessageId | null;
   /** offers.ts: messages requested from other peers. */
-  readonly wanted = new MissingMessages();
+  readonly missingMessages = new MissingMessages();
 
   /** known-peers.ts */
-  readonly known: ReadonlyMap<PeerKey, KnownPeer>;
+  readonly knownPeers: ReadonlyMap<PeerKey, KnownPeer>;
   /** learners.ts */
   readonly learners: ReadonlyMap<PeerKey, Learner> = new Map();
   /** connections.ts: every peer that has, or had, a connection to this one. */
@@ -111,7 +111,7 @@ export class ReplicaState {
   readonly isStale: boolean;
 
   /** divergence.ts: this peer's history differs from a quorum's, and it no longer participates. */
-  readonly stopped: boolean = false;
+  readonly hasDiverged: boolean = false;
   /** membership.ts: the id, key, name and address of this peer. */
   readonly self: Member;
 
@@ -119,7 +119,7 @@ export class ReplicaState {
   readonly membership: ReadonlyPart<MembershipState>;
   readonly candidacy: ReadonlyPart<Candidacy> = {
     campaignAt: null,
-    above: 0,
+    higherPeerCount: 0,
     round: 0,
     waitUntil: 0,
     winner: null,
@@ -137,23 +137,28 @@ export class ReplicaState {
     deferredIds: new Set(),
     deferredBytes: 0,
     lookups: new Map(),
-    reading: new Map(),
-    strangers: allowanceForStrangers(),
+    messageReads: new Map(),
+    strangerBucket: allowanceForStrangers(),
     resubmitAt: 0,
   };
   readonly catchUp: ReadonlyPart<CatchUp> = {
     fetching: null,
     timeouts: 0,
-    useless: null,
-    asked: new Map(),
+    lastFailedSource: null,
+    queuedFetches: new Map(),
     serving: new Map(),
   };
 
   // output.ts
   readonly out: ReadonlyPart<OutputBuffer> = emptyOutput();
-  readonly writes: ReadonlyPart<Writes> = { last: 0, lastUrgent: 0, stored: 0, after: [] };
-  /** The last request number used, for a peer or the disk. */
-  readonly requests: number = 0;
+  readonly writes: ReadonlyPart<Writes> = {
+    last: 0,
+    lastUrgent: 0,
+    lastDurable: 0,
+    deferredActions: [],
+  };
+  /** Requests to peers and to the disk share this counter. */
+  readonly lastRequestNumber: number = 0;
 
   constructor(start: ReplicaStart) {
     const { durable, self } = start;
@@ -166,9 +171,9 @@ export class ReplicaState {
     this.isLearner = start.isLearner === true;
     this.mail = {
       isAwaited: start.awaitsMail === true,
-      ahead: new Map(),
-      diverged: new Set(),
-      comparing: new Map(),
+      checkpointsAhead: new Map(),
+      divergedSigners: new Set(),
+      checkpointReads: new Map(),
     };
     this.isStale = durable.isStale === true;
     this.promised = durable.promised;
@@ -178,9 +183,9 @@ export class ReplicaState {
     this.log = new Log(durable);
     this.pending = new PendingQueue(durable.pending);
     this.lastOwn = durable.lastOwn;
-    this.known = new Map(durable.known.map((peer) => [peer.member.key, peer]));
+    this.knownPeers = new Map(durable.known.map((peer) => [peer.member.key, peer]));
     this.epoch = this.log.last.epoch;
-    const known = this.known.get(self.key);
+    const known = this.knownPeers.get(self.key);
     this.membership = {
       joins: new Map(),
       leaves: new Set(),
@@ -189,14 +194,14 @@ export class ReplicaState {
       former: new Set(),
       voterSince: new Map(),
       awakeSince: 0,
-      bound: known?.bound === true && known.member.id === self.id,
+      isBound: known?.bound === true && known.member.id === self.id,
       joinAskedAt: null,
       askedToJoin: false,
       leaving: false,
       leavingSince: 0,
       leaveAskedAt: null,
       droppedBy: null,
-      left: false,
+      hasLeft: false,
       revertible: null,
     };
     assert(
@@ -275,7 +280,7 @@ export function needsAnotherVoter(s: ReplicaState): boolean {
  * index, whose hash was not in the log (M6).
  */
 export function isBehindCheckpoint({ mail, membership, commitIndex }: ReplicaState): boolean {
-  for (const [by, seq] of mail.ahead) {
+  for (const [by, seq] of mail.checkpointsAhead) {
     if (seq > commitIndex && !membership.former.has(by)) return true;
   }
   return false;
@@ -338,7 +343,7 @@ export function isStandingDown(s: ReplicaState): boolean {
 
 /** The established leader that this peer hears (itself included) and that is not leaving. */
 export function heardLeader(s: ReplicaState): PeerId | null {
-  if (s.stopped) return null;
+  if (s.hasDiverged) return null;
   if (s.role.kind === 'leading') return isStandingDown(s) ? null : s.self.id;
   if (s.role.kind !== 'following' || s.role.via !== null) return null;
   const leader = s.peers.get(s.role.leader);

@@ -39,7 +39,7 @@ export function statusOf(s: ReplicaState): ReplicaStatus {
     pending: s.pending.size + uncommittedCount(s),
     peers: [...s.peers.values()].sort((a, b) => a.id - b.id).map((peer) => viewOf(peer, s.now)),
     members: membersOf(s),
-    diverged: s.stopped,
+    diverged: s.hasDiverged,
     progress: fetching === null ? null : { at: s.commitIndex, target: fetching.target },
     ...((s.isStale || (isBehindCheckpoint(s) && isQuorumAlone(s))) && { stale: true }),
     ...(takeover !== null && { takeover }),
@@ -83,7 +83,7 @@ function viewOf(peer: PeerState, now: number): PeerView {
   return {
     id: peer.id,
     key: peer.key,
-    connected: peer.isConnectedNow,
+    connected: peer.isReachable,
     suspected: peer.suspected,
     phi: Math.round(Math.min(peer.detector.phi(now), 99) * 100) / 100,
     rttMs: peer.rttMs,
@@ -98,7 +98,7 @@ function membersOf(s: ReplicaState): readonly MemberDevice[] {
   for (const { member } of s.learners.values()) {
     if (member.key !== s.self.key) members.set(member.key, member);
   }
-  for (const { member } of s.known.values()) members.set(member.key, member);
+  for (const { member } of s.knownPeers.values()) members.set(member.key, member);
   for (const voter of voters) members.set(voter.key, voter);
   const counted = new Set(voters.map(({ key }) => key));
   return [...members.values()]

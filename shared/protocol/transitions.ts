@@ -130,7 +130,7 @@ export function becomeLeading(s: ReplicaState, epoch: Epoch): void {
     rejectedAt: 0,
   };
   changeRole(s, role);
-  for (const peer of s.peers.values()) if (peer.hasConnection) startProgress(s, role, peer.id);
+  for (const peer of s.peers.values()) if (peer.isTransportOpen) startProgress(s, role, peer.id);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'established', epoch } });
   appendAsLeader(s, role, {
     kind: 'leader',
@@ -180,7 +180,7 @@ export function resumeLeading(s: ReplicaState, role: Leading): void {
   clearElectionDelay(s);
   changeRole(s, role);
   afterWrites(s, { kind: 'own-stored', epoch: role.epoch, seq: s.log.last.seq });
-  for (const peer of s.peers.values()) if (peer.hasConnection) startProgress(s, role, peer.id);
+  for (const peer of s.peers.values()) if (peer.isTransportOpen) startProgress(s, role, peer.id);
   broadcast(s, { kind: 'coordinator', lead: { kind: 'established', epoch: role.epoch } });
   orderHeld(s);
 }

@@ -31,7 +31,7 @@ export function isTrustedPeer(s: ReplicaState, peer: PeerState): boolean {
   const { role, log } = s;
   if (role.kind === 'following' && role.leader === peer.id) return true;
   if (log.voterSets.length === 0 || wasVoter(s, peer)) return true;
-  if (s.membership.bound && s.learners.has(peer.key)) return false;
+  if (s.membership.isBound && s.learners.has(peer.key)) return false;
   if (s.now - peer.metAt < s.config.aloneMs) return false;
   if (isNeededForAll(s)) return false;
   for (const other of s.peers.values()) if (other.isConnected && wasVoter(s, other)) return false;
@@ -50,7 +50,7 @@ export function isKnownVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>):
 
 /** The peer is, or was, in a voter set known here or reported by a voter that is still a member. */
 export function wasVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boolean {
-  const known = s.known.get(peer.key);
+  const known = s.knownPeers.get(peer.key);
   if (known?.bound === true && known.member.id === peer.id) return true;
   if (s.log.voterSets.some(({ voters }) => isInVoterSet(voters, peer))) return true;
   const { former } = s.membership;
@@ -62,7 +62,7 @@ export function wasVoter(s: ReplicaState, peer: Pick<Member, 'id' | 'key'>): boo
 
 /** The id under which this key is, or was, in a voter set known here; null if it is in none. */
 export function voterIdOf(s: ReplicaState, key: PeerKey): PeerId | null {
-  const known = s.known.get(key);
+  const known = s.knownPeers.get(key);
   if (known?.bound === true) return known.member.id;
   const voters = s.log.voterSets.flatMap((set) => set.voters);
   return voters.findLast((voter) => voter.key === key)?.id ?? null;

@@ -6,7 +6,7 @@ import type { MessageId } from '../model.ts';
 import { DAY_MS } from '../util/durations.ts';
 import { type RingClaim, shortIdOf } from './section.ts';
 
-/** What the `Ringer` remembers between runs. */
+/** What the `Ringer` persists across restarts. */
 export interface RingState {
   /** The newest messages for which some peer has claimed the job of sending push notifications, by `shortIdOf`. */
   claimed: readonly number[];

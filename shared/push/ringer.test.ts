@@ -23,8 +23,8 @@ function group({ choices = {}, ...given } = {}) {
     for (const peer of peers) {
       for (const ring of peer.takeDue(now, false)) {
         rings.push(`${now.monotonic / 1_000} ${ring.shown.text} ×${ring.alerts.length}`);
-        if (service.reachesOthers) peer.sent(ring);
-        if (service.isDown) peer.failed(ring, now);
+        if (service.reachesOthers) peer.onSent(ring);
+        if (service.isDown) peer.onFailed(ring, now);
       }
     }
   };
@@ -54,7 +54,7 @@ function group({ choices = {}, ...given } = {}) {
   const post = (poster, ids, scope) => {
     const { claim, onStored } = poster.claim(ids, scope, now);
     onStored(now);
-    for (const peer of peers) if (peer !== poster) peer.read(claim, now);
+    for (const peer of peers) if (peer !== poster) peer.applyClaim(claim, now);
     poll();
     return claim;
   };
@@ -118,8 +118,8 @@ test.each(['ada', 'ben'])('the throttle ends while the device of %s sleeps', (wr
 test('two letters that cross do not silence each other', () => {
   const { ada, ben, hear, now, pass, rings } = group();
   const [one, two] = [ada, ben].map((peer) => peer.claim([hear('hi').id], 'carried', now));
-  ada.read(two.claim, now);
-  ben.read(one.claim, now);
+  ada.applyClaim(two.claim, now);
+  ben.applyClaim(one.claim, now);
   for (const { onStored } of [one, two]) onStored(now);
   pass(1);
   expect(rings).toHaveLength(2);
@@ -129,7 +129,7 @@ test.each([-3_600_000, 20_000, 3_600_000])(
   'a claim from a clock that is off by %i ms throttles nothing',
   (offset) => {
     const { ada, now, rings, say } = group();
-    ada.read({ at: START + offset, claimed: [], released: [], rung: [0xaaaaaaaa] }, now);
+    ada.applyClaim({ at: START + offset, claimed: [], released: [], rung: [0xaaaaaaaa] }, now);
     say(ada, 'hi');
     expect(rings).toEqual(['0 hi ×1']);
   },
@@ -200,7 +200,7 @@ test.each([
 ])('an older page that is rung by %s ignores claims', (rungBy, count) => {
   const { ada, hear, now } = group({ rungBy });
   ada.addTextsForElected([hear('hi')], now);
-  ada.read({ at: START, claimed: [1], released: [], rung: [] }, now);
+  ada.applyClaim({ at: START, claimed: [1], released: [], rung: [] }, now);
   expect(ada.takeDue(now, true)).toHaveLength(count);
 });
 
@@ -235,7 +235,7 @@ test.each([
 test('a peer that stops rings a connected page that has not confirmed, and its successor if it is gone', () => {
   const { ada, now, say } = group({ isConnected: true });
   say(ada, 'hi');
-  ada.gone(ada.takeDue(now, true)[0], now);
+  ada.onSubscriptionGone(ada.takeDue(now, true)[0], now);
   expect(ada.takeDue(now, true)).toMatchObject([{ shown: { text: 'hi' } }]);
 });
 
@@ -252,7 +252,7 @@ test.each([
   ['leaves the admitter’s answer its own ring', { author: 'ada' }, ['2 in ×1', '2 hello ×1']],
 ])('a newcomer’s ring for the admission %s', (_, part, expected) => {
   const { ada, now, pass, rings, say } = group();
-  ada.admitted(MIA, now);
+  ada.onAdmitted(MIA, now);
   say(ada, 'hello', part);
   pass(1);
   ada.add(
@@ -266,7 +266,7 @@ test.each([
 
 test('texts ring a newcomer after all if this peer posts no welcome', () => {
   const { ada, now, pass, rings, say } = group();
-  ada.admitted(MIA, now);
+  ada.onAdmitted(MIA, now);
   say(ada, 'hello');
   pass(60);
   expect(rings).toEqual(['30 hello ×1']);

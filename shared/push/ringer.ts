@@ -16,25 +16,25 @@ import type { Subscription } from './subscription.ts';
  * The throttle: for this long after a push notification, only mentions trigger another one on that device. Other messages wait for the next
  * push, or for a trailing push once no message has arrived for this long or their sender goes away.
  */
-const QUIET_MS = 30_000;
+const THROTTLE_MS = 30_000;
 /**
  * Timeout after which an alert for a device that is still connected is dropped. It is not dropped at once, because a browser tab that has
  * just been frozen looks connected for a while.
  */
-const CONNECTED_MS = 15_000;
+const CONNECTED_ALERT_TTL_MS = 15_000;
 /** How long a push is delayed so that the person can read the message on another of their devices that is online. */
 const OTHER_DEVICE_GRACE_MS = 9_000;
 /** The delays before each retry of a failed push. */
 const RETRIES_MS = [3_000, 30_000, 120_000];
 /** The elected computer delays a push by this long, so that the receipt of a browser peer that is open can arrive and cancel it. */
-const RECEIPT_MS = 3_000;
+const RECEIPT_WAIT_MS = 3_000;
 /**
  * A peer that has claimed messages also notifies the devices whose push subscriptions it receives within this time after the claim, because
  * it may be behind on its mail.
  */
 const LATE_SUBSCRIPTION_MS = 60_000;
 /** The maximum time that pushes for a newly admitted device wait for its welcome. Without the welcome it can't show the messages. */
-const WELCOME_MS = 30_000;
+const WELCOME_WAIT_MS = 30_000;
 /** The tolerated clock skew. A claim that is dated further ahead is ignored for throttling. */
 const SKEW_MS = 2_000;
 
@@ -109,7 +109,7 @@ interface Batch {
   readonly firstAt: number;
   readonly lastAt: number;
   readonly notBefore: number;
-  /** Every alert of the batch came within {@link QUIET_MS} of a ring. */
+  /** Every alert of the batch came within {@link THROTTLE_MS} of a ring. */
   readonly isThrottled: boolean;
   readonly failures: number;
 }
@@ -174,17 +174,17 @@ export class Ringer {
    * replica, because those devices may get no letters.
    */
   addTextsForElected(texts: readonly TextAlert[], now: Now): void {
-    const notBefore = now.monotonic + RECEIPT_MS;
+    const notBefore = now.monotonic + RECEIPT_WAIT_MS;
     for (const { key } of texts.length === 0 ? [] : this.#rungBy('this-computer'))
       this.#enqueue(key, texts, now, { isThrottled: this.#isThrottled(key, now), notBefore });
   }
 
   /** Applies the push claim in a letter that this peer has read. */
-  read(claim: RingClaim, now: Now): void {
+  applyClaim(claim: RingClaim, now: Now): void {
     this.#enqueueForLateSubscribers(now);
     if (claim.released.length > 0) this.#rungAt.clear();
     const age = now.wall - claim.at;
-    for (const device of age > -SKEW_MS && age < QUIET_MS ? claim.rung : [])
+    for (const device of age > -SKEW_MS && age < THROTTLE_MS ? claim.rung : [])
       this.#rungAt.set(device, now.wall - Math.max(0, age));
     if (!this.#ledger.apply(claim) || !this.isWaiting) return;
     // Another peer has claimed a newer message, and will send the trailing push. So this peer drops those of its throttled batches that
@@ -281,7 +281,7 @@ export class Ringer {
         newest === undefined ||
         (subscriber.isConnected && !isStopping)
       ) {
-        if (newest === undefined || now.monotonic >= lastAt + CONNECTED_MS)
+        if (newest === undefined || now.monotonic >= lastAt + CONNECTED_ALERT_TTL_MS)
           this.#batches.delete(key);
         continue;
       }
@@ -290,7 +290,7 @@ export class Ringer {
       const dueAt = Math.max(
         notBefore,
         mayFreeze ? 0 : (this.#awaitingWelcome.get(device) ?? 0),
-        isTrailing && !mayFreeze ? lastAt + QUIET_MS : 0,
+        isTrailing && !mayFreeze ? lastAt + THROTTLE_MS : 0,
         subscriber.isOnlineElsewhere ? firstAt + OTHER_DEVICE_GRACE_MS : 0,
       );
       if (now.monotonic < dueAt && !isStopping) continue;
@@ -303,13 +303,13 @@ export class Ringer {
     return rings;
   }
 
-  /** Marks a push as accepted by its push service. For the pushes of one request, call this before any {@link failed}. */
-  sent({ alerts }: Ring): void {
+  /** Marks a push as accepted by its push service. For the pushes of one request, call this before any {@link onFailed}. */
+  onSent({ alerts }: Ring): void {
     for (const alert of alerts) this.#sent.add(alert);
   }
 
   /** Call it when the push service has ended a subscription. The messages are queued again if the device's new one arrives soon. */
-  gone({ alerts, subscriber }: Ring, now: Now): void {
+  onSubscriptionGone({ alerts, subscriber }: Ring, now: Now): void {
     for (const { served, texts } of this.#ownClaims)
       if (texts.some((one) => alerts.includes(one))) served.delete(subscriber.key);
     this.#enqueueForLateSubscribers(now);
@@ -319,7 +319,7 @@ export class Ringer {
    * Schedules a retry. After the second failure, or if this peer is stopping, claimed messages that have not been pushed to any device are
    * released instead, so that another peer can claim them.
    */
-  failed({ alerts, failures, subscriber }: Ring, now: Now, isStopping: boolean): void {
+  onFailed({ alerts, failures, subscriber }: Ring, now: Now, isStopping: boolean): void {
     this.#rungAt.delete(recipientOf(subscriber.key));
     const givesUp = subscriber.rungBy === 'claimant' && (failures > 0 || isStopping);
     const isReleased = (one: Alert): one is TextAlert =>
@@ -337,8 +337,8 @@ export class Ringer {
   }
 
   /** Call it when this peer admits a device. Its pushes then wait for its welcome, and it gets none for messages claimed earlier. */
-  admitted(device: PeerKey, now: Now): void {
-    this.#awaitingWelcome.set(device, now.monotonic + WELCOME_MS);
+  onAdmitted(device: PeerKey, now: Now): void {
+    this.#awaitingWelcome.set(device, now.monotonic + WELCOME_WAIT_MS);
     for (const { served } of this.#ownClaims) served.add(device);
   }
 
@@ -357,7 +357,7 @@ export class Ringer {
   }
 
   #isThrottled(device: PeerKey, { wall }: Now): boolean {
-    return Math.abs(wall - (this.#rungAt.get(recipientOf(device)) ?? -Infinity)) < QUIET_MS;
+    return Math.abs(wall - (this.#rungAt.get(recipientOf(device)) ?? -Infinity)) < THROTTLE_MS;
   }
 
   #enqueue(

@@ -22,7 +22,7 @@ type AuthoredStatement = LearnerStatement & Pick<Message, 'after' | 'author'>;
  */
 export class LearnerDirectory {
   readonly #hasValidSignature: SignatureCheck;
-  readonly #rights: () => Rights;
+  readonly #roster: () => Rights;
   readonly #final = new Map<PeerKey, LearnerStatement>();
   /** The first learner to be recorded with an id keeps it. */
   readonly #ids = new Map<PeerId, PeerKey>();
@@ -34,12 +34,12 @@ export class LearnerDirectory {
   /** `rights` is the group's roster. */
   constructor(hasValidSignature: SignatureCheck, rights: () => Rights) {
     this.#hasValidSignature = hasValidSignature;
-    this.#rights = rights;
+    this.#roster = rights;
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
   applyFinal(entry: Message & { readonly seq: Seq }): boolean {
-    const [payload, rights] = [this.#payloadOf(entry), this.#rights()];
+    const [payload, rights] = [this.#payloadOf(entry), this.#roster()];
     if (payload === null) return false;
     const { after, author, id, seq } = entry;
     this.#pending.delete(id);
@@ -48,7 +48,7 @@ export class LearnerDirectory {
       if (rights.isFinalAdmin(author, seq)) this.#isForbidden = !payload.isAllowed;
     } else if (rights.isFinalMember(payload.member.key)) {
       const isRecorded = this.#final.has(payload.member.key);
-      if (counts({ ...payload, after, author }, rights, isRecorded)) this.#commit(payload);
+      if (isAuthorised({ ...payload, after, author }, rights, isRecorded)) this.#commit(payload);
     }
     return true;
   }
@@ -87,11 +87,11 @@ export class LearnerDirectory {
 
   /** The learner with this key, as its newest record names it; null if it is none. */
   memberOf(key: PeerKey): Member | null {
-    const rights = this.#rights();
+    const rights = this.#roster();
     let newest = this.#final.get(key);
     for (const each of this.#pending.values()) {
       if (each.member.key !== key || !rights.isMember(key)) continue;
-      if (counts(each, rights, newest !== undefined)) newest = each;
+      if (isAuthorised(each, rights, newest !== undefined)) newest = each;
     }
     return newest?.isLearner === true ? newest.member : null;
   }
@@ -112,7 +112,7 @@ export class LearnerDirectory {
 
   /** Whether learners are forbidden, according to the newest BROWSER_POLICY record by an admin, pending or final. */
   get areForbidden(): boolean {
-    const admins = this.#rights().admins;
+    const admins = this.#roster().admins;
     const pending = [...this.#pendingPolicies.values()].findLast(({ author }) =>
       admins.has(author),
     );
@@ -127,7 +127,7 @@ export class LearnerDirectory {
   }
 }
 
-function counts(
+function isAuthorised(
   { after, author, member }: AuthoredStatement,
   rights: Rights,
   isRecorded: boolean,

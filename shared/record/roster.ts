@@ -63,7 +63,7 @@ export class Roster {
   /** The seqs of admin-only records whose author was an admin, ascending. */
   readonly #byAdmins: Seq[] = [];
   /** The seqs of each person's admission and removal. */
-  readonly #members = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
+  readonly #membershipSpans = new Map<PersonKey, readonly [from: Seq, until: Seq]>();
   /** The devices that were linked or retired. */
   readonly #devices = new Map<PeerKey, DeviceSpan>();
   /** The seqs of departures whose person is still a member on another device. */
@@ -83,7 +83,7 @@ export class Roster {
     this.#checks = checks;
     this.#forks = new ForkHistory(forks);
     const founders = founder === null ? [] : [founder];
-    for (const key of founders) this.#members.set(key, [1, Infinity]);
+    for (const key of founders) this.#membershipSpans.set(key, [1, Infinity]);
     this.#final = new RosterState({
       admittedDevices: new Map(
         founders.map((key) => [key, { person: key, admission: null, seq: 1, voucher: null }]),
@@ -123,8 +123,8 @@ export class Roster {
     const from = admitted.seq ?? seq;
     if (payload.kind === 'retirement') this.#devices.set(who, { person, from, until: seq });
     else if (payload.kind === 'removal')
-      this.#members.set(person, [this.#members.get(person)?.[0] ?? from, seq]);
-    else if (person === who) this.#members.set(person, [from, Infinity]);
+      this.#membershipSpans.set(person, [this.#membershipSpans.get(person)?.[0] ?? from, seq]);
+    else if (person === who) this.#membershipSpans.set(person, [from, Infinity]);
     else this.#devices.set(who, { person, from, until: Infinity });
   }
 
@@ -235,7 +235,7 @@ export class Roster {
       forks: this.#forks.all,
       removals,
       byAdmins: new Set(this.#byAdmins.slice(before)),
-      members: this.#members,
+      members: this.#membershipSpans,
       devices: this.#devices,
       deviceOnlyDepartures: this.#deviceOnlyDepartures,
     };
@@ -329,7 +329,7 @@ export class Roster {
     return this.#final.isMember(who);
   }
 
-  /** Every member ever admitted, including provisionally. */
+  /** Every device ever admitted, including by a pending record. */
   get admittedDevices(): ReadonlyMap<PeerKey, AdmittedDevice> {
     return this.#current.admittedDevices;
   }

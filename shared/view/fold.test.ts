@@ -2,7 +2,7 @@
 import { type Content, idOf, keyOf } from '../protocol/testing/entries.ts';
 import type { Entry } from '../protocol/types.ts';
 import { Roster } from '../record/roster.ts';
-import { EMPTY_VIEW, type FoldChange, foldEntries, NO_VERDICTS, viewAfter } from './fold.ts';
+import { EMPTY_VIEW, type FoldChange, foldEntries, NO_VERDICTS, emptyViewAfter } from './fold.ts';
 import type { Row } from './row.ts';
 import {
   answers,
@@ -179,7 +179,7 @@ test('a fork gets a row that names its author', () => {
 
 test('a view that begins in the middle has messages only', () => {
   const log = story([1], says(1, 1, 'old'), [1, 2], says(2, 2, 'new'));
-  expect(rowsOf(log.slice(2), viewAfter(2))).toMatchObject([{ rowIndex: 1, text: 'new' }]);
+  expect(rowsOf(log.slice(2), emptyViewAfter(2))).toMatchObject([{ rowIndex: 1, text: 'new' }]);
 });
 
 /** Builds an entry's content from its index. */

@@ -68,7 +68,7 @@ export const EMPTY_VIEW: ViewState = {
  * The initial state of a view that skips all entries up to `seq`. It has only the later messages, numbered from row index
  * 1.
  */
-export function viewAfter(seq: Seq): ViewState {
+export function emptyViewAfter(seq: Seq): ViewState {
   return { ...EMPTY_VIEW, seq, voters: null };
 }
 

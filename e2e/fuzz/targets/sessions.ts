@@ -190,7 +190,7 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
       firstEntryHash: () => null,
       credentials: () => credentials,
       checkHello: () => null,
-      proven: ({ hello: theirs }) => {
+      onAuthenticated: ({ hello: theirs }) => {
         isSigned = true;
         const said = theirs === null ? helloBytes : helloFrame(theirs);
         assertInvariant(
@@ -201,26 +201,26 @@ export async function playSession(chunks: FuzzInput): Promise<readonly unknown[]
         connection.confirm();
       },
       onConfirm: () => connection.open(),
-      bytes: () => assertInvariant(isSigned, 'bytes count before the proof'),
-      message: (_connection, message) => {
+      onActivity: () => assertInvariant(isSigned, 'bytes count before the proof'),
+      onMessage: (_connection, message) => {
         told.push(message);
         assertInvariant(isSigned, 'a message counts before the proof');
       },
-      feature: (_connection, _feature, content) => {
+      handleFeatureFrame: (_connection, _feature, content) => {
         assertInvariant(isSigned, 'a frame of a feature counts before the proof');
         return content.length > 0;
       },
-      ephemeral: (_connection, ephemeral) => {
+      onEphemeral: (_connection, ephemeral) => {
         told.push(ephemeral);
         assertInvariant(isSigned, 'an ephemeral frame counts before the proof');
       },
-      relaySegment: (_connection, payload) => {
+      handleRelaySegment: (_connection, payload) => {
         told.push(Buffer.from(payload));
         assertInvariant(isSigned, 'a part of a stream counts before the proof');
         return passing.receive(2, payload);
       },
-      read: () => 0,
-      ended: (_connection, ending) => endings.push(ending),
+      throttle: () => 0,
+      onEnded: (_connection, ending) => endings.push(ending),
     },
   });
   await nextTurn();

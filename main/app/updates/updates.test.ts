@@ -32,7 +32,7 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
     load: async () => updater,
     canInstall: true,
     logger,
-    changed: note('changed'),
+    onAvailable: note('changed'),
     quit: note('quit'),
     restart: note('restarted'),
     ...part,
@@ -43,17 +43,17 @@ function updates(part: Partial<UpdatesOptions> & { readonly comes?: () => Promis
 test('a downloaded update is installed only if the app quits for it', async () => {
   const { accept, told, updates: made } = updates({});
   await made.check();
-  expect(made.found).toMatchObject({ version: '2.0.0', isReady: true });
-  made.replace();
+  expect(made.available).toMatchObject({ version: '2.0.0', isReady: true });
+  made.installIfAccepted();
   expect(told).toEqual(['changed']);
   accept();
   expect(told).toEqual(['changed', 'quit']);
   // The user cancels the quit because a message is unsent.
-  made.keep();
-  made.replace();
+  made.cancelInstall();
+  made.installIfAccepted();
   expect(told).toEqual(['changed', 'quit']);
   accept();
-  made.replace();
+  made.installIfAccepted();
   expect(told).toEqual(['changed', 'quit', 'quit', 'replaced']);
 });
 
@@ -63,9 +63,9 @@ test.each([
 ])('a click opens the page where %s', async (_, part) => {
   const { accept, told, updates: made } = updates(part);
   await made.check();
-  expect(made.found?.isReady).toBe(false);
+  expect(made.available?.isReady).toBe(false);
   accept();
-  made.replace();
+  made.installIfAccepted();
   expect(told).toEqual(['changed', 'page opened']);
 });
 
@@ -73,7 +73,7 @@ test('the old version relaunches if the installation fails', async () => {
   const { accept, told, updater, updates: made } = updates({});
   await made.check();
   accept();
-  made.replace();
+  made.installIfAccepted();
   const [event, listener] = updater.once.mock.calls[0] as unknown as [string, () => void];
   expect(event).toBe('error');
   listener();
@@ -85,7 +85,7 @@ test('a failed check shows nothing', async () => {
   for (const load of [async () => ({ ...updates({}).updater, ...isOffline }), null]) {
     const { told, updates: made } = updates({ load });
     await made.check();
-    expect([made.found, told]).toEqual([null, []]);
+    expect([made.available, told]).toEqual([null, []]);
   }
 });
 

@@ -9,8 +9,8 @@ import { plainText } from '../../../shared/markup/plain-text.ts';
 import type { Logger } from '../../util/logger.ts';
 
 /** Delay of the first check, so that it does not slow the startup. */
-const FIRST_MS = 10_000;
-const AGAIN_MS = DAY_MS;
+const FIRST_CHECK_DELAY_MS = 10_000;
+const CHECK_INTERVAL_MS = DAY_MS;
 const NEWS_LINES = 3;
 
 /** The part of electron-updater that the app calls. */
@@ -26,13 +26,13 @@ export interface UpdatesOptions {
   /** Relaunches the current version after it exits. */
   readonly restart: () => void;
   /** Called when an update was found. */
-  readonly changed: () => void;
+  readonly onAvailable: () => void;
   readonly logger: Logger;
 }
 
 export class Updates {
   readonly #options: UpdatesOptions;
-  #found: AvailableUpdate | null = null;
+  #available: AvailableUpdate | null = null;
   #isAccepted = false;
   #updater: Updater | null = null;
 
@@ -41,19 +41,19 @@ export class Updates {
   }
 
   /** A newer version; null while none is known. */
-  get found(): AvailableUpdate | null {
-    return this.#found;
+  get available(): AvailableUpdate | null {
+    return this.#available;
   }
 
   /** Checks shortly after startup, and then daily. */
   start(): void {
     if (this.#options.load === null) return;
-    setTimeout(() => void this.check(), FIRST_MS).unref();
-    setInterval(() => void this.check(), AGAIN_MS).unref();
+    setTimeout(() => void this.check(), FIRST_CHECK_DELAY_MS).unref();
+    setInterval(() => void this.check(), CHECK_INTERVAL_MS).unref();
   }
 
   async check(): Promise<void> {
-    const { canInstall, changed, load, logger } = this.#options;
+    const { canInstall, onAvailable, load, logger } = this.#options;
     try {
       this.#updater ??= (await load?.()) ?? null;
       const answer = await this.#updater?.checkForUpdates();
@@ -68,8 +68,8 @@ export class Updates {
         isReady = false;
         logger.warn('update-not-fetched', { why: (error as Error).message });
       }
-      this.#found = { version, news, isReady };
-      changed();
+      this.#available = { version, news, isReady };
+      onAvailable();
     } catch (error) {
       // Usually the network is down. The next daily check tries again.
       logger.info('no-update-heard', { why: (error as Error).message });
@@ -78,24 +78,24 @@ export class Updates {
 
   /** The user accepts the update: quits to install it, or calls `openPage` if it is not downloaded. */
   accept(openPage: () => void): void {
-    if (this.#found === null) return;
-    this.#isAccepted = this.#found.isReady;
+    if (this.#available === null) return;
+    this.#isAccepted = this.#available.isReady;
     if (this.#isAccepted) this.#options.quit();
     else openPage();
   }
 
   /** Whether the app is quitting only to restart into the new version. */
-  get isTaken(): boolean {
+  get isQuittingToInstall(): boolean {
     return this.#isAccepted;
   }
 
   /** Cancels the installation because the quit was cancelled. */
-  keep(): void {
+  cancelInstall(): void {
     this.#isAccepted = false;
   }
 
   /** Call just before exit. Installs an accepted update, and relaunches the current version if that fails. */
-  replace(): void {
+  installIfAccepted(): void {
     if (!this.#isAccepted) return;
     this.#updater?.once('error', this.#options.restart);
     this.#updater?.quitAndInstall(true, true);

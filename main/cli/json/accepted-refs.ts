@@ -12,7 +12,7 @@ type Output = Pick<BufferedStdout, 'line' | 'longLine'>;
 export class AcceptedRefs implements Output {
   readonly #output: Output;
   readonly #refs = new Map<MessageId, string>();
-  /** The writes that wait; null while output flows. */
+  /** Deferred writes; null while output is written directly. */
   #waiting: (() => void)[] | null = null;
   /** The commands whose outcome is not known yet. Without any, nothing has to wait. */
   #unsettled = 0;
@@ -26,14 +26,14 @@ export class AcceptedRefs implements Output {
     if (correlationId !== undefined) this.#refs.set(message, correlationId);
   }
 
-  /** Runs a command whose handlers may call {@link set}. */
+  /** Awaits a running command whose handlers may call {@link set}. */
   async during(command: Promise<void>): Promise<void> {
     this.#unsettled += 1;
     await command;
     this.#unsettled -= 1;
   }
 
-  accepted(message: MessageId): void {
+  writeAccepted(message: MessageId): void {
     if (this.#waiting === null && this.#unsettled > 0) {
       this.#waiting = [];
       // A tick that is queued by a microtask runs after all microtasks, and before any further input.

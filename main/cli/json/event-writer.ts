@@ -45,8 +45,8 @@ export class JsonEventWriter {
 
   /** Writes an event that the peer emitted. `status` events are throttled. */
   show(event: ShownEvent): void {
-    if (event.kind === 'status') this.#statuses.offer(event.status);
-    else if (event.kind === 'accepted') this.#output.accepted(event.message.id);
+    if (event.kind === 'status') this.#statuses.printThrottled(event.status);
+    else if (event.kind === 'accepted') this.#output.writeAccepted(event.message.id);
     else this.#output.line(lineOf(event));
   }
 

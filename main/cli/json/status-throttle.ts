@@ -23,7 +23,7 @@ export class StatusThrottle {
   }
 
   /** Prints an unsolicited status, now or after the delay. */
-  offer(status: PeerStatus): void {
+  printThrottled(status: PeerStatus): void {
     const isFew = (status.topics?.length ?? 0) <= FEW_TOPICS;
     if (isFew || urgentPartOf(status) !== this.#printed) this.print(status);
     else this.#timer ??= setTimeout(() => this.flush(), HOLD_MS);

@@ -21,7 +21,7 @@ function open(log, final, { onRowsChanged = () => {}, onUnread = () => {}, ...op
     commit: 1,
     readTo: 1,
     wasTruncated: false,
-    joined: () => 1,
+    admissionSeq: () => 1,
     order: () => BY_POSITION,
     isBehind: () => false,
     views: localViews,

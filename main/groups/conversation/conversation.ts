@@ -27,7 +27,7 @@ import { UnreadTracker, type UnreadTrackerDeps } from './unread-tracker.ts';
 /** Rows cached here: a few screens, so that a snapshot needs no further query. */
 const CACHED_ROWS_MAX = 200;
 
-/** The view before any row is loaded. */
+/** The empty state, before any row is loaded. */
 export const NO_CONVERSATION_ROWS: ConversationRows = {
   rowGeneration: 0,
   seq: 0,
@@ -75,7 +75,7 @@ export class Conversation {
    * The newest rows received from the projection; each update merges its rows with these. Usually the same as `#allTopics.rows`.
    * During a catch-up the last row may be missing: `#allTopics.rows` is then empty, and the rows wait here until it arrives.
    */
-  #emitted: readonly Row[] = [];
+  #receivedRows: readonly Row[] = [];
   /** The selected topic's rows; null in the all-topics view. */
   #topic: ConversationRows | null = null;
   /** Topic assignments that arrived before their messages. */
@@ -218,7 +218,7 @@ export class Conversation {
       (id) => [id, this.#pending.get(id)?.arrivedAt] as const,
     );
     return {
-      joined: this.unread.joined,
+      joined: this.unread.admissionSeq,
       selfPerson: this.#deps.selfPerson,
       shownWhilePending: new Map(shownWhilePending),
     };
@@ -295,7 +295,7 @@ export class Conversation {
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
     const isNew = isFresh || (shown === null && this.#topic !== null);
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
-    const known = isFresh ? rows : [...this.#emitted, ...rows];
+    const known = isFresh ? rows : [...this.#receivedRows, ...rows];
     this.#allTopics = {
       rowGeneration,
       seq,
@@ -304,7 +304,7 @@ export class Conversation {
       rows: lastRows(known, rowCount),
     };
     const lacksLastRow = this.#allTopics.rows.length === 0;
-    this.#emitted = lacksLastRow
+    this.#receivedRows = lacksLastRow
       ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
       : this.#allTopics.rows;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();

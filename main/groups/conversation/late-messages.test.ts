@@ -57,7 +57,7 @@ test.each<[string, Story, number | undefined]>([
       onCorrection: nothing,
       onListNotice: nothing,
     },
-    joined: () => joined,
+    admissionSeq: () => joined,
     order: () => BY_POSITION,
     isBehind: () => false,
     isAdmin: () => false,

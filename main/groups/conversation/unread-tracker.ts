@@ -10,7 +10,7 @@ import { Alarm } from '../../util/clock.ts';
 import type { PendingList } from './pending-list.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
-const COUNT_MS = 50;
+const RECOUNT_DELAY_MS = 50;
 
 /** A group's topics, with the user's read state for them. */
 export interface TopicReadState {
@@ -35,7 +35,7 @@ export interface UnreadTrackerDeps {
   /** The time of the newest message that this device has ever had, milliseconds since 1970. */
   readonly activeAt?: number | undefined;
   /** The sequence number of the user's admission; null until that is final. */
-  readonly joined: () => Seq | null;
+  readonly admissionSeq: () => Seq | null;
   /** When the user joined, milliseconds since 1970. */
   readonly joinedAt: () => number;
   /** See `GroupCard.readAsGuestUntil`. */
@@ -60,8 +60,8 @@ export class UnreadTracker {
   readonly #source: MessageSource;
   /** The read position. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
   #readTo: Seq;
-  /** Cached result of `deps.joined`; null until it is known. */
-  #joined: Seq | null = null;
+  /** Cached result of `deps.admissionSeq`; null until it is known. */
+  #admissionSeq: Seq | null = null;
   /** Messages that the user read while they were pending. They stay read when they become final. */
   #readPending = new Set<MessageId>();
   #hasViewed: boolean;
@@ -85,7 +85,7 @@ export class UnreadTracker {
     this.#hasViewed = deps.readTo !== null;
   }
 
-  /** Marks those of `pending` as read that `marks` cover; by default the marks that were stored when the group was opened. */
+  /** Marks the pending messages that `marks` cover as read. `marks` defaults to those stored when the group was opened. */
   applyPendingMarks(pending: readonly PendingMessage[], marks = this.#deps.readPending): void {
     for (const message of pending)
       if (wasReadWhilePending(message, marks)) this.#readPending.add(message.id);
@@ -142,13 +142,13 @@ export class UnreadTracker {
 
   /** Only entries after this seq can be unread. */
   get unreadAfterSeq(): Seq {
-    return Math.max(this.#readTo, this.joined);
+    return Math.max(this.#readTo, this.admissionSeq);
   }
 
   /** The sequence number of the user's admission. Earlier messages are history and never unread. */
-  get joined(): Seq {
-    this.#joined ??= this.#deps.joined();
-    return this.#joined ?? Number.MAX_SAFE_INTEGER;
+  get admissionSeq(): Seq {
+    this.#admissionSeq ??= this.#deps.admissionSeq();
+    return this.#admissionSeq ?? Number.MAX_SAFE_INTEGER;
   }
 
   /** The unread messages in the current view; null if there are none, and the user has never viewed the group here. */
@@ -260,7 +260,7 @@ export class UnreadTracker {
   }
 
   recountSoon(): void {
-    if (!this.#isClosed) this.#recount.within(COUNT_MS);
+    if (!this.#isClosed) this.#recount.within(RECOUNT_DELAY_MS);
   }
 
   /** No callback is called afterwards. */

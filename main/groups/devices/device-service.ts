@@ -176,7 +176,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   #commit(): void {
     this.#store.save();
-    this.#deps.manager.changed();
+    this.#deps.manager.notifyChanged();
   }
 
   /** The groups that can't be shared: a device in `targets` is no member and can't join, or the group has failed to open on this device. */

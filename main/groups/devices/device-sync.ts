@@ -10,12 +10,12 @@ import { addOffers, advanceOffers } from './offered-groups.ts';
 import { abandonedKeysIn, type Retirement } from './retirement.ts';
 import { applyStateNote, hasUnsentReadMarks, sendStateIfDue, trackClaim } from './state-notes.ts';
 
-/** Debounce of the reconciliation. */
+/** Delay before reconciling, so that a burst of changes is handled once. */
 const RECONCILE_DEBOUNCE_MS = 200;
 /** Delay before read marks are sent in a note, unless the device sleeps or quits first; milliseconds. */
 const READ_MARKS_DELAY_MS = 2 * 3_600_000;
 /** Interval at which a retiring device polls whether another device has caught up. */
-const HAND_OVER_MS = 500;
+const HAND_OVER_POLL_MS = 500;
 
 /** Timeout after which the queue starts the next task, because a group's disk may hang; milliseconds. */
 const TASK_MAX_MS = 10_000;
@@ -102,7 +102,7 @@ export class DeviceSync {
     if (!deviceStore.state.isMoving) return;
     await this.#retirement.handOver(syncedGroups.all());
     const isAnyConnected = syncedGroups.all().some(({ session }) => session.hasConnectedPeer);
-    if (isAnyConnected) this.scheduleReconcile(HAND_OVER_MS);
+    if (isAnyConnected) this.scheduleReconcile(HAND_OVER_POLL_MS);
   }
 
   #onNote(ref: GroupRef, parsed: ParsedNote<DeviceNote>): 'done' | 'later' {
@@ -127,7 +127,7 @@ export class DeviceSync {
       );
     else if (note.kind === 'left') deviceStore.addLeaving(note.keys);
     deviceStore.save();
-    manager.changed();
+    manager.notifyChanged();
     return 'done';
   }
 

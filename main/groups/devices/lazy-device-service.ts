@@ -49,7 +49,7 @@ export class LazyDeviceService {
   async #load(): Promise<DeviceService> {
     const isNew = this.loaded === null;
     const loaded = await this.#service.load();
-    if (isNew) this.#deps.manager.changed();
+    if (isNew) this.#deps.manager.notifyChanged();
     return loaded;
   }
 

@@ -48,7 +48,7 @@ async function askedOffer() {
     reach,
     prefix,
     grant,
-    changed: () => {},
+    onChanged: () => {},
   });
   await offer.start();
   hear({ kind: 'hello', device }, own);
@@ -83,7 +83,7 @@ test('the old device says so if the new one never acknowledges its groups', asyn
 
 test('the new device takes a number and groups only from the maker of the link, in any order', async () => {
   const onGranted = vi.fn(() => true);
-  const request = new PairingResponder({ pairing, links: [link], changed: () => {} });
+  const request = new PairingResponder({ pairing, links: [link], onChanged: () => {} });
   await request.accept(device, onGranted);
   const offer = { group: 'aa', invite: 'lockstep://device?', name: 'Ada' };
   const notes: DeviceNote[] = [

@@ -65,7 +65,7 @@ export class Linking {
       reach: this.#reachFor(route),
       prefix: () => this.#prefixFor(route),
       grant: (device) => this.#grant(device, route),
-      changed: () => manager.changed(),
+      onChanged: () => manager.notifyChanged(),
     });
     this.#offer = offer;
     // Create `devices.json` now: the next start then loads `DeviceService`, which removes any pairing that a crash has left.
@@ -104,7 +104,7 @@ export class Linking {
 
   #showError(message: string): void {
     this.#notice = { kind: 'failed', message };
-    this.#deps.manager.changed();
+    this.#deps.manager.notifyChanged();
   }
 
   /** Asks the user to confirm a link. A linking in progress is never interrupted, since any program can open a link. */
@@ -125,10 +125,10 @@ export class Linking {
         pairing,
         text,
         links: links.value,
-        changed: () => manager.changed(),
+        onChanged: () => manager.notifyChanged(),
       });
     }
-    manager.changed();
+    manager.notifyChanged();
     return ok(null);
   }
 
@@ -172,7 +172,7 @@ export class Linking {
   async end(): Promise<void> {
     const hadError = this.#notice?.kind === 'failed';
     this.#notice = null;
-    this.#deps.manager.changed();
+    this.#deps.manager.notifyChanged();
     if (!hadError) await this.close();
   }
 

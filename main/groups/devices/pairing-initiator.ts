@@ -35,7 +35,7 @@ export interface PairingInitiatorDeps {
   readonly grant: (
     device: DeviceProfile,
   ) => Promise<{ readonly offers: readonly GroupOffer[]; readonly devices: DeviceProfile[] }>;
-  readonly changed: () => void;
+  readonly onChanged: () => void;
 }
 
 export class PairingInitiator {
@@ -141,6 +141,6 @@ export class PairingInitiator {
 
   #show(step: LinkOfferStep): void {
     this.#step = step;
-    this.#deps.changed();
+    this.#deps.onChanged();
   }
 }

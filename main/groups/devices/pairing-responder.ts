@@ -25,7 +25,7 @@ import type { DeviceNote, DeviceProfile, GroupOffer, VouchedProfile } from './de
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** Timeout for the other device's confirmation number; tripled if the pairing goes through the mailbox. */
-const SILENT_MS = 10_000;
+const CONFIRMATION_TIMEOUT_MS = 10_000;
 
 type Links = readonly [ParsedInviteLink, ...ParsedInviteLink[]];
 
@@ -48,7 +48,7 @@ export interface PairingResponderDeps {
   /** The pasted text, from which `links` were parsed. */
   readonly text: string;
   readonly links: Links;
-  readonly changed: () => void;
+  readonly onChanged: () => void;
 }
 
 export class PairingResponder {
@@ -84,7 +84,7 @@ export class PairingResponder {
       return;
     }
     this.#show({ kind: 'waiting', number: null, isSilent: false });
-    this.#silence.within((link.relays === undefined ? 1 : 3) * SILENT_MS);
+    this.#silence.within((link.relays === undefined ? 1 : 3) * CONFIRMATION_TIMEOUT_MS);
     this.#deadline.within(PAIRING_MS);
     const opened = await pairing.open({
       invite: formatInvite(link),
@@ -137,7 +137,7 @@ export class PairingResponder {
     if (!onGranted(this.#grant.devices, this.#offers))
       return this.#fail(t.devices.request.notSaved);
     const ended = this.end({ kind: 'done' });
-    this.#deps.changed();
+    this.#deps.onChanged();
     await ended;
   }
 
@@ -160,6 +160,6 @@ export class PairingResponder {
 
   #show(view: LinkRequestView | null): void {
     this.#view = view;
-    this.#deps.changed();
+    this.#deps.onChanged();
   }
 }

@@ -79,7 +79,7 @@ export class ChatFinder {
     const found = new Map<string, FoundChat>();
     for (const { invitation } of this.invitationsOf(contact)) {
       const { chat: id, isAccepted } = invitation;
-      const session = isAccepted === true ? this.listed(id) : null;
+      const session = isAccepted === true ? this.sessionWithId(id) : null;
       if (session === null || session.hasMembershipEnded) continue;
       const chat = this.chats.find((one) => one.origin === id);
       const state = chat === undefined ? 'joining' : stateOf(chat);
@@ -122,11 +122,15 @@ export class ChatFinder {
   /** Whether the user can still join with this invitation. */
   isUsable(received: Received): boolean {
     const { chat, state } = received.invitation;
-    return state !== 'closed' && this.listed(chat) === null && this.blocksOn(received).length === 0;
+    return (
+      state !== 'closed' &&
+      this.sessionWithId(chat) === null &&
+      this.blocksOn(received).length === 0
+    );
   }
 
   /** The user's group with this id, open or not, or the pending join to it. */
-  listed(id: string): GroupSession | null {
+  sessionWithId(id: string): GroupSession | null {
     const { manager, settingsStore } = this.#deps;
     const stored =
       settingsStore.groups().find(({ origin }) => origin === id) ??

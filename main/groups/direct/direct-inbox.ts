@@ -98,7 +98,7 @@ export class DirectInbox {
   #applyDeparture(id: string, sender: Contact): 'done' | 'later' {
     const finder = this.#finder();
     const chat = finder.chats.find((one) => one.origin === id);
-    if (chat === undefined) return finder.listed(id) === null ? 'done' : 'later';
+    if (chat === undefined) return finder.sessionWithId(id) === null ? 'done' : 'later';
     const isTheirs = finder
       .chatsWith(sender)
       .some((one) => one.origin === id && one.state === 'joined');

@@ -9,7 +9,7 @@ import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snaps
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
 /** Minimum interval between two notifications about one person's invitations. */
-export const NOTIFY_MS = 3_600_000;
+export const NOTIFY_INTERVAL_MS = 3_600_000;
 
 export class DirectPushes {
   readonly #settingsStore: Pick<SettingsStore, 'early'>;
@@ -31,7 +31,8 @@ export class DirectPushes {
       return now !== null && stateOf(now) === 'inviting';
     };
     for (const device of devices) {
-      if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_MS) continue;
+      if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_INTERVAL_MS)
+        continue;
       this.#invitedAt.set(device, monotonicNow());
       via.peer.push.notifyDirect(device, {
         news: { kind: 'invited', chat: chat.origin },
@@ -48,14 +49,15 @@ export class DirectPushes {
   notifyInviters(finder: ChatFinder): void {
     for (const { invitation, via } of finder.received) {
       const { author, chat, isAccepted, pushed } = invitation;
-      const session = isAccepted === true && pushed !== 'answered' ? finder.listed(chat) : null;
+      const session =
+        isAccepted === true && pushed !== 'answered' ? finder.sessionWithId(chat) : null;
       if (session === null) continue;
       const texts = (): readonly string[] =>
         this.#settingsStore.early(chat).map(({ text }) => text);
       const [text] = texts();
       const isDue = (): boolean =>
         isUnopened(session) &&
-        finder.listed(chat) === session &&
+        finder.sessionWithId(chat) === session &&
         invitation.isWithdrawn !== true &&
         (text === undefined || texts().includes(text));
       const step =

@@ -36,7 +36,7 @@ import {
 import { createDirectChat, joinChat, nameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
 import { type DirectNote, INVITATION_ALIASES_MAX } from './direct-note.ts';
-import { DirectPushes, NOTIFY_MS } from './direct-pushes.ts';
+import { DirectPushes, NOTIFY_INTERVAL_MS } from './direct-pushes.ts';
 import { DirectStore } from './direct-store.ts';
 import { directViewOf } from './direct-view.ts';
 import { deleteFirstTexts, forgetFirstTexts, isHandedOff, sendFirstTexts } from './first-texts.ts';
@@ -291,7 +291,7 @@ export class DirectService {
     await sendFirstTexts(chat, via, sent);
     if (sent.unsent === undefined || !isHandedOff(via, sent)) return;
     this.#deps.settingsStore.updateGroupNow(chat.session.ref, { sentAhead: sent.unsent });
-    this.#deps.manager.changed();
+    this.#deps.manager.notifyChanged();
     delete sent.unsent;
   }
 
@@ -336,7 +336,7 @@ export class DirectService {
     const { sentInvitations } = this.#store;
     for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
       const via = finder.groups.find(({ origin }) => origin === group);
-      if (finder.listed(chat) !== null || via === undefined) continue;
+      if (finder.sessionWithId(chat) !== null || via === undefined) continue;
       if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told)) !== null) {
         await this.#forgetSent(chat, finder);
       }
@@ -351,7 +351,7 @@ export class DirectService {
     const { drafts, manager } = this.#deps;
     for (const received of finder.received) {
       const { chat, isWithdrawn } = received.invitation;
-      const joining = isWithdrawn === true ? finder.listed(chat) : null;
+      const joining = isWithdrawn === true ? finder.sessionWithId(chat) : null;
       if (joining?.phase.kind !== 'joining') continue;
       const other = finder.chatsWith(received).find(({ origin }) => origin !== chat);
       const early = joining.earlyMessages.read();
@@ -378,7 +378,7 @@ export class DirectService {
     if (this.#notifiedChats.has(invitation.chat)) return;
     this.#notifiedChats.add(invitation.chat);
     const [sender, now] = [`${via.origin} ${person}`, monotonicNow()];
-    if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_MS) return;
+    if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_INTERVAL_MS) return;
     this.#notifiedAt.set(sender, now);
     this.#deps.notifier.onChatInvitation(via.session.ref, nameOf(person, via.status));
   }
@@ -389,8 +389,10 @@ export class DirectService {
     this.#view = view;
     for (const received of finder.unanswered()) this.#notifyOf(received);
     for (const { chat, colour, own } of view.chats)
-      finder.listed(chat)?.directChatColours.setColours({ own: own.colour, partner: colour });
-    if (!isDeepEqual(view, before)) this.#deps.manager.changed();
+      finder
+        .sessionWithId(chat)
+        ?.directChatColours.setColours({ own: own.colour, partner: colour });
+    if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
   }
 }
 

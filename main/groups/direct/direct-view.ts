@@ -12,7 +12,8 @@ export function directViewOf(finder: ChatFinder): DirectView {
   }
   for (const received of finder.received) {
     const { chat, isAccepted } = received.invitation;
-    if (isAccepted === true && finder.listed(chat) !== null) chats.set(chat, withTexts(received));
+    if (isAccepted === true && finder.sessionWithId(chat) !== null)
+      chats.set(chat, withTexts(received));
   }
   return {
     invitations: finder.unanswered().map(withTexts),

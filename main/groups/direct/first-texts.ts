@@ -65,7 +65,7 @@ export function forgetFirstTexts(finder: ChatFinder): void {
     const { invitation } = received;
     if (invitation.texts === undefined || finder.isUsable(received)) continue;
     const phase =
-      invitation.isWithdrawn === true ? null : finder.listed(invitation.chat)?.phase.kind;
+      invitation.isWithdrawn === true ? null : finder.sessionWithId(invitation.chat)?.phase.kind;
     if (phase === 'opening' || phase === 'joining') continue;
     delete invitation.texts;
     delete invitation.times;

@@ -12,10 +12,10 @@ import { type FormContext, formErrorFor } from './form-errors.ts';
 import { expect, test } from 'vitest';
 
 const ada = { id: 5, name: 'Ada', host: '10.9.9.9', port: 6001 };
-const bySeed: FormContext = { byInvite: false, withCode: false, known: false };
+const bySeed: FormContext = { byInvite: false, withCode: false, isReopening: false };
 const byCode: FormContext = { ...bySeed, withCode: true };
 const byInvite: FormContext = { ...bySeed, byInvite: true };
-const known: FormContext = { ...bySeed, known: true };
+const known: FormContext = { ...bySeed, isReopening: true };
 
 function fatal(code: FatalCode, message = 'words of the node'): PeerError {
   return { code, message, fatal: true };

@@ -14,7 +14,7 @@ export interface FormContext {
   /** A code was typed. */
   readonly withCode: boolean;
   /** A stored group is being reopened, so there is no form. */
-  readonly known: boolean;
+  readonly isReopening: boolean;
 }
 
 /** The values that an error may name. */
@@ -29,7 +29,7 @@ export function formErrorFor(
 ): FormError {
   const [field, message] = fieldAndText(error, identity, asked);
   const offer = error.code === 'PORT_IN_USE' && freePort !== null ? { freePort } : {};
-  return { field: asked.known ? null : field, code: error.code, message, ...offer };
+  return { field: asked.isReopening ? null : field, code: error.code, message, ...offer };
 }
 
 function fieldAndText(

@@ -28,7 +28,7 @@ export async function openFailureOf(
   const context = {
     byInvite: route.kind !== 'address',
     withCode: route.code !== null,
-    known: isStored,
+    isReopening: isStored,
   };
   return {
     error: formErrorFor(error, profile, context, freePort),

@@ -50,7 +50,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   }
 
   getBookmarks({ limit }: Args<'getBookmarks'>): Promise<MessageListing> {
-    return this.#watched(async () => {
+    return this.#runTrackedQuery(async () => {
       const { manager, store } = this.#deps;
       const all = store.bookmarks().toReversed();
       const messages: ListedMessage[] = [];
@@ -67,7 +67,7 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   }
 
   searchAllGroups({ limit, query }: Args<'searchAllGroups'>): Promise<MessageListing> {
-    return this.#watched(async () => {
+    return this.#runTrackedQuery(async () => {
       const groups = this.#deps.manager.list();
       const found = await Promise.all(
         groups.map((session) => searchInGroup(session, query, limit + 1)),
@@ -92,8 +92,8 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
     return bookmarks.flatMap(({ group, message }) => found.get(`${group} ${message}`) ?? []);
   }
 
-  /** Runs a query and tracks whether its result is current. A change meanwhile invalidates it only afterwards, so queries don't pile up. */
-  async #watched(query: () => Promise<MessageListing>): Promise<MessageListing> {
+  /** Runs a query and tracks whether its result is current. A change during the query invalidates it at the end, so queries don't pile up. */
+  async #runTrackedQuery(query: () => Promise<MessageListing>): Promise<MessageListing> {
     const before = this.#changes;
     const listing = await query();
     if (this.#changes === before) this.#isCurrent = true;

@@ -157,7 +157,7 @@ test('a mute ends on time after a sleep, during which timers stand still', async
   manager.get('lake')?.setNotificationLevel({ notificationLevel: null, mutedUntil });
   vi.advanceTimersByTime(1_000);
   vi.setSystemTime(mutedUntil - 60_000);
-  manager.changed();
+  manager.notifyChanged();
   vi.advanceTimersByTime(59_000);
   expect(cards()).toMatchObject([{ mutedUntil }]);
   vi.advanceTimersByTime(1_001);

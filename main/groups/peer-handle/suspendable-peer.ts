@@ -42,7 +42,7 @@ export class SuspendablePeers {
     const suspendable = new SuspendablePeer(opened.value, {
       reopen,
       emit: onEvent,
-      closed: () => this.#peers.delete(suspendable),
+      onClosed: () => this.#peers.delete(suspendable),
     });
     peer = suspendable;
     this.#peers.add(suspendable);
@@ -71,7 +71,7 @@ interface SuspendablePeerDeps {
   /** Emits an event to the group. */
   readonly emit: (event: PeerEvent) => void;
   /** Called when the handle is closed permanently. */
-  readonly closed: () => void;
+  readonly onClosed: () => void;
 }
 
 class SuspendablePeer implements PeerHandle {
@@ -146,7 +146,7 @@ class SuspendablePeer implements PeerHandle {
 
   async #markClosed(): Promise<void> {
     this.#closed = true;
-    this.#deps.closed();
+    this.#deps.onClosed();
     this.#endSuspension();
     await this.#queue;
   }

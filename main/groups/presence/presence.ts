@@ -58,7 +58,7 @@ export class PresenceTracker {
   readonly #deps: PresenceTrackerDeps;
   /** Members who are typing, each with its expiry timer. */
   readonly #typing = new Map<PeerKey, Timer>();
-  readonly #people: Map<PeerKey, LastKnownMember>;
+  readonly #lastKnownByDevice: Map<PeerKey, LastKnownMember>;
   #connected: ReadonlySet<PeerKey> = new Set();
   /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
   #online: readonly PeerKey[] = [];
@@ -72,10 +72,10 @@ export class PresenceTracker {
   constructor(context: SessionContext, deps: PresenceTrackerDeps) {
     this.#context = context;
     this.#deps = deps;
-    this.#people = new Map(Object.entries(context.settings?.people ?? {}));
+    this.#lastKnownByDevice = new Map(Object.entries(context.settings?.people ?? {}));
     // Stored times may lie in the future if the clock was wrong.
     const now = wallNow();
-    for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#people) {
+    for (const [key, { activeAt = 0, aliveAt = 0, at }] of this.#lastKnownByDevice) {
       this.#update(key, { at: Math.min(at, now), aliveAt: Math.min(aliveAt, now) });
       if (activeAt > now) this.#update(key, { activeAt: now });
     }
@@ -99,7 +99,9 @@ export class PresenceTracker {
   }
 
   #ofEach<Part>(part: (known: LastKnownMember) => Part): Readonly<Record<PeerKey, Part>> {
-    return Object.fromEntries([...this.#people].map(([key, known]) => [key, part(known)]));
+    return Object.fromEntries(
+      [...this.#lastKnownByDevice].map(([key, known]) => [key, part(known)]),
+    );
   }
 
   /** The read position that may be shared; 0 if read receipts are off. */
@@ -150,7 +152,7 @@ export class PresenceTracker {
     const now = wallNow();
     for (const key of gone) this.#update(key, { at: now });
     for (const { commit, key } of here) {
-      const { at, storedTo } = this.#people.get(key) ?? NEVER_SEEN;
+      const { at, storedTo } = this.#lastKnownByDevice.get(key) ?? NEVER_SEEN;
       const isDue = !before.has(key) || now - at > LAST_SEEN_STEP_MS;
       this.#update(key, { at: isDue ? now : at, storedTo: Math.max(commit, storedTo) });
     }
@@ -214,7 +216,7 @@ export class PresenceTracker {
   trackHeardNow(people: Iterable<PeerKey>): void {
     const now = wallNow();
     for (const who of new Set(people)) {
-      const { aliveAt = 0 } = this.#people.get(who) ?? NEVER_SEEN;
+      const { aliveAt = 0 } = this.#lastKnownByDevice.get(who) ?? NEVER_SEEN;
       if (now - aliveAt > LAST_SEEN_STEP_MS) this.#update(who, { aliveAt: now });
     }
   }
@@ -223,7 +225,8 @@ export class PresenceTracker {
   trackActivityAt(who: PeerKey, at: number): void {
     const activeAt = Math.min(at, wallNow());
     // A connected member's last-seen time is set when it disconnects.
-    if (this.#connected.has(who) || activeAt <= (this.#people.get(who)?.activeAt ?? 0)) return;
+    if (this.#connected.has(who) || activeAt <= (this.#lastKnownByDevice.get(who)?.activeAt ?? 0))
+      return;
     this.#update(who, { activeAt });
     this.#persist();
     this.#deps.onViewChanged();
@@ -239,7 +242,7 @@ export class PresenceTracker {
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */
   trackStoredBy(who: PeerKey, { ids = [], seq = 0 }: StoredMessages): void {
-    const { holds = [], storedTo } = this.#people.get(who) ?? NEVER_SEEN;
+    const { holds = [], storedTo } = this.#lastKnownByDevice.get(who) ?? NEVER_SEEN;
     const fresh = ids.filter((id) => !holds.includes(id));
     if (fresh.length === 0 && seq <= storedTo) return;
     this.#update(who, {
@@ -256,15 +259,20 @@ export class PresenceTracker {
    */
   #trackPendingReads(who: PeerKey, reads: PendingReads): void {
     const last = lastReadOf(reads, this.#context.selfPerson ?? '') ?? '';
-    if (last > (this.#people.get(who)?.readOwnTo ?? '')) this.#update(who, { readOwnTo: last });
+    if (last > (this.#lastKnownByDevice.get(who)?.readOwnTo ?? ''))
+      this.#update(who, { readOwnTo: last });
   }
 
   #update(who: PeerKey, held: Partial<LastKnownMember>): void {
-    this.#people.set(who, { ...NEVER_SEEN, ...this.#people.get(who), ...held });
+    this.#lastKnownByDevice.set(who, {
+      ...NEVER_SEEN,
+      ...this.#lastKnownByDevice.get(who),
+      ...held,
+    });
   }
 
   #persist(): void {
-    this.#context.updateSettings({ people: Object.fromEntries(this.#people) });
+    this.#context.updateSettings({ people: Object.fromEntries(this.#lastKnownByDevice) });
   }
 
   /** Call when the user types or empties the composer. */

@@ -236,6 +236,6 @@ export class RecoveryService {
     };
     if (isDeepEqual(view, this.#view)) return;
     this.#view = view;
-    manager.changed();
+    manager.notifyChanged();
   }
 }

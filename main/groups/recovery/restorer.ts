@@ -20,7 +20,7 @@ import { openRecoveryNote } from './recovery-note.ts';
 import type { RecoveryStore, Restoring } from './recovery-store.ts';
 
 /** Timeout of a restore, in case a group never answers. The file's private key is then deleted from this device; milliseconds. */
-const RESTORING_MS = 30 * DAY_MS;
+const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
 
 export interface RestorerDeps {
   readonly devices: Pick<LazyDeviceService, 'joinGroups'>;
@@ -64,7 +64,7 @@ export class Restorer {
       if (step?.isDone === false)
         step.isDone = await this.#tryFinishIn(running, step.invite, restoring);
     }
-    const isOver = Math.abs(wallNow() - restoring.since) > RESTORING_MS;
+    const isOver = Math.abs(wallNow() - restoring.since) > RESTORE_TIMEOUT_MS;
     if (isOver || Object.values(restoring.groups).every(({ isDone }) => isDone))
       data.restoring = null;
   }

@@ -24,7 +24,7 @@ export interface CardSource {
   readonly ref: GroupRef;
   readonly phase: GroupPhase;
   /** Null until the group has been open once. */
-  readonly stored: GroupSettings | null;
+  readonly settings: GroupSettings | null;
   /** Known for a direct chat even before it opens. */
   readonly colours?: ChatColours | undefined;
   readonly status: PeerStatus | null;
@@ -41,45 +41,46 @@ export interface CardSource {
 
 /** The card without its draft state, which belongs to a window. */
 export function groupCardOf(source: CardSource): Omit<GroupCard, 'hasDraft'> {
-  const { conversation, error, phase, stored, ref, route, status } = source;
+  const { conversation, error, phase, settings, ref, route, status } = source;
   const title =
     (status === null ? null : groupTitleOf(status, 'once')) ??
-    stored?.title ??
+    settings?.title ??
     route?.link?.name ??
     '';
-  const diverged = status?.diverged === true || stored?.diverged === true;
+  const diverged = status?.diverged === true || settings?.diverged === true;
   const { mentions, count } = conversation?.unread.total ?? { mentions: 0, count: 0 };
-  const turnedAway = stored?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
+  const turnedAway = settings?.turnedAway?.filter(({ state }) => state === 'new') ?? [];
   const colours = source.colours ?? (status?.direct && coloursIn(status));
   return {
     ref,
-    sharedId: stored?.origin ?? route?.groupId ?? '',
+    sharedId: settings?.origin ?? route?.groupId ?? '',
     name: title === '' ? t.common.newGroup : title,
     ...(phase.kind === 'open' && status !== null && pictureOf(status)),
     ...(status?.description && { description: status.description.text }),
     state: phase.kind,
     ...(colours && { isDirect: true, colours }),
-    ...(stored?.sentAhead && { sentAhead: stored.sentAhead }),
-    ...(stored?.readAsGuestUntil && { readAsGuestUntil: stored.readAsGuestUntil }),
+    ...(settings?.sentAhead && { sentAhead: settings.sentAhead }),
+    ...(settings?.readAsGuestUntil && { readAsGuestUntil: settings.readAsGuestUntil }),
     trouble: error?.message ?? groupProblemOf(phase, status, diverged),
     newest: newestMessageOf(conversation?.newest ?? null, status),
     unread: count,
     mentions,
     ...(status?.topics && {
-      topics: { unread: conversation?.unread.byTopic ?? {}, muted: stored?.muted ?? [] },
+      topics: { unread: conversation?.unread.byTopic ?? {}, muted: settings?.muted ?? [] },
     }),
-    notificationLevel: stored?.notificationLevel ?? null,
-    ...(stored !== null && isMutedForNow(stored, source.now) && { mutedUntil: stored.mutedUntil }),
-    ...(stored?.pinnedAt !== undefined && { isPinned: true }),
-    ...(stored?.isArchived === true && { isArchived: true }),
-    ...(stored?.isMarkedUnread === true && { isMarkedUnread: true }),
+    notificationLevel: settings?.notificationLevel ?? null,
+    ...(settings !== null &&
+      isMutedForNow(settings, source.now) && { mutedUntil: settings.mutedUntil }),
+    ...(settings?.pinnedAt !== undefined && { isPinned: true }),
+    ...(settings?.isArchived === true && { isArchived: true }),
+    ...(settings?.isMarkedUnread === true && { isMarkedUnread: true }),
     ...(phase.kind === 'open' && status?.mailbox?.isFetching === true && { isFetching: true }),
-    reach: stored?.inviteReach ?? null,
+    reach: settings?.inviteReach ?? null,
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
-      mailbox: stored?.isMailboxDecided === true ? 'decided' : 'undecided',
+      mailbox: settings?.isMailboxDecided === true ? 'decided' : 'undecided',
     }),
-    joinedAt: stored?.joinedAt ?? Number.MAX_SAFE_INTEGER,
+    joinedAt: settings?.joinedAt ?? Number.MAX_SAFE_INTEGER,
   };
 }
 

@@ -128,7 +128,7 @@ export class GroupSession {
     return this.#context.peerHandle;
   }
 
-  /** The status as the peer has it now, which may be ahead of {@link status}. Null without a peer. */
+  /** The peer's current status, which may be newer than {@link status}. Null without a peer. */
   currentStatus(): PeerStatus | null {
     return this.peerHandle && this.#context.completeStatus(this.peerHandle.status());
   }
@@ -189,7 +189,7 @@ export class GroupSession {
     return groupCardOf({
       ref: this.ref,
       phase: this.phase,
-      stored: this.#context.settings,
+      settings: this.#context.settings,
       colours: this.directChatColours.colours,
       status: this.#context.lastStatus,
       conversation: this.#context.conversation,

@@ -48,7 +48,7 @@ export function openConversation(
 
     // The log
     commit: peer.status().commit,
-    joined: () => ownMemberOf(peer.status())?.joined ?? null,
+    admissionSeq: () => ownMemberOf(peer.status())?.joined ?? null,
     order: () => pendingOrderOf(status()),
     personOf: (device) => personOf(device, status().members),
     isAdmin: (who) => {

@@ -15,9 +15,9 @@ export const localViews: Pick<ViewClient, 'open'> = {
       requestEntries: (from) => {
         void read(from).then((part) => later(() => follower.applyChunk(part)));
       },
-      changed: (change) => later(() => onChange(change)),
+      onChange: (change) => later(() => onChange(change)),
       onRebuild: () => undefined,
-      failed: (error) => later(() => onFailed(error)),
+      onFailed: (error) => later(() => onFailed(error)),
     });
     return {
       commitTo: (upTo) => later(() => follower.commitTo(upTo)),

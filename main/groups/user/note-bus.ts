@@ -8,7 +8,7 @@ import { type OpenGroupSnapshot, openSnapshotOf } from './open-group-snapshot.ts
 import type * as v from 'valibot';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/note.ts';
 
-/** Maximum number of deferred notes per group. Further notes are not held for redelivery. */
+/** Maximum number of deferred notes per group. Further notes are not redelivered. */
 const HELD_MAX = 64;
 
 /** The final notes before `from` have been applied. A fork renumbers entries, so `from` is valid only while the group's id is `fork`. */
@@ -40,7 +40,7 @@ export interface NoteBusDeps<Content> {
 
 interface Subscription {
   readonly peer: Peer;
-  readonly held: Map<MessageId, Note>;
+  readonly deferred: Map<MessageId, Note>;
   /** Absent until the stored notes have been read to their end. */
   stop?: () => void;
 }
@@ -63,7 +63,7 @@ export class NoteBus<Content> {
     for (const via of groups) {
       const known = this.#subscriptions.get(via.session.ref);
       if (known?.stop === undefined) await this.#subscribe(via);
-      else for (const note of known.held.values()) this.#deliver(via, note);
+      else for (const note of known.deferred.values()) this.#deliver(via, note);
     }
   }
 
@@ -77,13 +77,13 @@ export class NoteBus<Content> {
   async #subscribe(via: OpenGroupSnapshot): Promise<void> {
     const { channel, onNews, onRead } = this.#deps;
     const { session, peer } = via;
-    const subscription: Subscription = { peer, held: new Map() };
+    const subscription: Subscription = { peer, deferred: new Map() };
     this.#subscriptions.set(session.ref, subscription);
     const { commit, groupId: fork = '' } = peer.status();
     const next = Math.max(this.#firstUnread(via), commit + 1);
     await this.catchUp(via);
     if (peer.notes.isClosed || this.#subscriptions.get(session.ref) !== subscription) return;
-    const held = [...subscription.held.values()].map(({ seq }) => seq ?? next);
+    const held = [...subscription.deferred.values()].map(({ seq }) => seq ?? next);
     onRead(via, { from: Math.min(next, ...held), fork });
     const handle = (note: Note): void => {
       this.#deliver(via, note);
@@ -98,7 +98,7 @@ export class NoteBus<Content> {
   }
 
   #deliver({ session }: OpenGroupSnapshot, note: Note): void {
-    const held = this.#subscriptions.get(session.ref)?.held;
+    const held = this.#subscriptions.get(session.ref)?.deferred;
     if (this.#handle(openSnapshotOf(session), note) === 'done') held?.delete(note.id);
     else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
       held.set(note.id, note);

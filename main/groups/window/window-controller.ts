@@ -51,7 +51,7 @@ export interface WindowControllerDeps extends StartScreenDeps {
 }
 
 /** Card updates are delayed by this long, so that the renderer can mark messages as read first. */
-const CARDS_MS = 100;
+const CARD_UPDATE_DELAY_MS = 100;
 
 /** Polling interval of the status on screen, whose latency, phi and lag change without an event. */
 const POLL_MS = 1_000;
@@ -83,7 +83,7 @@ export class WindowController
   #selected: GroupRef | null;
   /** The invitation to a direct chat that is shown in place of a group. */
   #invitation: DirectChatView | null = null;
-  #decided: Promise<void> = Promise.resolve();
+  #firstScreenDecided: Promise<void> = Promise.resolve();
   /** The last `AppView` sent to the renderer, as JSON. */
   #lastSent = '';
   #isVisible = true;
@@ -114,7 +114,7 @@ export class WindowController
 
   /** Delays the answer to `getApp` until the startup action has decided the first screen. */
   deferFirstScreenUntil(decided: Promise<void>): void {
-    this.#decided = decided;
+    this.#firstScreenDecided = decided;
   }
 
   /** The selected group; null for the start screen. */
@@ -149,13 +149,13 @@ export class WindowController
 
   /** The renderer's initial state; later events apply on top of it. */
   async getApp(): Promise<AppView> {
-    await this.#decided;
+    await this.#firstScreenDecided;
     // The renderer applies the events that it has received meanwhile on top of this answer, so the last `AppView` event must not be
     // older than the answer.
     if (this.#lastSent !== '') this.#emitAppView();
     const view = this.view();
     this.#lastSent = JSON.stringify(view);
-    this.#awaitMuteEnd(view);
+    this.#scheduleUpdateAtMuteEnd(view);
     return view;
   }
 
@@ -289,7 +289,7 @@ export class WindowController
   }
 
   onGroupsChanged(): void {
-    this.#cardsDue.within(CARDS_MS);
+    this.#cardsDue.within(CARD_UPDATE_DELAY_MS);
     this.#deselectEndedInvitation();
   }
 
@@ -327,7 +327,7 @@ export class WindowController
   }
 
   /** Updates the cards when the next timed mute ends. Notifications don't depend on this: they read the clock. */
-  #awaitMuteEnd({ groups }: AppView): void {
+  #scheduleUpdateAtMuteEnd({ groups }: AppView): void {
     const end = Math.min(...groups.map(({ mutedUntil = Infinity }) => mutedUntil));
     if (end !== Infinity) this.#cardsDue.within(Math.min(end - wallNow(), ALARM_MAX_MS));
   }
@@ -336,7 +336,7 @@ export class WindowController
     this.#cardsDue.clear();
     if (this.#deps.manager.isShutDown) return;
     const payload = this.view();
-    this.#awaitMuteEnd(payload);
+    this.#scheduleUpdateAtMuteEnd(payload);
     const text = JSON.stringify(payload);
     if (text === this.#lastSent) return;
     this.#lastSent = text;

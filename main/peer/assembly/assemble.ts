@@ -95,8 +95,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     beforeTurn: () => outbox.flush(),
     send: (ready) => network.send(ready),
     apply: (ready) => applier.apply(ready),
-    accepted: (message) => outbox.onStored(message),
-    dropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
+    onAccepted: (message) => outbox.onStored(message),
+    onDropped: (id) => outbox.reject(id, CLOSED_BEFORE_STORED),
   });
   const outbox: Outbox = new Outbox({
     rejectsCommands: () => lifecycle.rejectsCommands,

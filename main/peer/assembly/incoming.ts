@@ -32,8 +32,8 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
     status,
   } = deps;
   return {
-    groupLearned: (group: GroupIdentity) => void startup.join(group),
-    connected: (peer, features) => {
+    onGroupLearned: (group: GroupIdentity) => void startup.join(group),
+    onConnected: (peer, features) => {
       online.onConnected(peer, features);
       files.onConnected(peer);
       recent.onConnected(peer, features);
@@ -42,7 +42,7 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       const receipt = deps.readReceipts.own;
       if (!isEmptyReceipt(receipt)) network.sendEphemeral(receipt, peer.id);
     },
-    disconnected: (peer, refused) => {
+    onDisconnected: (peer, refused) => {
       const key = online.onDisconnected(peer);
       files.onDisconnected(peer);
       recent.onDisconnected(peer);
@@ -52,17 +52,17 @@ export function routeIncoming(deps: IncomingDeps): NetworkEvents {
       }
       runner.queueAndSchedule({ kind: 'link-down', peer, refused });
     },
-    unreached: (peer) => runner.queueAndSchedule({ kind: 'unreached', peer }),
-    bytes: (from) => runner.queueAndSchedule({ kind: 'bytes', from }),
-    message: (from, frame, key) => onProtocolMessage(deps, from, key, frame),
-    ephemeral: (from, frame) => onEphemeral(deps, from, frame),
-    refused: (refused) => onRefused(deps, refused),
+    onDialFailed: (peer) => runner.queueAndSchedule({ kind: 'unreached', peer }),
+    onActivity: (from) => runner.queueAndSchedule({ kind: 'bytes', from }),
+    onMessage: (from, frame, key) => onProtocolMessage(deps, from, key, frame),
+    onEphemeral: (from, frame) => onEphemeral(deps, from, frame),
+    onRefused: (refused) => onRefused(deps, refused),
     frames: new Map<number, FeatureFrameHandler>([
       [FEATURE.files, files.handleFrame],
       [FEATURE.recent, recent.handleFrame],
       [FEATURE.compactEntries, (from, content, key) => onCompactEntries(deps, from, key, content)],
     ]),
-    changed: () => status.invalidate(),
+    onStatusChange: () => status.invalidate(),
   };
 }
 
@@ -82,10 +82,10 @@ function onProtocolMessage(
   if (frame.kind === 'join' && !group.roster.isFinalMember(key)) return;
   const wasNeverVoter = group.wasNeverVoter(key);
   if (wasNeverVoter && runner.replica?.acceptsFrom(from, frame) === false) return;
-  const verified = wasNeverVoter ? group.known?.verifier.withoutForgeries(frame, key) : frame;
+  const verified = wasNeverVoter ? group.knownGroup?.verifier.withoutForgeries(frame, key) : frame;
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => runner.pendingMessage(id);
-  if (group.known?.verifier.areIntact(verified, pending) === false) {
+  if (group.knownGroup?.verifier.areIntact(verified, pending) === false) {
     const what = 'a forged or altered message';
     network.connections?.disconnect(from, { code: 'BAD_FRAME', message: what });
     return;
@@ -112,7 +112,7 @@ function onCompactEntries(
   const { group, runner } = deps;
   const compact = decodeCompactEntries(content);
   if (compact === null) return false;
-  const origin = group.known?.origin;
+  const origin = group.knownGroup?.origin;
   if (origin === undefined || runner.replica?.acceptsFrom(from, compact.head) === false)
     return true;
   const frame = compact.expand(origin);

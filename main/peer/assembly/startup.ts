@@ -77,17 +77,17 @@ export class Startup {
     this.#awaitsMail = await this.#deps.mailbox.open();
     // Files load in the background: there may be thousands, and no message depends on them.
     void files.load(durable === null ? [] : this.#fileRecords(durable));
-    const { known } = group;
-    if (known === null) {
+    const { knownGroup } = group;
+    if (knownGroup === null) {
       // Search by mDNS too, because the inviter's address may have changed. Don't announce this peer before it has joined.
       if (checkedOptions.invite !== null) network.discover(checkedOptions.invite.groupId, null);
     } else if (isFounder) {
-      await this.#foundGroup(known);
+      await this.#foundGroup(knownGroup);
     } else if (durable !== null) {
       // Renewed at each start: the stored invite's maker may have left, and a fork changes the group's id.
-      void group.saveLocalInvite(known);
+      void group.saveLocalInvite(knownGroup);
       this.#startReplica(
-        known,
+        knownGroup,
         first === undefined ? durable : { ...durable, founderId: first.epoch.leader },
       );
     }
@@ -107,7 +107,7 @@ export class Startup {
   async joinByMail(learned: GroupIdentity): Promise<void> {
     const { group, lifecycle, network } = this.#deps;
     // `join` persists these credentials.
-    if (group.known === null) group.createJoinCredentials(learned.id);
+    if (group.knownGroup === null) group.createJoinCredentials(learned.id);
     const closed = network.close();
     await Promise.all([closed, this.join(learned)]);
     const listening = lifecycle.isClosingOrFailed ? ok(null) : await network.listen();
@@ -121,7 +121,7 @@ export class Startup {
   #isFounder(): boolean {
     const { checkedOptions, group, metadata } = this.#deps;
     const { code, invite, seeds } = checkedOptions;
-    if (group.known !== null || invite !== null || code !== null) return false;
+    if (group.knownGroup !== null || invite !== null || code !== null) return false;
     return !seeds.some((seed) => {
       const parsed = parseAddress(seed);
       return (

@@ -32,7 +32,7 @@ export interface DeviceCommandsDeps extends Pick<
   readonly membership: Pick<MembershipCommands, 'toInviteView' | 'inviteLinkOf'>;
 }
 
-export interface Retiring {
+export interface RetireRequest {
   readonly device: PeerKey;
   /** Retires the device even if the quorum needs it. Nothing becomes final then until the group forks. */
   readonly isLost?: boolean | undefined;
@@ -107,7 +107,7 @@ export class DeviceCommands {
    * Ends the membership of one device: one of the user's, or any if the user is an admin. Resolves once the record is
    * durable, or with the rejection.
    */
-  async retire({ device, isLost = false }: Retiring): Promise<SendOutcome> {
+  async retire({ device, isLost = false }: RetireRequest): Promise<SendOutcome> {
     const { group, outbox, runner, status } = this.#deps;
     if (device === group.self)
       return badCommand('a device can not retire itself: leave the group on it');

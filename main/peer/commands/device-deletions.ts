@@ -17,7 +17,7 @@ export type DeviceDeletionsDeps = Pick<
   'detached' | 'files' | 'group' | 'history' | 'store'
 >;
 
-interface Authorised {
+interface AuthorisedDeletion {
   readonly deletion: Message;
   readonly target: MessageId;
   /** The devices on the path of admissions that the deletion carries as proof. One of them is the target's author. */
@@ -27,7 +27,7 @@ interface Authorised {
 export class DeviceDeletions implements MessageListener {
   readonly wantsTexts = true;
   readonly #deps: DeviceDeletionsDeps;
-  readonly #byTarget = new Map<MessageId, readonly Authorised[]>();
+  readonly #byTarget = new Map<MessageId, readonly AuthorisedDeletion[]>();
 
   constructor(deps: DeviceDeletionsDeps) {
     this.#deps = deps;
@@ -43,7 +43,7 @@ export class DeviceDeletions implements MessageListener {
   }
 
   /** Remembers a deletion. Returns null unless the message is a device deletion that the roster allows. */
-  #retain(message: Message): Authorised | null {
+  #retain(message: Message): AuthorisedDeletion | null {
     const { devicesErasedBy, personOf } = this.#deps.group;
     const devices = devicesErasedBy(message);
     const target = devices.length === 0 ? null : deletionTargetOf(message.body);
@@ -70,7 +70,7 @@ export class DeviceDeletions implements MessageListener {
     }
   }
 
-  #erase({ deletion, devices, target }: Authorised): void {
+  #erase({ deletion, devices, target }: AuthorisedDeletion): void {
     const { detached, files, store } = this.#deps;
     store.erase(deletion);
     detached.applyDeviceDeletion(target, deletion);

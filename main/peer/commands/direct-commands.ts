@@ -35,7 +35,7 @@ export class DirectCommands {
 
   /** The salt in the group's id. */
   get salt(): Uint8Array {
-    return must(this.#deps.group.known, 'the group is open when its salt is read').roots.salt;
+    return must(this.#deps.group.knownGroup, 'the group is open when its salt is read').roots.salt;
   }
 
   /** The aliases of both people in this chat. */
@@ -62,7 +62,7 @@ export class DirectCommands {
       invites.find(({ key }) => key === this.terms?.invite)?.link ?? '',
     );
     // A direct chat is identified by its original group id, also after a fork.
-    const origin = this.#deps.group.known?.origin;
+    const origin = this.#deps.group.knownGroup?.origin;
     return read.ok && origin !== undefined
       ? formatInvite({ ...read.value, groupId: origin })
       : null;
@@ -71,7 +71,7 @@ export class DirectCommands {
   /** Signs that this group's device belongs to `person` in another group, the direct chat with the id `chat`. */
   signAlias(chat: string, person: PersonKey): Uint8Array {
     const { group, identity } = this.#deps;
-    const { origin } = must(group.known, 'the group is open when signing');
+    const { origin } = must(group.knownGroup, 'the group is open when signing');
     return createAlias(identity, { origin: hexOf(origin), chat, person });
   }
 

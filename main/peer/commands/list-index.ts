@@ -20,7 +20,7 @@ import {
   type MessageChange,
   contentAfterChanges,
 } from '../../../shared/view/changes.ts';
-import { foldEntries, viewAfter } from '../../../shared/view/fold.ts';
+import { foldEntries, emptyViewAfter } from '../../../shared/view/fold.ts';
 import { leaverIn } from '../../../shared/view/row.ts';
 import type { MemberGoneStep } from '../../../shared/view/seats.ts';
 import type { Arrival, MessageListener } from '../runtime/message-listener.ts';
@@ -159,7 +159,7 @@ export class ListIndex implements MessageListener {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
     const verdicts = this.#deps.group.roster.verdictsFrom(list.seq);
     const { changes } = foldEntries(
-      viewAfter(list.seq),
+      emptyViewAfter(list.seq),
       entries,
       this.#deps.history.hasValidSignature,
       verdicts,

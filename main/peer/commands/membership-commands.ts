@@ -139,15 +139,15 @@ export class MembershipCommands {
     const { group, identity, network } = this.#deps;
     if (group.roster.direct) return badCommand(DIRECT_CHAT_REJECTION);
     await network.listenBeyondLoopback();
-    const { known } = group;
+    const { knownGroup } = group;
     const { listening } = network;
-    if (known === null || listening === null)
+    if (knownGroup === null || listening === null)
       return err({
         ...CLOSED_BEFORE_STORED,
         message: 'This peer is not listening, so nobody could use a code.',
       });
     return ok({
-      ...(await known.admissionControl.joinCodes.issue(identity)),
+      ...(await knownGroup.admissionControl.joinCodes.issue(identity)),
       address: listening.address,
     });
   }
@@ -228,7 +228,7 @@ export class MembershipCommands {
 
   /** The link of one of this peer's invites; null while this peer does not listen. */
   inviteLinkOf(ticket: Ticket): string | null {
-    const [group, listening] = [this.#deps.group.known, this.#deps.network.listening];
+    const [group, listening] = [this.#deps.group.knownGroup, this.#deps.network.listening];
     if (group === null || listening === null) return null;
     const { groupName: name, id, members, peers } = this.#deps.status.current();
     const up = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));

@@ -41,7 +41,7 @@ export class DiskQuota {
   readonly #tenants = new Set<QuotaTenant>();
   #turn: Promise<unknown> = Promise.resolve();
   /** The size of the last request, if it was refused; else 0. */
-  #lacking = 0;
+  #refusedBytes = 0;
   #stuckUntil = 0;
 
   /** `limit` returns the current quota in bytes. */
@@ -61,7 +61,7 @@ export class DiskQuota {
 
   /** True while the last refused request still does not fit. New files are then downloaded only on request. */
   get isFull(): boolean {
-    return this.#lacking > this.remainingBytes;
+    return this.#refusedBytes > this.remainingBytes;
   }
 
   add(tenant: QuotaTenant): void {
@@ -80,7 +80,7 @@ export class DiskQuota {
   async admit(request: QuotaRequest, reserve: () => void): Promise<void> {
     const tryToTake = (): void => {
       const hasRoom = request.size <= this.remainingBytes;
-      this.#lacking = hasRoom ? 0 : Math.max(1, request.size);
+      this.#refusedBytes = hasRoom ? 0 : Math.max(1, request.size);
       if (hasRoom) reserve();
     };
     // No eviction helps a file that exceeds the whole quota.

@@ -19,12 +19,12 @@ const JUST_SENT_MS = 60_000;
 
 interface DownloadsDeps {
   readonly exchange: FileExchange;
-  readonly known: ReadonlyMap<string, KnownFile>;
+  readonly knownFiles: ReadonlyMap<string, KnownFile>;
   readonly quota: DiskQuota;
   readonly blobs: BlobStore;
   readonly preferences: DownloadPreferences;
   /** Called when a file's state may have changed. */
-  readonly changed: (digest: string) => void;
+  readonly onFileChanged: (digest: string) => void;
 }
 
 export class DownloadQueue {
@@ -48,10 +48,10 @@ export class DownloadQueue {
 
   /** Resumes the previous run's downloads, and starts the automatic ones. */
   resume(): void {
-    const { known, preferences } = this.#deps;
-    for (const digest of known.keys()) this.count(digest);
+    const { knownFiles, preferences } = this.#deps;
+    for (const digest of knownFiles.keys()) this.count(digest);
     const late: (readonly [string, number])[] = [];
-    for (const [digest, file] of known) {
+    for (const [digest, file] of knownFiles) {
       const preference = preferences.of(digest);
       if (this.#isDownloaded(digest) || preference === 'refused') continue;
       if (preference === 'asked') file.isAskedFor = true;
@@ -69,10 +69,10 @@ export class DownloadQueue {
 
   /** Updates a file's share of the quota. */
   count(digest: string): void {
-    const { exchange, known, blobs } = this.#deps;
+    const { exchange, knownFiles, blobs } = this.#deps;
     const holding = blobs.holding(digest);
     const size = holding?.size ?? this.#admitted.get(digest);
-    if (size === undefined || !known.has(digest)) {
+    if (size === undefined || !knownFiles.has(digest)) {
       this.#usage.set(digest, NO_SHARE);
       return;
     }
@@ -87,8 +87,8 @@ export class DownloadQueue {
   }
 
   #sizeOf(digest: string): number {
-    const { known, blobs } = this.#deps;
-    const sizes = known.get(digest)?.sizesToFetch ?? [0];
+    const { knownFiles, blobs } = this.#deps;
+    const sizes = knownFiles.get(digest)?.sizesToFetch ?? [0];
     return blobs.holding(digest)?.size ?? sizes.reduce((a, b) => Math.min(a, b));
   }
 
@@ -98,12 +98,12 @@ export class DownloadQueue {
 
   /** Starts an automatic download, if the quota has space or can free some. */
   fetchIfAdmitted(digest: string, usedAt: number): void {
-    const { changed, quota, preferences } = this.#deps;
+    const { onFileChanged, quota, preferences } = this.#deps;
     const admission = quota.admit({ size: this.costOf(digest), usedAt }, () => {
       if (preferences.of(digest) === undefined) this.fetch(digest);
     });
     // Report a change even if the quota refused the download: the file's state then says that it is held back.
-    void admission.then(() => changed(digest));
+    void admission.then(() => onFileChanged(digest));
   }
 
   /** Downloads the files that were missing at startup, newest first, as long as that needs no eviction. */
@@ -124,17 +124,17 @@ export class DownloadQueue {
   }
 
   fetch(digest: string): void {
-    const { changed, exchange, known, preferences } = this.#deps;
-    const file = known.get(digest);
+    const { onFileChanged, exchange, knownFiles, preferences } = this.#deps;
+    const file = knownFiles.get(digest);
     if (this.#isClosed || file === undefined || this.#isDownloaded(digest)) return;
     const sizes = file.sizesToFetch;
     // An empty file has no chunks to download.
     if (sizes.includes(0))
-      void this.begin(digest, 0, new Uint8Array(0)).then(() => changed(digest));
+      void this.begin(digest, 0, new Uint8Array(0)).then(() => onFileChanged(digest));
     if (largest(sizes) === 0) return;
     preferences.set(digest, file.isAskedFor ? 'asked' : 'wanted');
     if (!exchange.isWanted(digest)) exchange.fetch(digest, file);
-    changed(digest);
+    onFileChanged(digest);
     const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
     if (isNew || file.isAskedFor || exchange.fitsOneFindRound) void this.#findIfRoom(digest);
     this.#finding ??= setInterval(() => this.#findMissing(), FIND_MS);
@@ -142,8 +142,8 @@ export class DownloadQueue {
 
   /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
   async begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
-    const { known, quota, blobs, preferences } = this.#deps;
-    const file = known.get(digest);
+    const { knownFiles, quota, blobs, preferences } = this.#deps;
+    const file = knownFiles.get(digest);
     if (!isManifestOf(digest, { size, list })) return 'wrong';
     if (file === undefined) return 'refused';
     let reserved = 0;
@@ -162,7 +162,7 @@ export class DownloadQueue {
     // Check free space against all reservations: concurrent downloads have each checked only their own size.
     const hasRoom = await blobs.hasRoom(reserved);
     const isOn =
-      hasRoom && !this.#isClosed && known.has(digest) && preferences.of(digest) !== 'refused';
+      hasRoom && !this.#isClosed && knownFiles.has(digest) && preferences.of(digest) !== 'refused';
     const stored = isOn ? await blobs.begin(digest, size, list) : 'refused';
     this.#admitted.delete(digest);
     if (!hasRoom) this.stop(digest);
@@ -171,13 +171,13 @@ export class DownloadQueue {
   }
 
   stop(digest: string): void {
-    if (this.#deps.exchange.stop(digest)) this.#deps.changed(digest);
+    if (this.#deps.exchange.stop(digest)) this.#deps.onFileChanged(digest);
   }
 
   /** Called when more of a file may be stored. Finishes the download if the file is complete. */
   progress(digest: string): void {
-    const { changed, exchange, known, blobs, preferences } = this.#deps;
-    const file = known.get(digest);
+    const { onFileChanged, exchange, knownFiles, blobs, preferences } = this.#deps;
+    const file = knownFiles.get(digest);
     const wasAwaited = exchange.isWanted(digest) || preferences.of(digest) !== undefined;
     if (file !== undefined && wasAwaited && this.#isDownloaded(digest)) {
       exchange.stop(digest);
@@ -188,7 +188,7 @@ export class DownloadQueue {
       void blobs.touch(digest, file.usedAt);
       exchange.announce(digest);
     }
-    changed(digest);
+    onFileChanged(digest);
   }
 
   /** Repeats FIND for the missing files. */

@@ -1,6 +1,6 @@
 /**
  * Runs the file transfer protocol (shared/files/frames.ts) for one group: routes frames to downloads, uploads and
- * replica checks.
+ * copy checks.
  */
 import { FEATURE } from '../../../shared/features.ts';
 import { fileChunkCount } from '../../../shared/files/chunks.ts';
@@ -52,7 +52,7 @@ export interface FileExchangeDeps {
 export class FileExchange {
   readonly #deps: FileExchangeDeps;
   readonly #uploader: Uploader;
-  readonly #offers: FindResponder;
+  readonly #findResponder: FindResponder;
   readonly #downloads = new Map<string, Download>();
   /** Downloads that have a source, smallest first, so that a voice message does not queue behind a video. */
   #withSources: Download[] = [];
@@ -72,7 +72,7 @@ export class FileExchange {
   constructor(deps: FileExchangeDeps) {
     this.#deps = deps;
     this.#uploader = new Uploader(deps.blobs, (to, frame) => this.#handOver(to, frame));
-    this.#offers = new FindResponder(deps.blobs, (to, frame) => this.#send(to, frame));
+    this.#findResponder = new FindResponder(deps.blobs, (to, frame) => this.#send(to, frame));
   }
 
   /** The connected peers. */
@@ -95,7 +95,7 @@ export class FileExchange {
   }
 
   /** Whether at least `enough` of these peers have the complete file. */
-  async hasReplicas(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
+  async hasCopies(peers: readonly PeerId[], enough: number, digest: string): Promise<boolean> {
     return (await this.#copyCheck.holdersAmong(peers, enough, digest)).size >= enough;
   }
 
@@ -110,7 +110,7 @@ export class FileExchange {
 
   /** Broadcasts HAVE for a file that has just become complete or incomplete. */
   announce(digest: string): void {
-    this.#offers.sendHave(this.#peers.keys(), digest);
+    this.#findResponder.sendHave(this.#peers.keys(), digest);
   }
 
   /** Starts a download. */
@@ -136,7 +136,7 @@ export class FileExchange {
     return true;
   }
 
-  /** Gives the free windows to the downloads, smallest first. */
+  /** Lets the downloads fill the congestion windows with requests, smallest file first. */
   #fillWindows(): void {
     for (const download of this.#withSources) download.fillWindows();
   }
@@ -181,10 +181,10 @@ export class FileExchange {
     this.#flows.lose(peer);
   }
 
-  /** Ends all downloads and replica checks. */
+  /** Ends all downloads and copy checks. */
   close(): void {
     this.#copyCheck.end();
-    this.#offers.close();
+    this.#findResponder.close();
     this.#deliveryCheck.clear();
     this.#peers.clear();
     this.#downloads.clear();
@@ -216,7 +216,7 @@ export class FileExchange {
     switch (frame.kind) {
       case 'find':
         if (this.#deps.findFile(frame.digest) !== undefined)
-          this.#offers.answer(from, frame.digest);
+          this.#findResponder.answer(from, frame.digest);
         return true;
       case 'have':
         this.#onHave(from, frame.digest, frame.pieces);

@@ -62,7 +62,7 @@ export interface FileSharingDeps {
   /** Whether the peer is closing, or its store has failed. */
   readonly isStopping: () => boolean;
   readonly hasValidSignature: SignatureCheck;
-  /** A learner (a non-voting member, such as a browser) may serve a file, but never counts as a replica, because its storage can vanish. */
+  /** A learner (a non-voting member, such as a browser) may serve a file, but its copy never counts, because its storage can vanish. */
   readonly isLearner: (key: PeerKey) => boolean;
   /** Whether a key belongs to one of the user's devices, whose copy does not count as a delivery. */
   readonly isOwnPerson: (key: PeerKey) => boolean;
@@ -169,7 +169,7 @@ export class FileSharing implements QuotaTenant {
       this.#components && {
         ...this.#components,
         index: this.#index,
-        stored: (digest) => void this.#trackStored(digest, null),
+        onChunkStored: (digest) => void this.#trackStored(digest, null),
         mailChanged: (digest) => this.#afterLoad(() => this.#changes.add(digest, 'bytes')),
       }
     );
@@ -209,9 +209,9 @@ export class FileSharing implements QuotaTenant {
     });
     const [known, quota] = [this.#index.files, this.#quota];
     const downloads: DownloadQueue = new DownloadQueue({
-      changed,
+      onFileChanged: changed,
       exchange,
-      known,
+      knownFiles: known,
       quota,
       blobs,
       preferences,
@@ -343,7 +343,7 @@ export class FileSharing implements QuotaTenant {
   }
 
   /**
-   * Whether the file may be evicted. A complete file needs enough replicas on other peers. An incomplete one needs none, but
+   * Whether the file may be evicted. A complete file needs enough copies on other peers. An incomplete one needs none, but
    * must be an automatic download, not one that the user requested.
    */
   async mayEvict(digest: string): Promise<boolean> {
@@ -351,7 +351,7 @@ export class FileSharing implements QuotaTenant {
     if (known === undefined || !this.#isDownloaded(digest)) return known?.isAutoDownload === true;
     const keepers = precedingPeers(digest, known, this.#credibleHolders, this.#deps.self);
     return (
-      (await this.#components?.exchange.hasReplicas(keepers, MIN_OTHER_REPLICAS, digest)) === true
+      (await this.#components?.exchange.hasCopies(keepers, MIN_OTHER_REPLICAS, digest)) === true
     );
   }
 
@@ -370,7 +370,7 @@ export class FileSharing implements QuotaTenant {
     const digest = this.#index.digestOf(message);
     if (digest === undefined) return true;
     const others = this.#credibleHolders.map(([id]) => id);
-    if (!evenLast && (await this.#components?.exchange.hasReplicas(others, 1, digest)) !== true)
+    if (!evenLast && (await this.#components?.exchange.hasCopies(others, 1, digest)) !== true)
       return false;
     await this.drop(digest);
     this.#components?.preferences.set(digest, 'refused');

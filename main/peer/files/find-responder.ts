@@ -25,7 +25,7 @@ export class FindResponder {
   readonly #send: (to: PeerId, frame: FileFrame) => void;
   /** Per file, the peers that await its verification. */
   readonly #requesters = new Map<string, Set<PeerId>>();
-  readonly #passed = new Map<string, Check>();
+  readonly #verifiedFiles = new Map<string, Check>();
   /**
    * Verifications are interleaved chunk by chunk in one buffer, so that a small file never queues behind a large one.
    */
@@ -63,13 +63,13 @@ export class FindResponder {
   async #answerChecked(requesters: Set<PeerId>, digest: string, count: number): Promise<void> {
     this.#requesters.set(digest, requesters);
     const version = count < CACHED_CHUNKS_MIN ? null : await this.#blobs.versionOf(digest);
-    const last = this.#passed.get(digest);
+    const last = this.#verifiedFiles.get(digest);
     let passed = count;
     if (last?.version !== version || monotonicNow() - last.at >= VALID_MS) {
-      this.#passed.delete(digest);
+      this.#verifiedFiles.delete(digest);
       passed = await this.#check(requesters, digest, count);
       if (passed === count && version !== null) {
-        this.#passed.set(digest, { version, at: monotonicNow() });
+        this.#verifiedFiles.set(digest, { version, at: monotonicNow() });
       }
     }
     this.#requesters.delete(digest);

@@ -5,7 +5,7 @@ import type { PeerId } from '../../../shared/model.ts';
 import { sleep } from '../../util/clock.ts';
 
 /** Requests resume when this share of the window is free: batches cost less than many small requests. */
-const REFILL_SHARE = 0.25;
+const RESUME_WINDOW_SHARE = 0.25;
 /** Interval between PINGs during a transfer. */
 const PING_MS = 20;
 
@@ -38,7 +38,7 @@ export class DownloadFlowControl {
     if (flow === undefined) return new CongestionWindow().bytes;
     const { bytes } = flow.window;
     const room = bytes - flow.bytesInFlight;
-    const share = bytes * REFILL_SHARE;
+    const share = bytes * RESUME_WINDOW_SHARE;
     flow.isFilling = room >= (flow.isFilling ? Math.min(share, PART_BYTES_MAX) : share);
     // At most half the window per request, so that one half is in flight while the next is requested.
     return flow.isFilling ? Math.min(room, bytes >> 1) : 0;

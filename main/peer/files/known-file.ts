@@ -26,7 +26,7 @@ export class KnownFile {
   hasStoredUse = false;
   /** The local copy failed verification, and has not been repaired yet. */
   isDamaged = false;
-  /** How often the local copy has been repaired in this run. */
+  /** How often the local copy has been repaired since the peer started. */
   repairs = 0;
 
   track(id: MessageId, record: FileRecord): void {

@@ -24,7 +24,7 @@ export interface LocalFiles {
   readonly holders: Pick<HolderRegistry, 'markDelivered' | 'of'>;
   readonly index: Pick<FileIndex, 'deleted' | 'files' | 'sent' | 'sentWith'>;
   /** Call it after each `put`. */
-  readonly stored: (digest: string) => void;
+  readonly onChunkStored: (digest: string) => void;
   /** Call it when `FileMailer.mailOf` has changed. */
   readonly mailChanged: (digest: string) => void;
 }

@@ -18,7 +18,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
   #colours: ReadonlyMap<PersonKey, number> | null = null;
 
   /** The current members who have a picture. The element null stands for the group's own picture. */
-  #pictured: ReadonlySet<PersonKey | null> = new Set();
+  #pictureOwners: ReadonlySet<PersonKey | null> = new Set();
 
   constructor(deps: InfoIndexDeps) {
     this.#deps = deps;
@@ -40,7 +40,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
     const kept = this.info.picturesToKeep();
     const people = kept.length === 0 ? new Set() : this.#currentPeople();
     const pictures = kept.filter(({ of }) => of === null || people.has(of));
-    this.#pictured = new Set(pictures.map(({ of }) => of));
+    this.#pictureOwners = new Set(pictures.map(({ of }) => of));
     this.#deps.files.keepPictures(pictures.map(({ picture }) => picture));
   }
 
@@ -70,7 +70,7 @@ export class InfoIndex implements MessageListener, StatusExtension {
     if (this.#colours?.has(who) !== true && roster.admittedDevices.has(member.key))
       this.#colours = memberColoursOf(roster);
     const colour = this.#colours?.get(who);
-    const picture = this.#pictured.has(who) ? this.info.pictureOf(who) : null;
+    const picture = this.#pictureOwners.has(who) ? this.info.pictureOf(who) : null;
     return {
       ...member,
       ...(colour !== undefined && { colour }),

@@ -23,7 +23,7 @@ const LACKS_MULTI_DEVICE: Refusal = {
 export class ConnectionAuthoriser {
   readonly #deps: ConnectionAuthoriserDeps;
   /** Joining peers whose last HELLO lacked a feature that the group needs. */
-  readonly #outdated = new Set<PeerKey>();
+  readonly #outdatedPeers = new Set<PeerKey>();
 
   constructor(deps: ConnectionAuthoriserDeps) {
     this.#deps = deps;
@@ -38,8 +38,9 @@ export class ConnectionAuthoriser {
   /** A member whose log does not hold its own admission yet presents the credentials with which it joined. */
   credentials(knock: Uint8Array): Credentials {
     const { group } = this.#deps;
-    if (group.known === null) return group.createJoinCredentials(knock);
-    const own = group.known.admissionControl.credentialsOf(group.self) ?? group.joinCredentials;
+    if (group.knownGroup === null) return group.createJoinCredentials(knock);
+    const own =
+      group.knownGroup.admissionControl.credentialsOf(group.self) ?? group.joinCredentials;
     return must(own, 'a member has founded the group, or has joined with credentials');
   }
 
@@ -55,7 +56,7 @@ export class ConnectionAuthoriser {
 
   /** The last check of a handshake: refuses an app that is too old, an id that is taken, and a promise that was rolled back. */
   refusalFor(peer: ConnectedPeer): Refusal | null {
-    if (this.#outdated.has(peer.key)) return LACKS_MULTI_DEVICE;
+    if (this.#outdatedPeers.has(peer.key)) return LACKS_MULTI_DEVICE;
     const { group, runner } = this.#deps;
     return refusalForIdConflict(peer, runner.knownPeers, group.learners.memberWithId(peer.id));
   }
@@ -72,12 +73,12 @@ export class ConnectionAuthoriser {
     const { admissionControl, roster } = this.#deps.group;
     const isOld = !hasFeature(features, FEATURE.devices) && !roster.isMember(key);
     if (!isOld || admissionControl?.requiresMultiDevice !== true) {
-      this.#outdated.delete(key);
+      this.#outdatedPeers.delete(key);
       return;
     }
     // Bound the set, because any holder of an invite can connect with any number of keys.
-    if (this.#outdated.size >= OUTDATED_MAX) this.#outdated.clear();
-    this.#outdated.add(key);
+    if (this.#outdatedPeers.size >= OUTDATED_MAX) this.#outdatedPeers.clear();
+    this.#outdatedPeers.add(key);
   }
 
   isMemberBySignatures(remote: AuthenticatedPeer): boolean {

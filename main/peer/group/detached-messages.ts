@@ -33,7 +33,7 @@ export class DetachedMessages implements MessageListener {
   readonly #file: DetachedFile;
   readonly #byId = new Map<MessageId, Message>();
   /** The id of the message that follows each id. */
-  readonly #next = new Map<MessageId, MessageId>();
+  readonly #successorIds = new Map<MessageId, MessageId>();
   /** By target and author, so that another member's deletion can't displace the valid one. */
   readonly #deletions = new Map<MessageId, Map<PeerKey, Message>>();
   /** Messages whose predecessor has arrived, and that {@link afterTurn} has yet to pass to the replica. */
@@ -132,12 +132,12 @@ export class DetachedMessages implements MessageListener {
     // The replica has just stored the message with its text, so the detached deletions of it must erase it now.
     for (const deletion of this.#deletions.get(id)?.values() ?? [])
       this.#deps.store.erase(deletion);
-    const next = this.#next.get(id);
+    const next = this.#successorIds.get(id);
     if (next !== undefined) this.#attachable.add(next);
   }
 
   /**
-   * Offers the replica the messages whose predecessors have arrived. Called after each `Ready`. During a catch-up it offers none,
+   * Passes the replica the messages whose predecessors have arrived. Called after each `Ready`. During a catch-up it passes none,
    * since the catch-up is about to deliver them as entries.
    */
   afterTurn(): void {
@@ -147,7 +147,7 @@ export class DetachedMessages implements MessageListener {
     const chains = new Set<MessageId>();
     for (const first of this.#attachable) {
       let id: MessageId | undefined = first;
-      for (; id !== undefined && !chains.has(id); id = this.#next.get(id)) chains.add(id);
+      for (; id !== undefined && !chains.has(id); id = this.#successorIds.get(id)) chains.add(id);
     }
     this.#attachable.clear();
     const { personOf, self } = this.#deps.group;
@@ -171,7 +171,7 @@ export class DetachedMessages implements MessageListener {
   #keep(message: Message): void {
     const { after, author, body, id } = message;
     this.#byId.set(id, message);
-    if (after !== null) this.#next.set(after, id);
+    if (after !== null) this.#successorIds.set(after, id);
     if (isControlRecord(body)) this.#controlBytes += body.length;
     const target = deletedIdIn(body);
     if (target !== null) {
@@ -203,7 +203,7 @@ export class DetachedMessages implements MessageListener {
     const { after, author, body } = message;
     this.#byId.delete(id);
     this.#attachable.delete(id);
-    if (after !== null && this.#next.get(after) === id) this.#next.delete(after);
+    if (after !== null && this.#successorIds.get(after) === id) this.#successorIds.delete(after);
     if (isControlRecord(body)) this.#controlBytes -= body.length;
     const target = deletedIdIn(body);
     const deletions = this.#deletions.get(target ?? '');

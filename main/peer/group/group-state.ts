@@ -62,7 +62,7 @@ export class GroupState {
     onChange: () => this.#deps.onTurnedAway(),
   });
   readonly #deps: GroupStateDeps;
-  #known: KnownGroup | null = null;
+  #knownGroup: KnownGroup | null = null;
   #roster = new Roster(null, { hasValidSignature: () => false, verify: verifySignature });
   #firstEntryHash: Uint8Array | null = null;
   #joinCredentials: Credentials | null = null;
@@ -78,18 +78,18 @@ export class GroupState {
   }
 
   /** Null until the peer has founded, resumed or joined a group. */
-  get known(): KnownGroup | null {
-    return this.#known;
+  get knownGroup(): KnownGroup | null {
+    return this.#knownGroup;
   }
 
   /** Null until the group is known: a joining peer admits nobody. */
   get admissionControl(): AdmissionControl | null {
-    return this.#known?.admissionControl ?? null;
+    return this.#knownGroup?.admissionControl ?? null;
   }
 
   /** The group's id; while joining, the one in the invite link. Null if there is neither. */
   get id(): Uint8Array | null {
-    return this.#known?.id ?? this.#deps.invite.groupId;
+    return this.#knownGroup?.id ?? this.#deps.invite.groupId;
   }
 
   /** Null for a founder. */
@@ -119,7 +119,7 @@ export class GroupState {
 
   /** The group's forks, in log order. */
   get forks(): readonly ForkPoint[] {
-    return this.#known === null ? [] : forkPointsOf(this.#known.roots);
+    return this.#knownGroup === null ? [] : forkPointsOf(this.#knownGroup.roots);
   }
 
   /** Whether this peer's user is an admin. Pending appointments count. */
@@ -186,7 +186,9 @@ export class GroupState {
     const devices = proof.path.flatMap(({ invite, who }) => [invite.maker, who]);
     const person = this.personOf(proof.by);
     const isOnePerson = devices.every((device) => this.personOf(device) === person);
-    return isOnePerson && this.#known?.verifier.isValidDeletion(deletion) === true ? devices : [];
+    return isOnePerson && this.#knownGroup?.verifier.isValidDeletion(deletion) === true
+      ? devices
+      : [];
   };
 
   /** Whether `key` is this peer's user, or one of the user's devices. */
@@ -195,11 +197,11 @@ export class GroupState {
   }
 
   readonly hasValidSignature = (message: Message): boolean =>
-    this.#known?.verifier.isSignedByAuthor(message) === true;
+    this.#knownGroup?.verifier.isSignedByAuthor(message) === true;
 
   /** See {@link RecordVerifier.isIntact}. */
   readonly isIntact = (message: Message): boolean =>
-    this.#known?.verifier.isIntact(message) === true;
+    this.#knownGroup?.verifier.isIntact(message) === true;
 
   /** Founds a new group. */
   async create(isDirect: boolean): Promise<void> {
@@ -226,7 +228,7 @@ export class GroupState {
     });
     const forkEvidence = new ForkEvidence(group, admissionControl);
     const verifier = new RecordVerifier(group.origin);
-    this.#known = { ...group, admissionControl, forkEvidence, verifier };
+    this.#knownGroup = { ...group, admissionControl, forkEvidence, verifier };
   }
 
   /** Persists the group; `first` is entry 1 if this peer is the founder. */

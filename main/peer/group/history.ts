@@ -119,7 +119,7 @@ export class History {
 
   /** The encoded roots from which the group id is derived; null while the group is unknown. */
   roots(): Uint8Array | null {
-    const group = this.#deps.group.known;
+    const group = this.#deps.group.knownGroup;
     return group === null ? null : encodeRoots(group.roots);
   }
 

@@ -24,11 +24,11 @@ import { unreachableError } from './unreachable.ts';
 /** The connection events that `PeerNetwork` passes on to other components. It handles the omitted ones itself. */
 export type NetworkEvents = Omit<
   ConnectionHandlers,
-  'found' | 'hostMissing' | 'moved' | 'seedUnreachable'
+  'onAddressChanged' | 'onDhtReachability' | 'onHostMissing' | 'onSeedUnreachable'
 > & {
   readonly frames: ConnectionManagerDeps['frames'];
   /** The address or the reachability in the status has changed. */
-  readonly changed: () => void;
+  readonly onStatusChange: () => void;
 };
 
 export interface PeerNetworkDeps extends Pick<
@@ -147,7 +147,7 @@ export class PeerNetwork {
     const { address, port } = must(this.#listening, 'the peer is listening');
     await metadata.update({ port });
     this.#onMoved(address);
-    this.discover(must(group.known, 'the group is known before an invite is made').id, port);
+    this.discover(must(group.knownGroup, 'the group is known before an invite is made').id, port);
   }
 
   async #listenWithFallback(isAnyPort: boolean): Promise<Result<null, PeerError>> {
@@ -191,12 +191,12 @@ export class PeerNetwork {
       {
         self: { id: selfId, name, identity },
         nonce,
-        group: group.known,
+        group: group.knownGroup,
         keys: () => authoriser.knockKeys(),
         credentials: (knock) => authoriser.credentials(knock),
         firstEntryHash: () => group.firstEntryHash,
         forkRefusalFor: (remoteGroupId) =>
-          group.known?.forkEvidence.refusalFor(remoteGroupId) ?? null,
+          group.knownGroup?.forkEvidence.refusalFor(remoteGroupId) ?? null,
         authorise: (remote) => authoriser.authorise(remote),
         isMemberBySignatures: (remote) => authoriser.isMemberBySignatures(remote),
         promised: () => runner.durablePromise,
@@ -237,11 +237,12 @@ export class PeerNetwork {
     const { events, lifecycle, metadata, previousHost } = this.#deps;
     return {
       ...events(),
-      found: (isFound, missing) => this.#onReachability(isFound, missing),
-      moved: (address) => this.#onMoved(address),
+      onDhtReachability: (isFound, missing) => this.#onReachability(isFound, missing),
+      onAddressChanged: (address) => this.#onMoved(address),
       // Wait for a missing listen address only if this peer has listened on it before, because a new address may be a typo.
-      hostMissing: metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
-      seedUnreachable: (address, joinFailure, why) => {
+      onHostMissing:
+        metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
+      onSeedUnreachable: (address, joinFailure, why) => {
         lifecycle.emit({ kind: 'error', error: unreachableError(address, joinFailure, why) });
       },
     };
@@ -250,7 +251,7 @@ export class PeerNetwork {
   #onMoved(address: string): void {
     if (this.#listening === null) return;
     this.#listening = { ...this.#listening, address };
-    this.#deps.events().changed();
+    this.#deps.events().onStatusChange();
     this.#deps.runner.queueAndSchedule({ kind: 'moved', address });
   }
 
@@ -264,7 +265,7 @@ export class PeerNetwork {
   #onReachability(isFound: boolean, missing?: string): void {
     const { events, lifecycle } = this.#deps;
     this.#reachability = isFound ? 'on' : 'blocked';
-    events().changed();
+    events().onStatusChange();
     if (isFound) return;
     if (missing !== undefined) {
       lifecycle.emit({ kind: 'error', error: missingAddonError(missing) });

@@ -55,10 +55,10 @@ export class StatusReporter {
   /** Adds what the replica does not know. */
   extend(status: ReplicaStatus): PeerStatus {
     const { directories, group, memberDescriber, network } = this.#deps;
-    const [direct, founder] = [group.roster.direct, group.known?.roots.founder];
+    const [direct, founder] = [group.roster.direct, group.knownGroup?.roots.founder];
     return this.#withExtensions({
       ...status,
-      groupId: hexOf(group.known?.id ?? new Uint8Array(0)),
+      groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),
       members: status.members.map((member) => memberDescriber.describe(member, status)),
       ...(group.person !== group.self && { person: group.person }),
       groupName: directories.profile.groupName,

@@ -9,7 +9,7 @@ test.each([
   (offset, count) => {
     const errors = [];
     const notices = new BanNotices({
-      group: { known: {}, learners: {} },
+      group: { knownGroup: {}, learners: {} },
       groupId: () => new Uint8Array(16),
       isLearner: true,
       lifecycle: { emit: (event) => errors.push(event) },

@@ -3,7 +3,7 @@
  * a timestamp under a tag that every holder of an invite can derive, so it proves nothing. Like a refused connection, it is only reported
  * to the user.
  */
-import { TICK_MS } from '../../../shared/mailbox/cursors.ts';
+import { EVENT_TIME_RESOLUTION_MS } from '../../../shared/mailbox/cursors.ts';
 import { CLOCK_ERROR_MS } from '../../../shared/mailbox/state.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
@@ -28,7 +28,9 @@ const NOTICE_BYTES = 32;
  */
 function timeOf({ content, createdAt }: RelayEvent): number {
   const time = new ByteReader(content).u53();
-  return Math.abs(time - createdAt) <= 2 * CLOCK_ERROR_MS ? time : createdAt + TICK_MS - 1;
+  return Math.abs(time - createdAt) <= 2 * CLOCK_ERROR_MS
+    ? time
+    : createdAt + EVENT_TIME_RESOLUTION_MS - 1;
 }
 
 export interface BanNoticesDeps {
@@ -60,13 +62,13 @@ export class BanNotices {
     return this.#deps.isLearner && id !== null ? [banTagOf(id)] : [];
   }
 
-  /** Returns false if the event is no notice. */
+  /** Returns false if the event is not a ban notice. */
   receive(event: RelayEvent): boolean {
     const { author, tag } = event;
     if (tag === null || !this.tags().includes(tag)) return false;
     const { group, topology } = this.#deps;
     // A member accepts a notice only from another member. A joining peer accepts any author, because it knows no member's keys.
-    if (group.known === null || topology.others.some(({ nostr }) => nostr === author))
+    if (group.knownGroup === null || topology.others.some(({ nostr }) => nostr === author))
       this.#noticedAt = Math.max(this.#noticedAt ?? 0, timeOf(event));
     return true;
   }
@@ -82,7 +84,7 @@ export class BanNotices {
     if (noticedAt === null) return;
     this.#noticedAt = null;
     const outdatedAt =
-      group.known === null
+      group.knownGroup === null
         ? (joining?.requestedAt || wallNow()) - NOTICE_INTERVAL_MS
         : Math.max(0, ...Object.values(members).map(({ letterAt }) => letterAt));
     if (noticedAt >= outdatedAt) lifecycle.emit({ kind: 'error', error: BROWSERS_FORBIDDEN });

@@ -75,7 +75,7 @@ test.each([
       wasEverVoter: () => false,
     },
     group: {
-      known: current,
+      knownGroup: current,
       self: '',
       personOf: (key) => key,
       isIntact: () => true,

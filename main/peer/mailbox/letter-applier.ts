@@ -94,11 +94,11 @@ export class LetterApplier {
   /** Whether a letter belongs to this peer's fork of the group. Of a letter from another fork, only the evidence of that fork is used. */
   #isOfGroup(letter: Letter): boolean {
     const { forkAnnouncements, group, mailStore } = this.#deps;
-    if (group.known !== null && bytesEqual(letter.groupId, group.known.id)) return true;
+    if (group.knownGroup !== null && bytesEqual(letter.groupId, group.knownGroup.id)) return true;
     if (
-      group.known !== null &&
+      group.knownGroup !== null &&
       letter.fork.length > 0 &&
-      group.known.forkEvidence.refusalFor(letter.groupId) === null
+      group.knownGroup.forkEvidence.refusalFor(letter.groupId) === null
     ) {
       mailStore.keepForkEvidence(letter.fork);
       forkAnnouncements.receive(letter.fork);
@@ -123,7 +123,7 @@ export class LetterApplier {
    */
   #isIntact(letter: Letter): boolean {
     const { group } = this.#deps;
-    if (group.known === null || !recordsIn(letter).every(group.isIntact)) return false;
+    if (group.knownGroup === null || !recordsIn(letter).every(group.isIntact)) return false;
     return letter.segment === null || this.#entries.addSegment(letter.segment);
   }
 
@@ -199,7 +199,7 @@ export class LetterApplier {
       // as a log entry whose seq is above the seq that it certifies.
       const isFinal =
         'seq' in record && payload?.kind === 'checkpoint' && payload.seq < (record as Entry).seq;
-      return isFinal && payload.seq >= (group.known?.roots.fork?.from ?? 0)
+      return isFinal && payload.seq >= (group.knownGroup?.roots.fork?.from ?? 0)
         ? [{ by: record.author, seq: payload.seq, hash: payload.hash }]
         : [];
     });
@@ -230,7 +230,7 @@ export class LetterApplier {
    */
   #mayExtendLog(by: PeerKey): boolean {
     const { group, runner } = this.#deps;
-    const mayBegin = by === group.known?.roots.founder || this.#welcomeSigners.has(by);
+    const mayBegin = by === group.knownGroup?.roots.founder || this.#welcomeSigners.has(by);
     return (
       (this.#deps.runner.commitIndex > 0 || mayBegin) &&
       runner.replica?.trustsCheckpointBy(by) === true

@@ -18,7 +18,7 @@ function composerOf({ detached, flush = () => Promise.resolve(), pending = [] })
     detached: { all: () => detached, flush },
     group: {
       devicesErasedBy: () => [],
-      known: { id: GROUP },
+      knownGroup: { id: GROUP },
       forks: [],
       hasValidSignature: (one) => verifier.isSignedByAuthor(one),
     },

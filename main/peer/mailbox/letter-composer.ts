@@ -8,7 +8,7 @@ import {
   type LogSegment,
   type Letter,
 } from '../../../shared/mailbox/letter.ts';
-import type { Decision, Situation } from '../../../shared/mailbox/planner.ts';
+import type { Decision, PlannerInput } from '../../../shared/mailbox/planner.ts';
 import { ackRangesOf } from '../../../shared/mailbox/select-records.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { pendingReadsBytes } from '../../../shared/protocol/pending-reads.ts';
@@ -65,7 +65,7 @@ export class LetterComposer {
   async snapshot(): Promise<ReplicaSnapshot | null> {
     const { detached, group, history, mailStore, network, readReceipts, runner, topology } =
       this.#deps;
-    const [log, current] = [history.snapshot(), group.known];
+    const [log, current] = [history.snapshot(), group.knownGroup];
     if (log === null || current === null) return null;
     const { commit, hash, promised, uncommitted } = log;
     const pending = withoutDeletedContent(uncommitted, detached.all(), group);
@@ -127,13 +127,13 @@ export class LetterComposer {
     const isUnheard = ({ member }: MailDevice): boolean =>
       (mailStore.data.members[member.key]?.letterAt ?? 0) === 0;
     const isNeeded = group.forks.length > 0 && topology.others.some(isUnheard);
-    return (isNeeded ? group.known?.forkEvidence.encode() : undefined) ?? new Uint8Array(0);
+    return (isNeeded ? group.knownGroup?.forkEvidence.encode() : undefined) ?? new Uint8Array(0);
   }
 
-  /** Asks the state machine what to post, and reads the entries that it wants to see. */
+  /** Asks the state machine what to post, and reads the entries that it requests. */
   async decide(
     { blank, commit, pending }: ReplicaSnapshot,
-    given: Pick<Situation, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
+    given: Pick<PlannerInput, 'hasBlobNews' | 'isFlushing' | 'relays' | 'claimUrgency'>,
   ): Promise<Decision> {
     const { detached, topology, mailStore, store } = this.#deps;
     const heads = (pending.length === 0 && mailStore.data.returnedAt === 0 ? [] : topology.absent)
@@ -175,9 +175,9 @@ export class LetterComposer {
   async segmentOf(entries: readonly Entry[]): Promise<LogSegment | null> {
     const { group, store } = this.#deps;
     const [first] = entries;
-    if (first === undefined || group.known === null) return null;
+    if (first === undefined || group.knownGroup === null) return null;
     if (first.seq === 1)
-      return { prev: POSITION_ZERO, prevHash: groupHash(sha256, group.known.origin), entries };
+      return { prev: POSITION_ZERO, prevHash: groupHash(sha256, group.knownGroup.origin), entries };
     const [before] = await store.readEntries({
       from: first.seq - 1,
       to: first.seq - 1,

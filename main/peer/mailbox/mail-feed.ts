@@ -1,7 +1,7 @@
 /** One group's subscription at its relays. It keeps the filter current, and tells the state machine what the relays serve. */
 import type { WatchedKeys } from '../../../shared/mailbox/cursors.ts';
 import type { MailMachine } from '../../../shared/mailbox/machine.ts';
-import type { RelayView } from '../../../shared/mailbox/planner.ts';
+import type { RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import { isRelayUnavailable } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { RelayEvent, Relays, RelaySubscription } from '../network/nostr-relays.ts';
@@ -35,7 +35,7 @@ export class MailFeed {
     return this.relays.every((url) => this.viewOf(url).state !== 'unread');
   }
 
-  viewOf(url: string): RelayView {
+  viewOf(url: string): RelayAvailability {
     const { machine, relays } = this.#deps;
     const isUnavailable = isRelayUnavailable(relays.statusOf(url));
     const state = isUnavailable ? 'out' : machine.cursors.isSynced(url) ? 'read' : 'unread';

@@ -66,7 +66,7 @@ export class MailGroupSync {
         encodeMailKeys(signedMailKeys(this.#deps.keys, network.member)),
       );
     }
-    if (group.known?.roots.fork?.by === group.self) mailStore.announceForkOnce();
+    if (group.knownGroup?.roots.fork?.by === group.self) mailStore.announceForkOnce();
     const unknownMembers = topology.others
       .map(({ member }) => member)
       .filter(({ key }) => !runner.knownPeers.has(key) && !this.#introduced.has(key));

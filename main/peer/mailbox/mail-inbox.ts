@@ -69,7 +69,7 @@ export class MailInbox {
       else this.#welcomes.add(event, null);
       return;
     }
-    // Events under this device's welcome tag hold no cursor back: that tag is always read from its beginning, and any stranger can post
+    // Events under this device's welcome tag do not block the cursor: that tag is always read from its beginning, and non-members can post
     // under it.
     const hasOwnTag = event.tag !== null && event.tag === this.welcomeTag;
     if (!hasOwnTag) mailStore.machine.cursors.hold(event);
@@ -105,14 +105,18 @@ export class MailInbox {
     const { group, join, applier, runner, topology } = this.#deps;
     const sought = group.id;
     const batch = this.#letters;
-    if (batch.length === 0 || sought === null || (group.known !== null && runner.replica === null))
+    if (
+      batch.length === 0 ||
+      sought === null ||
+      (group.knownGroup !== null && runner.replica === null)
+    )
       return;
     this.#letters = [];
     const welcomes = batch.flatMap((one) => {
       const learned = groupOfWelcome(one.letter, sought);
       return learned === null ? [] : [{ one, learned }];
     });
-    if (group.known === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
+    if (group.knownGroup === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
     if (runner.replica === null) return;
     const letters = batch.filter(
       (one) =>

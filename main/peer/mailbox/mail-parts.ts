@@ -233,7 +233,7 @@ export function joinerOf(
 }
 
 function joinStageOf({ group, invite }: MailServiceDeps): JoinStage | null {
-  const { known, ownAdmission: admission } = group;
-  if (known === null) return invite && { kind: 'invited', invite };
-  return admission && { kind: 'admitted', admission, group: known };
+  const { knownGroup, ownAdmission: admission } = group;
+  if (knownGroup === null) return invite && { kind: 'invited', invite };
+  return admission && { kind: 'admitted', admission, group: knownGroup };
 }

@@ -24,8 +24,8 @@ test('a post is not cancelled for want of the token that it has taken itself', a
     mailStore: {
       machine: {
         relays: ['a'],
-        pacing: { failed: vi.fn(), planAt: () => 1e9 },
-        stamp: () => 0,
+        pacing: { trackFailed: vi.fn(), planAt: () => 1e9 },
+        nextEventTime: () => 0,
         toCheck: () => null,
       },
     },

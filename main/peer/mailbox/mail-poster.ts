@@ -5,7 +5,7 @@
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { type Letter } from '../../../shared/mailbox/letter.ts';
 import type { PostedEvent } from '../../../shared/mailbox/machine.ts';
-import type { Job, RelayView } from '../../../shared/mailbox/planner.ts';
+import type { Job, RelayAvailability } from '../../../shared/mailbox/planner.ts';
 import type { PeerKey } from '../../../shared/model.ts';
 import { recipientOf } from '../../../shared/recipient.ts';
 import { must } from '../../../shared/util/assert.ts';
@@ -33,21 +33,21 @@ export interface MailPosterDeps {
   readonly topology: MailTopology;
   readonly sealer: Sealer;
   readonly mailStore: MailStore;
-  readonly viewOf: (relay: string) => RelayView;
-  /** A letter is on a relay. */
+  readonly viewOf: (relay: string) => RelayAvailability;
+  /** Called once a relay has stored a letter. */
   readonly onStored: () => void;
   /** The deliveries or the number of unposted records may have changed. */
   readonly onChange: () => void;
 }
 
-interface Planned {
+interface PostPlan {
   readonly job: Job;
   readonly snapshot: ReplicaSnapshot;
-  readonly relays: readonly RelayView[];
+  readonly relays: readonly RelayAvailability[];
 }
 
 /** A letter whose envelopes are being posted. */
-interface Outgoing {
+interface OutgoingLetter {
   readonly job: Job;
   readonly letter: Letter;
   readonly fragments: readonly Uint8Array[];
@@ -67,8 +67,8 @@ export class MailPoster {
   /** The post under way, which may still wait for its relays. */
   #currentPost: {
     readonly relays: readonly string[];
-    /** The group's relays when it began. */
-    readonly chosen: readonly string[];
+    /** The group's relays when the post began. */
+    readonly groupRelaysAtStart: readonly string[];
     readonly abort: AbortController;
   } | null = null;
   #running: Promise<void> | null = null;
@@ -96,10 +96,10 @@ export class MailPoster {
   get #isMisdirected(): boolean {
     const { topology, viewOf } = this.#deps;
     if (this.#currentPost === null) return false;
-    const { chosen, relays } = this.#currentPost;
+    const { groupRelaysAtStart, relays } = this.#currentPost;
     const current = topology.relays;
     const isUsable = (url: string): boolean =>
-      (current.includes(url) || !chosen.includes(url)) && viewOf(url).state !== 'out';
+      (current.includes(url) || !groupRelaysAtStart.includes(url)) && viewOf(url).state !== 'out';
     return !relays.some(isUsable) && current.some((url) => !relays.includes(url));
   }
 
@@ -162,7 +162,7 @@ export class MailPoster {
    * Plans the next post. Each post is planned a second time after it has taken its rate-limit tokens. `first` is then the earlier plan,
    * whose token counts are reused so that the post does not block itself.
    */
-  async #plan(first?: Planned): Promise<Planned | null> {
+  async #plan(first?: PostPlan): Promise<PostPlan | null> {
     const { composer, ringing, topology, mailStore, viewOf } = this.#deps;
     const claimUrgency = await ringing.claimUrgency();
     const snapshot = topology.relays.length === 0 ? null : await composer.snapshot();
@@ -184,13 +184,13 @@ export class MailPoster {
   }
 
   /** Waits for the relays' rate limit, then posts what is due. Resolves with whether every one of its envelopes is on a relay. */
-  async #post(planned: Planned): Promise<boolean> {
+  async #post(planned: PostPlan): Promise<boolean> {
     const { task, relays } = planned.job;
     const { onStored, topology, mailStore } = this.#deps;
-    const built: { outgoing: Outgoing | null } = { outgoing: null };
+    const built: { outgoing: OutgoingLetter | null } = { outgoing: null };
     const events: PostedEvent[] = [];
     const abort = new AbortController();
-    this.#currentPost = { relays, chosen: topology.relays, abort };
+    this.#currentPost = { relays, groupRelaysAtStart: topology.relays, abort };
     do {
       const event = await postStamped(this.#deps, {
         relays,
@@ -222,14 +222,14 @@ export class MailPoster {
     return true;
   }
 
-  async #prepare(first: Planned): Promise<Outgoing | null> {
+  async #prepare(first: PostPlan): Promise<OutgoingLetter | null> {
     const { keys, ringing, topology, mailStore } = this.#deps;
     const planned = await this.#plan(first);
     if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
     const composed = await this.#compose(planned);
     if (composed === null) {
-      mailStore.machine.pacing.failed(job.task, monotonicNow());
+      mailStore.machine.pacing.trackFailed(job.task, monotonicNow());
       return null;
     }
     const { claim, onStored: ring } = await ringing.claim(job, composed);
@@ -254,7 +254,7 @@ export class MailPoster {
     return { job, letter, devices, tag, fragments, ring };
   }
 
-  #compose({ job, snapshot }: Planned): Promise<Letter | null> {
+  #compose({ job, snapshot }: PostPlan): Promise<Letter | null> {
     const { composer, composeWelcome } = this.#deps;
     if (job.kind === 'welcome') return composeWelcome(job.device.member.key, snapshot);
     if (job.kind === 'receipt') return Promise.resolve(snapshot.blank);
@@ -262,7 +262,7 @@ export class MailPoster {
     return composer.withEntries({ ...snapshot.blank, messages }, entries);
   }
 
-  #seal({ devices, fragments, letter, tag }: Outgoing, index: number): OutgoingEvent | null {
+  #seal({ devices, fragments, letter, tag }: OutgoingLetter, index: number): OutgoingEvent | null {
     const { keys, topology, sealer } = this.#deps;
     const members = new Set(topology.devices.map(({ member }) => member.key));
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);

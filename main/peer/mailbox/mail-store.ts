@@ -59,7 +59,7 @@ const STATE = v.object({
   checkpoint: v.nullable(v.object({ by: key, seq: count, hash: hex, signature: hex })),
   /** See `Receipt.seen`; 0 while this peer has no gap that mail can't fill. */
   seen: count,
-  /** The time of the newest envelope that had no box for this device. */
+  /** The time of the newest envelope that was not encrypted for this device. */
   leftOutAt: count,
   withoutQuorumSince: v.nullable(count),
   /** Set from the join request until the welcome is stored. */

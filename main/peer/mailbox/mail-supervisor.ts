@@ -12,7 +12,7 @@ import type { ServerCommands } from './server-commands.ts';
 import type { VoterCheckpoints } from './voter-checkpoints.ts';
 
 /** How long a peer that quits waits for its last posts. */
-const FLUSH_MS = 2_000;
+const FLUSH_TIMEOUT_MS = 2_000;
 
 export interface MailboxDeps extends MailServiceDeps {
   readonly openRinging: OpenRinging;
@@ -170,14 +170,14 @@ export class MailSupervisor {
       return;
     this.#hasWithdrawn = true;
     if (!(await outbox.trySendAutomatic(MAILBOX_KEY, encodeMailKeys(null)))) return;
-    if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_MS);
+    if (this.#service !== null) await withTimeout(this.#service.flush(), FLUSH_TIMEOUT_MS);
   }
 
   /** Flushes the service, after any start or stop that is under way. Resolves with false if the mailbox is off. */
   async flush(): Promise<boolean> {
     if (this.#service === null && !this.#isSwitching) return false;
     const flushed = this.#switching.then(() => this.#service?.flush());
-    await withTimeout(flushed, FLUSH_MS);
+    await withTimeout(flushed, FLUSH_TIMEOUT_MS);
     return true;
   }
 

@@ -38,7 +38,7 @@ export class MailTopology {
 
   /** The current members' devices, this one included, except browsers while those are forbidden. */
   get devices(): readonly MailDevice[] {
-    return this.#published.filter(({ member }) => !this.isForbiddenBrowser(member.key));
+    return this.#devicesWithKeys.filter(({ member }) => !this.isForbiddenBrowser(member.key));
   }
 
   /** Whether `key` is another member's browser, and those are forbidden. */
@@ -48,13 +48,13 @@ export class MailTopology {
   }
 
   get hasForbiddenBrowsers(): boolean {
-    return this.#published.some(({ member }) => this.isForbiddenBrowser(member.key));
+    return this.#devicesWithKeys.some(({ member }) => this.isForbiddenBrowser(member.key));
   }
 
   /**
    * The members' devices with published mail keys. A device with a low-order X25519 key is left out, since nothing can be sealed for it.
    */
-  get #published(): readonly MailDevice[] {
+  get #devicesWithKeys(): readonly MailDevice[] {
     const { directories, group } = this.#deps;
     return directories.mail
       .devices(group.roster, directories.profile.departed)

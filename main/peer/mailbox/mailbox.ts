@@ -129,7 +129,7 @@ export class Mailbox implements StatusExtension {
     return bootstrapRecordsOf(this.#deps, { commit: log.commit, pending });
   }
 
-  /** Whether a device's mail shows that its app takes push subscriptions from letters. */
+  /** Whether a device's mail shows that its app reads push subscriptions from letters. */
   readsSubscriptions(key: PeerKey): boolean {
     const data = this.#supervisor.mailStore?.data;
     return (data?.members[key]?.push ?? data?.subscriptions[key]) !== undefined;
@@ -155,9 +155,9 @@ export class Mailbox implements StatusExtension {
   /** Called after the log is replayed and before the replica starts. Resolves with whether the replica has to wait for its mail. */
   async open(): Promise<boolean> {
     const { group, invite, options, store } = this.#deps;
-    const inviteRelays = group.known === null ? (invite?.relays ?? []) : [];
+    const inviteRelays = group.knownGroup === null ? (invite?.relays ?? []) : [];
     const mayBeJoining =
-      group.known !== null &&
+      group.knownGroup !== null &&
       store.stored.group !== null &&
       (store.stored.durable?.commitIndex ?? 0) === 0;
     const isWanted =
@@ -234,7 +234,7 @@ export class Mailbox implements StatusExtension {
     this.#report();
   }
 
-  /** The replica waits at its start until the mail is applied, or the time for that is up. */
+  /** Ends the replica's wait for mail at startup. Called once the backlog is applied, or on timeout. */
   #releaseReplica(): void {
     if (this.#backlogTimer === null) return;
     clearTimeout(this.#backlogTimer);
@@ -258,7 +258,7 @@ export class Mailbox implements StatusExtension {
     if (this.#reported.status === before.status) return;
     status.invalidate();
     // Emit the status directly for a joining peer, which has no replica whose turn would emit it.
-    if (group.known === null) lifecycle.emit({ kind: 'status', status: status.current() });
+    if (group.knownGroup === null) lifecycle.emit({ kind: 'status', status: status.current() });
   }
 
   #currentStatus(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {

@@ -45,7 +45,7 @@ export interface Ringing {
   readonly flush: () => Promise<void>;
 }
 
-/** The part of the mailbox's state that pushes depend on. Only `ring` is theirs to change. */
+/** The part of the mailbox's state that pushes depend on. The push code may change only `ring`. */
 export type RingingState = Readonly<
   Pick<MailState, 'deposits' | 'members' | 'ring' | 'subscriptions'>
 >;

@@ -18,7 +18,7 @@ export async function postStamped(
     ...request,
     build: async () => {
       const outgoing = await request.build();
-      createdAt = mailStore.machine.stamp(wallNow());
+      createdAt = mailStore.machine.nextEventTime(wallNow());
       return outgoing && { ...outgoing, createdAt };
     },
   });

@@ -10,7 +10,7 @@ export function combineTransports(tcp: Transport, dht: Transport): Transport {
       let dhtAddress = '';
       const listening = await tcp.listen(at, {
         ...owner,
-        moved: (address) => owner.moved(joinAddresses(address, dhtAddress)),
+        onAddressChanged: (address) => owner.onAddressChanged(joinAddresses(address, dhtAddress)),
       });
       if (!listening.ok) return listening;
       const announced = await dht.listen(at, owner);

@@ -57,14 +57,14 @@ import { SharedTimer } from './shared-timer.ts';
 import type { Transport, Channel, Listening, Route } from './transport.ts';
 
 /** How often connections are checked for idle timeouts. */
-const WATCH_MS = 1_000;
-const watches = new SharedTimer(WATCH_MS);
+const IDLE_CHECK_INTERVAL_MS = 1_000;
+const watches = new SharedTimer(IDLE_CHECK_INTERVAL_MS);
 /** Size of the cache of encoded messages. */
 const ENCODED_KEPT = 4;
 
 interface ThrottledConnection extends EstablishedConnection {
   /** The connection's share of the read budget. It applies only while the peer is a stranger: never a voter, and no learner. */
-  readonly part: ReadBudgetShare;
+  readonly readBudget: ReadBudgetShare;
 }
 
 /** The connections to the peers of one group. Opens nothing before `listen`. */
@@ -107,7 +107,7 @@ export class ConnectionManager {
       options,
       transport,
       relay: this.#relay,
-      links: this.#established,
+      established: this.#established,
       connect: (channel) => this.#connect(channel, 'dialler'),
       isClosing: () => this.#closing !== null,
       isJoining: () => this.#group === null,
@@ -120,25 +120,25 @@ export class ConnectionManager {
       firstEntryHash: () => options.firstEntryHash(),
       credentials: (knock) => options.credentials(knock),
       checkHello: (connection, hello) => this.#checkHello(connection, hello),
-      proven: (connection) => void this.#authorise(connection),
+      onAuthenticated: (connection) => void this.#authorise(connection),
       onConfirm: (connection) => this.#onConfirm(connection),
-      bytes: ({ hello }) => {
-        if (hello !== null) options.handlers.bytes(hello.id);
+      onActivity: ({ hello }) => {
+        if (hello !== null) options.handlers.onActivity(hello.id);
       },
-      message: ({ hello }, message) => {
-        if (hello !== null) options.handlers.message(hello.id, message, hello.key);
+      onMessage: ({ hello }, message) => {
+        if (hello !== null) options.handlers.onMessage(hello.id, message, hello.key);
       },
-      ephemeral: ({ hello }, ephemeral) => {
-        if (hello !== null) options.handlers.ephemeral(hello.key, ephemeral);
+      onEphemeral: ({ hello }, ephemeral) => {
+        if (hello !== null) options.handlers.onEphemeral(hello.key, ephemeral);
       },
-      relaySegment: ({ hello }, payload) =>
+      handleRelaySegment: ({ hello }, payload) =>
         hello !== null && this.#relay.receive(hello.id, payload),
-      feature: ({ hello }, feature, content) => {
+      handleFeatureFrame: ({ hello }, feature, content) => {
         const handler = options.frames.get(feature);
         return hello === null || handler === undefined || handler(hello.id, content, hello.key);
       },
-      read: (connection, traffic) => this.#throttle(connection, traffic),
-      ended: (connection, ending) => this.#ended(connection, ending),
+      throttle: (connection, traffic) => this.#throttle(connection, traffic),
+      onEnded: (connection, ending) => this.#ended(connection, ending),
     };
   }
 
@@ -146,14 +146,14 @@ export class ConnectionManager {
   async listen(): Promise<Result<Listening, PeerError>> {
     const host = bareHost(this.#deps.host);
     const at = { host, port: this.#deps.port };
-    const { hostMissing } = this.#deps.handlers;
+    const { onHostMissing } = this.#deps.handlers;
     const listening = await this.#transport.listen(at, {
       enter: (from, close) => this.#enter(from, close),
       accepted: (channel, slot) => this.#accept(channel, slot),
-      found: (isFound, missing) => this.#found(isFound, missing),
-      moved: (address) => this.#moved(address),
+      onDhtReachability: (isFound, missing) => this.#onDhtReachability(isFound, missing),
+      onAddressChanged: (address) => this.#onAddressChanged(address),
       failed: (why) => this.#deps.logger.error('listener-failed', { why }),
-      ...(hostMissing && { missing: hostMissing }),
+      ...(onHostMissing && { missing: onHostMissing }),
     });
     if (!listening.ok) return err(listenError(listening.error, at));
     this.#listening = listening.value;
@@ -186,7 +186,7 @@ export class ConnectionManager {
   }
 
   /**
-   * Like {@link sendFrame}, with backpressure for bulk data: resolves when the system has taken the frame. False if it
+   * Like {@link sendFrame}, with backpressure for bulk data: resolves when the frame is flushed to the OS. False if it
    * was dropped.
    */
   sendFrameAndWait(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
@@ -225,21 +225,21 @@ export class ConnectionManager {
     return connection.queuedBytes + (relay?.queuedBytes ?? 0);
   }
 
-  #found(isFound: boolean, missing?: string): void {
+  #onDhtReachability(isFound: boolean, missing?: string): void {
     this.#deps.logger.info('found-elsewhere', { isFound, missing });
-    if (this.#closing === null) this.#deps.handlers.found(isFound, missing);
+    if (this.#closing === null) this.#deps.handlers.onDhtReachability(isFound, missing);
   }
 
   /**
    * After a network change, connections through the DHT or a relay may have lost their route. Those that don't answer a
    * ping are closed and redialled.
    */
-  #moved(address: string): void {
+  #onAddressChanged(address: string): void {
     if (this.#listening === null || this.#closing !== null) return;
     this.#deps.logger.info('other-network', { address });
     this.#listening = { ...this.#listening, address };
-    this.#deps.handlers.moved(address);
-    this.#outbound.moved();
+    this.#deps.handlers.onAddressChanged(address);
+    this.#outbound.onAddressChanged();
     for (const { connection } of this.#established.values()) {
       if (connection.route().kind === 'direct') continue;
       void connection.probe(INDIRECT_PROBE_MS).then((answeredMs) => {
@@ -261,8 +261,10 @@ export class ConnectionManager {
     if (route.kind === 'circuit') return route.by;
     if (route.kind !== 'relayed') return null;
     const holds = (address: Address): boolean => dhtKeyOf(address) === route.key;
-    const links = [...this.#established.values()];
-    return links.find(({ peer }) => parseAddressList(peer.address).some(holds))?.peer.id ?? null;
+    const connections = [...this.#established.values()];
+    return (
+      connections.find(({ peer }) => parseAddressList(peer.address).some(holds))?.peer.id ?? null
+    );
   }
 
   /**
@@ -291,7 +293,7 @@ export class ConnectionManager {
     this.#outbound.addSeed(address);
   }
 
-  /** Sends the refusal and closes; `disconnected` follows. The peer is then redialled with a long backoff. */
+  /** Sends the refusal and closes; `onDisconnected` follows. The peer is then redialled with a long backoff. */
   disconnect(peer: PeerId, refusal: Refusal): void {
     this.#established.get(peer)?.connection.refuse(refusal);
   }
@@ -375,11 +377,11 @@ export class ConnectionManager {
     if (isSelf) {
       return { code: 'SELF', message: 'this peer dialled itself' };
     }
-    const link = this.#established.get(hello.id);
+    const existing = this.#established.get(hello.id);
     const isUp =
-      link !== undefined &&
+      existing !== undefined &&
       this.#outbound.isConnectedWithoutRelay(hello.id) &&
-      sameProcess(link.peer, hello);
+      sameProcess(existing.peer, hello);
     if (connection.side === 'dialler' && isUp) {
       return { code: 'DUPLICATE', message: 'these peers are already connected' };
     }
@@ -551,39 +553,39 @@ export class ConnectionManager {
   #establish(connection: Connection, peer: ConnectedPeer): void {
     const older = this.#established.get(peer.id);
     if (older !== undefined) this.#replace(older, 'the other side chose another connection');
-    this.#outbound.linked(peer.id, connection);
+    this.#outbound.onConnected(peer.id, connection);
     connection.open();
     this.#established.set(peer.id, {
       connection,
       peer,
       upAt: performance.now(),
-      part: new ReadBudgetShare(),
+      readBudget: new ReadBudgetShare(),
     });
     const { credentials } = connection;
     if (this.#group === null && credentials?.kind === 'member') {
       this.#group = groupOf(credentials.roots);
-      this.#deps.handlers.groupLearned(this.#group);
+      this.#deps.handlers.onGroupLearned(this.#group);
     }
     this.#deps.logger.info('link-up', { peer: peer.id, address: connection.address });
-    this.#deps.handlers.connected(peer, connection.hello?.features ?? 0);
+    this.#deps.handlers.onConnected(peer, connection.hello?.features ?? 0);
   }
 
   /** Throttles a stranger (never a voter, and no learner): returns how long to pause reading from it, milliseconds. */
   #throttle(connection: Connection, traffic: ReadTraffic): number {
     const { isStranger } = this.#deps;
-    const link = this.#established.get(connection.hello?.id ?? 0);
-    if (link?.connection !== connection || !isStranger(link.peer.key)) return 0;
+    const established = this.#established.get(connection.hello?.id ?? 0);
+    if (established?.connection !== connection || !isStranger(established.peer.key)) return 0;
     let strangers = 0;
     for (const { peer } of this.#established.values()) if (isStranger(peer.key)) strangers++;
-    return link.part.use(traffic, strangers, performance.now());
+    return established.readBudget.use(traffic, strangers, performance.now());
   }
 
-  #replace(link: EstablishedConnection, why: string): void {
-    this.#established.delete(link.peer.id);
-    this.#relay.onDisconnected(link.peer.id);
-    link.connection.destroy(why);
-    this.#deps.logger.info('link-replaced', { peer: link.peer.id, why });
-    this.#deps.handlers.disconnected(link.peer.id, false);
+  #replace(established: EstablishedConnection, why: string): void {
+    this.#established.delete(established.peer.id);
+    this.#relay.onDisconnected(established.peer.id);
+    established.connection.destroy(why);
+    this.#deps.logger.info('link-replaced', { peer: established.peer.id, why });
+    this.#deps.handlers.onDisconnected(established.peer.id, false);
   }
 
   #ended(connection: Connection, ending: ConnectionEnd): void {
@@ -591,8 +593,9 @@ export class ConnectionManager {
     this.#releaseSlot(connection);
     if (this.#closing !== null) return;
     this.#report(connection, ending);
-    const link = connection.peer === null ? undefined : this.#established.get(connection.peer.id);
-    if (link?.connection === connection) this.#lost(link, ending);
+    const established =
+      connection.peer === null ? undefined : this.#established.get(connection.peer.id);
+    if (established?.connection === connection) this.#lost(established, ending);
     else this.#outbound.failed(connection, ending);
   }
 
@@ -608,24 +611,24 @@ export class ConnectionManager {
     const isCaller = by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';
     if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
     const { key = null, name = '', promised = null } = hello ?? {};
-    const remote = ending.proven ? this.#authenticatedPeerOf(connection) : null;
-    const proven = remote !== null && this.#deps.isMemberBySignatures(remote);
+    const remote = ending.wasAuthenticated ? this.#authenticatedPeerOf(connection) : null;
+    const isVerifiedMember = remote !== null && this.#deps.isMemberBySignatures(remote);
     const seed = this.#outbound.isToSeed(connection);
-    const about = { by, peer, key, name, promised, address, seed, proven };
-    this.#deps.handlers.refused({ code, message, ...about, ...(evidence && { evidence }) });
+    const about = { by, peer, key, name, promised, address, seed, isVerifiedMember };
+    this.#deps.handlers.onRefused({ code, message, ...about, ...(evidence && { evidence }) });
   }
 
-  #lost(link: EstablishedConnection, ending: ConnectionEnd): void {
-    const { id } = link.peer;
+  #lost(established: EstablishedConnection, ending: ConnectionEnd): void {
+    const { id } = established.peer;
     this.#established.delete(id);
     this.#relay.onDisconnected(id);
     this.#deps.logger.info('link-down', { peer: id, why: ending.why });
-    this.#outbound.lost(link, ending);
+    this.#outbound.lost(established, ending);
   }
 
   #checkIdle(): void {
     const now = performance.now();
-    const late = now - this.#watchedAt > 2 * WATCH_MS;
+    const late = now - this.#watchedAt > 2 * IDLE_CHECK_INTERVAL_MS;
     this.#watchedAt = now;
     // After a stall of this process every connection looks idle until the buffered input has been read.
     if (late) return;
@@ -648,7 +651,7 @@ function sameProcess(a: Process, b: Process): boolean {
   return a.nonce === b.nonce && a.key === b.key;
 }
 
-/** The refusal for a second peer that claims the id of a connected one. */
+/** The refusal for a connection whose id or key is already in use, here or by a connected peer. */
 function clash(
   there: { readonly id: PeerId; readonly key: PeerKey; readonly nonce?: number },
   newcomer: ConnectedPeer,
@@ -672,14 +675,14 @@ const LISTEN_ERRORS: Readonly<Record<string, string>> = {
 };
 
 /** Lower ports are privileged on Unix. */
-const FIRST_FREE_PORT = 1024;
+const FIRST_UNPRIVILEGED_PORT = 1024;
 
 function listenError(error: SystemError, at: Address): PeerError {
   const address = formatAddress(at);
   if (error.code === 'EADDRINUSE') {
     return { code: 'PORT_IN_USE', message: `${address} is in use already`, fatal: true };
   }
-  if (error.code === 'EACCES' && at.port >= FIRST_FREE_PORT) {
+  if (error.code === 'EACCES' && at.port >= FIRST_UNPRIVILEGED_PORT) {
     const message = `the system keeps port ${at.port} for itself, as Windows does for Hyper-V, WSL, and Docker`;
     return { code: 'PORT_IN_USE', message, fatal: true };
   }

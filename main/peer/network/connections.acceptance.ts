@@ -97,17 +97,17 @@ export class TestPeer {
       port: options.port ?? 0,
       dialOverrides: options.dialOverrides ?? new Map(),
       handlers: {
-        groupLearned: (group) => note({ kind: 'group', group }),
-        connected: (peer) => note({ kind: 'up', peer }),
-        disconnected: (peer, refused) => note({ kind: 'down', peer, refused }),
-        bytes: (from) => note({ kind: 'bytes', from }),
-        message: (from, message) => note({ kind: 'message', from, message }),
-        ephemeral: (from, ephemeral) => note({ kind: 'ephemeral', from, ephemeral }),
-        refused: (refused) => note({ kind: 'refused', refused }),
-        unreached: () => undefined,
-        seedUnreachable: (address) => note({ kind: 'unreachable', address }),
-        moved: () => undefined,
-        found: () => undefined,
+        onGroupLearned: (group) => note({ kind: 'group', group }),
+        onConnected: (peer) => note({ kind: 'up', peer }),
+        onDisconnected: (peer, refused) => note({ kind: 'down', peer, refused }),
+        onActivity: (from) => note({ kind: 'bytes', from }),
+        onMessage: (from, message) => note({ kind: 'message', from, message }),
+        onEphemeral: (from, ephemeral) => note({ kind: 'ephemeral', from, ephemeral }),
+        onRefused: (refused) => note({ kind: 'refused', refused }),
+        onDialFailed: () => undefined,
+        onSeedUnreachable: (address) => note({ kind: 'unreachable', address }),
+        onAddressChanged: () => undefined,
+        onDhtReachability: () => undefined,
       },
       features: options.features ?? OWN_FEATURES,
       frames: options.frames ?? new Map(),
@@ -325,7 +325,7 @@ export function describeConnectionsContract(
         message: 'an old copy',
         by: 'them',
         peer: 1,
-        proven: true,
+        isVerifiedMember: true,
       });
       expect([a.up, b.up]).toEqual([[], []]);
     });
@@ -447,7 +447,11 @@ export function describeConnectionsContract(
       await newcomer.until(() => newcomer.count('refused') > 0, 'refused');
       await b.until(() => b.count('refused') > 0, 'refused');
       for (const peer of [newcomer, b]) {
-        expect(peer.refusal()).toMatchObject({ code: 'ID_CLASH', by: 'them', proven: true });
+        expect(peer.refusal()).toMatchObject({
+          code: 'ID_CLASH',
+          by: 'them',
+          isVerifiedMember: true,
+        });
       }
       expect([a.up, b.up, newcomer.up]).toEqual([[], [], []]);
     });
@@ -465,7 +469,11 @@ export function describeConnectionsContract(
       await a.until(() => a.up.length === 1, 'linked');
       second.links.addSeed(a.address);
       await newcomer.until(() => newcomer.count('refused') > 0, 'refused');
-      expect(newcomer.refusal()).toMatchObject({ code: 'ID_CLASH', by: 'them', proven: true });
+      expect(newcomer.refusal()).toMatchObject({
+        code: 'ID_CLASH',
+        by: 'them',
+        isVerifiedMember: true,
+      });
       await Promise.all([a.untilUp(voter), voter.untilUp(a)]);
       expect([voter.count('refused'), a.up]).toEqual([0, [2]]);
     });
@@ -475,7 +483,11 @@ export function describeConnectionsContract(
       const copy = await listening({ id: 2, identity: b.identity });
       copy.links.addSeed(a.address);
       await copy.until(() => copy.count('refused') > 0, 'refused');
-      expect(copy.refusal()).toMatchObject({ code: 'ID_IN_USE', by: 'them', proven: true });
+      expect(copy.refusal()).toMatchObject({
+        code: 'ID_IN_USE',
+        by: 'them',
+        isVerifiedMember: true,
+      });
       expect([a.up, b.up, copy.up]).toEqual([[2], [1], []]);
       expect([a.count('down'), b.count('down')]).toEqual([0, 0]);
     });
@@ -489,7 +501,7 @@ export function describeConnectionsContract(
       const newcomer = await listening({ id: newcomerId });
       newcomer.links.addSeed(seed.address);
       await newcomer.until(() => newcomer.count('refused') > 0, 'refused');
-      expect(newcomer.refusal()).toMatchObject({ ...refusal, by: 'them', proven: true });
+      expect(newcomer.refusal()).toMatchObject({ ...refusal, by: 'them', isVerifiedMember: true });
       expect([seed.up, newcomer.up]).toEqual([[], []]);
     });
   });

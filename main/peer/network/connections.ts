@@ -41,7 +41,7 @@ export type RefusalCode =
   | 'JOINING'
   /** This peer dialled itself. */
   | 'SELF'
-  /** Another connection of this pair is up and answers; not an error. */
+  /** The two peers already have a working connection; not an error. */
   | 'DUPLICATE'
   /** The other side sent a malformed frame. */
   | 'BAD_FRAME'
@@ -95,7 +95,7 @@ export interface ConnectionRefused extends Refusal {
   /** The address was dialled as a seed. */
   readonly seed: boolean;
   /** The other side had proven its identity, and shown that it belongs to the group. */
-  readonly proven: boolean;
+  readonly isVerifiedMember: boolean;
 }
 
 /**
@@ -103,42 +103,42 @@ export interface ConnectionRefused extends Refusal {
  * `ConnectionManager` except `close()`, and never after `close()` was called.
  */
 export interface ConnectionHandlers {
-  /** A joining peer has learned its group from a seed. Called before `connected`. */
-  readonly groupLearned: (group: GroupIdentity) => void;
+  /** A joining peer has learned its group from a seed. Called before `onConnected`. */
+  readonly onGroupLearned: (group: GroupIdentity) => void;
   /** Both sides are authenticated. `features`: those that the other side announces. */
-  readonly connected: (peer: ConnectedPeer, features: Features) => void;
+  readonly onConnected: (peer: ConnectedPeer, features: Features) => void;
   /**
-   * Exactly once for each `connected`, before the next one of that peer. `refused`: an immediate redial was refused, so
+   * Called once for each `onConnected`, before that peer's next one. `refused`: an immediate redial was refused, so
    * the peer's process has stopped listening.
    */
-  readonly disconnected: (peer: PeerId, refused: boolean) => void;
+  readonly onDisconnected: (peer: PeerId, refused: boolean) => void;
   /** A dial to a member has failed at the last of its addresses. Dialling continues. */
-  readonly unreached: (peer: PeerId) => void;
+  readonly onDialFailed: (peer: PeerId) => void;
   /** Bytes arrived on an established connection. Called before the messages in them, and at most every 20 ms. */
-  readonly bytes: (from: PeerId) => void;
+  readonly onActivity: (from: PeerId) => void;
   /** `key`: the identity key of the sender. */
-  readonly message: (from: PeerId, message: ProtocolMessage, key: PeerKey) => void;
+  readonly onMessage: (from: PeerId, message: ProtocolMessage, key: PeerKey) => void;
   /** An ephemeral frame, such as a typing indicator; rate-limited to a few a second. */
-  readonly ephemeral: (from: PeerKey, ephemeral: EphemeralFrame) => void;
+  readonly onEphemeral: (from: PeerKey, ephemeral: EphemeralFrame) => void;
   /**
    * A connection was refused, by either side; dialling continues. Not reported are DUPLICATE, SELF and JOINING, and this peer's
    * own refusals of inbound handshakes, except those for a version mismatch.
    */
-  readonly refused: (refused: ConnectionRefused) => void;
+  readonly onRefused: (refused: ConnectionRefused) => void;
   /**
-   * A seed is unusable so far. Reported once per seed until the cause changes; dialling continues. `why`: the operating system's error
+   * A seed has not been usable yet. Reported once per seed until the cause changes; dialling continues. `why`: the operating system's error
    * if the seed did not answer, for logs.
    */
-  readonly seedUnreachable: (address: string, joinFailure: JoinFailureCause, why: string) => void;
+  readonly onSeedUnreachable: (address: string, joinFailure: JoinFailureCause, why: string) => void;
   /** This peer's advertised address has changed. */
-  readonly moved: (address: string) => void;
+  readonly onAddressChanged: (address: string) => void;
   /**
    * This machine does not have the listening address yet; until it does, no inbound connection is possible. Without
    * this handler `listen` fails with BAD_OPTION instead.
    */
-  readonly hostMissing?: (() => void) | undefined;
-  /** See `found` in {@link TransportOwner}. */
-  readonly found: TransportOwner['found'];
+  readonly onHostMissing?: (() => void) | undefined;
+  /** See `onDhtReachability` in {@link TransportOwner}. */
+  readonly onDhtReachability: TransportOwner['onDhtReachability'];
 }
 
 /** Handles the content of a feature's frame. False means malformed, and closes the connection. */

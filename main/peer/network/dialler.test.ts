@@ -34,7 +34,7 @@ afterEach(() => vi.useRealTimers());
 function dialler(overrides: ReadonlyMap<PeerId, string> = new Map()): Dialler {
   const made = new Dialler(
     {
-      linked: (id) => linked.has(id),
+      isConnectedOrRedialling: (id) => linked.has(id),
       open: (target, { host, port }) =>
         dialled.push({ target, address: { id: null, host, port }, at: Date.now() }),
       random: () => 1,
@@ -134,7 +134,7 @@ describe('a peer that stays offline', () => {
   function afterAnHour(count: number, seeds: readonly SeedAddress[] = []): Dialler {
     const made: Dialler = new Dialler(
       {
-        linked: (id) => linked.has(id),
+        isConnectedOrRedialling: (id) => linked.has(id),
         open: (target, { host, port }) => {
           dialled.push({ target, address: { id: null, host, port }, at: Date.now() });
           made.failed(target, false);
@@ -177,13 +177,13 @@ describe('a peer that stays offline', () => {
   });
 
   test('is dialled at once after a network change', () => {
-    afterAnHour(40, [seed(null, 'seed')]).expectAll();
+    afterAnHour(40, [seed(null, 'seed')]).resetAllBackoffs();
     expect(callsWithin(0)).toHaveLength(41);
   });
 
   test('gets the short backoff again after an inbound connection from it', () => {
     const made = afterAnHour(40);
-    made.linked(7, null);
+    made.onConnected(7, null);
     made.lost(7, { good: true, refused: false });
     expect(callsWithin(2 * REDIAL_FIRST_MS)).toEqual(['h7:1', 'h7:1']);
   });
@@ -240,7 +240,7 @@ describe('a seed', () => {
     const { target, address } = dialled[0] as Dialled;
     made.learned(target, 2, address);
     linked.add(2);
-    made.linked(2, target);
+    made.onConnected(2, target);
     linked.delete(2);
     made.lost(2, { good: true, refused: false });
     vi.advanceTimersByTime(1_000);
@@ -276,7 +276,7 @@ test('an address where another peer answered gets the long delay', () => {
   const made = dialler();
   made.setPeers([member(2)]);
   vi.advanceTimersByTime(0);
-  made.linked(3, (dialled[0] as Dialled).target);
+  made.onConnected(3, (dialled[0] as Dialled).target);
   vi.advanceTimersByTime(REDIAL_REFUSED_MS - 1);
   expect(dialled).toHaveLength(1);
   vi.advanceTimersByTime(1);

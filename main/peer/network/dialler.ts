@@ -49,8 +49,8 @@ interface DialState {
 
 export interface DiallerOwner {
   /** Whether this peer needs no dialling now: it is connected without a relay, or a liveness check is redialling it. */
-  readonly linked: (id: PeerId) => boolean;
-  /** Starts an attempt, which ends with {@link Dialler.failed} or {@link Dialler.linked}. */
+  readonly isConnectedOrRedialling: (id: PeerId) => boolean;
+  /** Starts an attempt, which ends with {@link Dialler.failed} or {@link Dialler.onConnected}. */
   readonly open: (target: DialTarget, address: Address) => void;
   /** A number in [0, 1) for the jitter. */
   readonly random: () => number;
@@ -66,7 +66,7 @@ export class Dialler {
    */
   readonly #dhtPeers = new Map<PeerId, DialState>();
   readonly #seeds = new Map<string, DialState>();
-  /** The peers to dial, with an address or without. */
+  /** The peers to dial, including those without an address. */
   #listed: ReadonlySet<PeerId> = new Set();
   #running = false;
 
@@ -138,7 +138,7 @@ export class Dialler {
   }
 
   /** {@link resetBackoff} for all peers and seeds. */
-  expectAll(): void {
+  resetAllBackoffs(): void {
     for (const state of this.#states()) this.#resetBackoff(state);
   }
 
@@ -171,7 +171,7 @@ export class Dialler {
     else if (state.seed) state.id = id;
   }
 
-  /** An attempt has failed. `refused`: for a reason that only a user can change. */
+  /** An attempt has failed. `refused`: it was refused or reached another peer, so the retry waits longer. */
   failed(target: DialTarget, refused: boolean): void {
     const state = target as DialState;
     state.busy = false;
@@ -180,7 +180,7 @@ export class Dialler {
   }
 
   /** A connection to this peer is up. `target`: the attempt that made it, if this side dialled. */
-  linked(id: PeerId, target: DialTarget | null): void {
+  onConnected(id: PeerId, target: DialTarget | null): void {
     for (const state of this.#states()) if (state.id === id) cancelTimer(state);
     if (target === null) return;
     const state = target as DialState;
@@ -246,7 +246,7 @@ export class Dialler {
   #offlineDelayMs(state: DialState): number {
     // A joining peer has no members that would dial it, so it keeps dialling often.
     if (this.#listed.size === 0) return 0;
-    const away = [...this.#listed].filter((id) => !this.#owner.linked(id)).length;
+    const away = [...this.#listed].filter((id) => !this.#owner.isConnectedOrRedialling(id)).length;
     const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, away) * REDIAL_AWAY_EACH_MS);
     return Math.min(longest, state.awayMs * REDIAL_AWAY_SHARE);
   }
@@ -271,7 +271,11 @@ export class Dialler {
       state.seed &&
       state.id !== null &&
       (this.#peers.has(state.id) || this.#dhtPeers.has(state.id));
-    if (address === undefined || listed || (state.id !== null && this.#owner.linked(state.id)))
+    if (
+      address === undefined ||
+      listed ||
+      (state.id !== null && this.#owner.isConnectedOrRedialling(state.id))
+    )
       return;
     state.busy = true;
     this.#owner.open(state, address);

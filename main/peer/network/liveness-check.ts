@@ -23,7 +23,7 @@ export interface LivenessOwner {
   /** Dials the peer; the owner reports the outcome to {@link LivenessChecks.redialled}. */
   readonly redial: (id: PeerId, address: Address) => void;
   /** The close can be reported now. `short`: consecutive short-lived connections to this process. */
-  readonly decided: (id: PeerId, isGone: boolean, short: number) => void;
+  readonly onResult: (id: PeerId, isGone: boolean, short: number) => void;
 }
 
 interface Redial {
@@ -58,7 +58,7 @@ export class LivenessChecks {
     const count = livedMs >= STABLE_CONNECTION_MS ? 0 : inARow + 1;
     this.#shortLived.set(id, { nonce, count });
     if (address === null || count > SHORT_LINKS_MAX) {
-      this.#owner.decided(id, false, count);
+      this.#owner.onResult(id, false, count);
       return;
     }
     const timer = setTimeout(() => this.decide(id, false), LIVENESS_CHECK_MS);
@@ -85,7 +85,7 @@ export class LivenessChecks {
     if (redial === undefined) return;
     clearTimeout(redial.timer);
     this.#running.delete(id);
-    this.#owner.decided(id, isGone, this.#shortLived.get(id)?.count ?? 0);
+    this.#owner.onResult(id, isGone, this.#shortLived.get(id)?.count ?? 0);
   }
 
   /** Cancels all checks without reporting them. */

@@ -42,7 +42,7 @@ interface OutboundOwner {
   readonly options: ConnectionManagerDeps;
   readonly transport: Transport;
   readonly relay: CircuitRelay;
-  readonly links: ReadonlyMap<PeerId, EstablishedConnection>;
+  readonly established: ReadonlyMap<PeerId, EstablishedConnection>;
   /** Starts the handshake on a channel; null during shutdown. */
   readonly connect: (channel: Channel) => Connection | null;
   readonly isClosing: () => boolean;
@@ -78,7 +78,7 @@ export class OutboundConnections {
     if (gateway !== undefined) this.#seeds.push({ ...gateway, id: null });
     this.#dialler = new Dialler(
       {
-        linked: (id) => this.isConnectedWithoutRelay(id) || this.#liveness.has(id),
+        isConnectedOrRedialling: (id) => this.isConnectedWithoutRelay(id) || this.#liveness.has(id),
         open: (target, address) => void this.#dial({ target, address, redial: null }),
         random: Math.random,
       },
@@ -86,8 +86,8 @@ export class OutboundConnections {
     );
     this.#liveness = new LivenessChecks({
       redial: (id, address) => void this.#dial({ target: null, address, redial: id }),
-      decided: (id, isGone, short) => {
-        handlers.disconnected(id, isGone);
+      onResult: (id, isGone, short) => {
+        handlers.onDisconnected(id, isGone);
         this.#dialler.lost(id, { good: short === 0, refused: false });
       },
     });
@@ -125,8 +125,8 @@ export class OutboundConnections {
   }
 
   /** The network has changed: other peers may be reachable now, and seed addresses may lead to other machines. */
-  moved(): void {
-    this.#dialler.expectAll();
+  onAddressChanged(): void {
+    this.#dialler.resetAllBackoffs();
     if (this.#owner.isJoining()) this.#dialSeeds();
   }
 
@@ -152,16 +152,16 @@ export class OutboundConnections {
 
   /** Connected, and not through a member's relay. */
   isConnectedWithoutRelay(id: PeerId): boolean {
-    return this.#owner.links.get(id)?.connection.isCircuit === false;
+    return this.#owner.established.get(id)?.connection.isCircuit === false;
   }
 
   async #dial(attempt: DialAttempt): Promise<void> {
-    const { transport, isClosing, links } = this.#owner;
+    const { transport, isClosing, established } = this.#owner;
     if (isClosing()) return;
-    const linked = [...links.values()].flatMap(({ peer }) => parseAddressList(peer.address));
+    const linked = [...established.values()].flatMap(({ peer }) => parseAddressList(peer.address));
     const channel = await transport.dial(attempt.address, linked);
     if (channel.ok) this.#startHandshake(channel.value, attempt);
-    else if (!isClosing()) this.#unreached(attempt, channel.error);
+    else if (!isClosing()) this.#onDialFailed(attempt, channel.error);
   }
 
   #startHandshake(channel: Channel, attempt: DialAttempt): void {
@@ -173,7 +173,7 @@ export class OutboundConnections {
   async #dialThroughRelay(target: DialTarget, address: Address): Promise<void> {
     const { id } = target;
     if (id === null || !this.#dialler.isLast(target)) return;
-    if (this.#diallingByRelay.has(id) || this.#owner.links.has(id) || this.#liveness.has(id))
+    if (this.#diallingByRelay.has(id) || this.#owner.established.has(id) || this.#liveness.has(id))
       return;
     this.#diallingByRelay.add(id);
     const channel = await this.#owner.relay.dial(id, this.#relaysTo(id));
@@ -187,19 +187,19 @@ export class OutboundConnections {
    * a relay may accept the stream and then forward nothing.
    */
   *#relaysTo(id: PeerId): Iterable<PeerId> {
-    const { isClosing, links, options } = this.#owner;
-    const all = [...links.values()];
+    const { isClosing, established, options } = this.#owner;
+    const all = [...established.values()];
     const first = Math.floor(Math.random() * all.length);
     for (const link of [...all.slice(first), ...all.slice(0, first)]) {
-      if (isClosing() || links.has(id)) return;
+      if (isClosing() || established.has(id)) return;
       const { connection, peer } = link;
-      if (links.get(peer.id) !== link || connection.isCircuit) continue;
+      if (established.get(peer.id) !== link || connection.isCircuit) continue;
       if (!options.isStranger(peer.key) && options.mayReach(peer.id, id)) yield peer.id;
     }
   }
 
   /** The transport could not open a channel. */
-  #unreached({ address, redial, target }: DialAttempt, { kind, why }: DialFailure): void {
+  #onDialFailed({ address, redial, target }: DialAttempt, { kind, why }: DialFailure): void {
     this.#owner.options.logger.debug('not-reached', { address: formatAddress(address), kind, why });
     if (redial !== null) {
       const found = kind === 'refused' ? 'gone' : kind === 'cut' ? 'cut' : 'unknown';
@@ -210,7 +210,7 @@ export class OutboundConnections {
       this.#reportJoinFailure(address, kind === 'foreign' ? 'no-peer' : 'silent', why);
     void this.#dialThroughRelay(target, address);
     const { id } = target;
-    if (id !== null && this.#dialler.isLast(target)) this.#owner.options.handlers.unreached(id);
+    if (id !== null && this.#dialler.isLast(target)) this.#owner.options.handlers.onDialFailed(id);
     this.#dialler.failed(target, false);
   }
 
@@ -219,10 +219,10 @@ export class OutboundConnections {
     const address = formatAddress(at);
     if (this.#owner.isClosing() || this.#joinFailures.get(address) === joinFailure) return;
     this.#joinFailures.set(address, joinFailure);
-    this.#owner.options.handlers.seedUnreachable(address, joinFailure, why);
+    this.#owner.options.handlers.onSeedUnreachable(address, joinFailure, why);
   }
 
-  /** Whether a connection came of dialling a seed. */
+  /** Whether a connection was made by dialling a seed. */
   isToSeed(connection: Connection): boolean {
     return this.#attempts.get(connection)?.target?.seed === true;
   }
@@ -234,12 +234,12 @@ export class OutboundConnections {
   }
 
   /** The connection's handshake is complete. */
-  linked(id: PeerId, connection: Connection): void {
+  onConnected(id: PeerId, connection: Connection): void {
     this.#liveness.decide(id, false);
     const attempt = this.#attempts.get(connection);
     if (attempt !== undefined) this.#joinFailures.delete(formatAddress(attempt.address));
     // While the connection is relayed, dialling continues in search of a direct one.
-    if (!connection.isCircuit) this.#dialler.linked(id, attempt?.target ?? null);
+    if (!connection.isCircuit) this.#dialler.onConnected(id, attempt?.target ?? null);
   }
 
   /** A connection has closed during its handshake. */
@@ -265,7 +265,7 @@ export class OutboundConnections {
       this.#liveness.begin(peer, livedMs, this.#redialAddress(peer, connection));
       return;
     }
-    this.#owner.options.handlers.disconnected(peer.id, false);
+    this.#owner.options.handlers.onDisconnected(peer.id, false);
     this.#dialler.lost(peer.id, { good: false, refused: true });
   }
 

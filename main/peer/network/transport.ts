@@ -53,7 +53,7 @@ export interface DialFailure {
 /** The callbacks of the peer that listens. */
 export interface TransportOwner<Stream extends ByteStream = ByteStream> {
   /**
-   * An inbound connection from this address (without a port) has arrived. Null refuses it before any key exchange;
+   * Requests a limiter slot for an inbound connection from this host. Null refuses it before any key exchange;
    * otherwise the slot is released when the connection closes or authenticates.
    */
   readonly enter: (from: string, close: () => void) => LimiterSlot | null;
@@ -62,9 +62,9 @@ export interface TransportOwner<Stream extends ByteStream = ByteStream> {
    * Whether this peer is reachable through the DHT. Called as soon as that is known, and when it changes. `loadError`:
    * why the DHT library could not be loaded.
    */
-  readonly found: (isFound: boolean, loadError?: string) => void;
+  readonly onDhtReachability: (isFound: boolean, loadError?: string) => void;
   /** The network has changed, and this is the address to advertise from now on. */
-  readonly moved: (address: string) => void;
+  readonly onAddressChanged: (address: string) => void;
   /** Listening has failed after it had begun. */
   readonly failed: (why: string) => void;
   /**

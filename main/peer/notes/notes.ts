@@ -84,7 +84,8 @@ export class Notes implements MessageListener {
   /** The stored notes that this device can open: the final ones in log order, then the pending ones. */
   async read(channel: NoteChannel, query: NoteQuery = {}): Promise<Note[]> {
     const notes: Note[] = [];
-    for await (const note of this.#stored(this.#opener(channel, query), query)) notes.push(note);
+    for await (const note of this.#readStored(this.#opener(channel, query), query))
+      notes.push(note);
     return notes;
   }
 
@@ -115,7 +116,7 @@ export class Notes implements MessageListener {
     };
     this.#subscribers.add(onMessage);
     let queue = (async (): Promise<void> => {
-      for await (const note of this.#stored(open, query)) report(note);
+      for await (const note of this.#readStored(open, query)) report(note);
     })();
     return () => void this.#subscribers.delete(onMessage);
   }
@@ -128,7 +129,7 @@ export class Notes implements MessageListener {
         resolve();
       };
       this.#subscribers.add(onMessage);
-      void this.#stored(async (message) => message, {})
+      void this.#readStored(async (message) => message, {})
         .next()
         .then(({ done }) => done === true || onMessage());
     });
@@ -140,7 +141,10 @@ export class Notes implements MessageListener {
     for (const subscriber of this.#subscribers) subscriber(message, entry?.seq ?? null);
   }
 
-  async *#stored<Opened>(open: Opener<Opened>, { from = 1 }: NoteQuery): AsyncGenerator<Opened> {
+  async *#readStored<Opened>(
+    open: Opener<Opened>,
+    { from = 1 }: NoteQuery,
+  ): AsyncGenerator<Opened> {
     const { detached, history } = this.#deps;
     const log = history.snapshot();
     if (log === null) return;

@@ -35,8 +35,8 @@ export function describeTransportContract(create: () => Transport): void {
       {
         enter: () => ({ release: nothing }),
         accepted: nothing,
-        found: nothing,
-        moved: nothing,
+        onDhtReachability: nothing,
+        onAddressChanged: nothing,
         failed: nothing,
         ...owner,
       },

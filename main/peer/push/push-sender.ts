@@ -37,12 +37,12 @@ import {
   WebPushClient,
 } from './web-push-client.ts';
 
-/** How often the alerts that wait are looked at. */
+/** The polling interval for waiting alerts. */
 const POLL_MS = 1_000;
 /** The maximum age of a record that triggers a push. An older one arrives by catch-up, so another peer has already pushed it. */
-const FRESH_MS = 10 * 60_000;
+const RECORD_AGE_MS_MAX = 10 * 60_000;
 /** Time for the join request of a direct chat to be posted, and for a first answer to follow the acceptance. */
-const DIRECT_MS = 3_000;
+const DIRECT_PUSH_DELAY_MS = 3_000;
 
 export interface PushSenderDeps extends Pick<
   SubscribersDeps,
@@ -61,7 +61,7 @@ export interface DirectPush {
   readonly news: DirectNews;
   /** The note in this group that has to be posted first. */
   readonly note?: MessageId;
-  /** Asked again just before the push. */
+  /** Checked again just before the push is sent. */
   readonly isDue: () => boolean;
 }
 
@@ -144,7 +144,7 @@ export class PushSender implements Ringing {
 
   onLetter(letter: Letter): void {
     if (letter.welcome === null) this.#addTextsOf(letter);
-    if (letter.push !== undefined) this.#ringer.read(letter.push, now());
+    if (letter.push !== undefined) this.#ringer.applyClaim(letter.push, now());
     this.#afterLetter();
   }
 
@@ -159,22 +159,23 @@ export class PushSender implements Ringing {
     const at = now();
     const fresh = records.filter(
       ({ author, sentAt }) =>
-        sentAt >= Math.max(at.wall - FRESH_MS, computers.has(author) ? this.#deps.startedAt : 0),
+        sentAt >=
+        Math.max(at.wall - RECORD_AGE_MS_MAX, computers.has(author) ? this.#deps.startedAt : 0),
     );
     this.#ringer.addTextsForElected(this.#records.add(fresh, 'replica'), at);
     this.#poll(false);
   }
 
   onAdmitted(device: PeerKey, subscription: Subscription | undefined): void {
-    this.#ringer.admitted(device, now());
-    if (subscription !== undefined) this.#subscribers.requested.set(device, subscription);
+    this.#ringer.onAdmitted(device, now());
+    if (subscription !== undefined) this.#subscribers.fromJoinRequests.set(device, subscription);
   }
 
   notifyDirect(device: PeerKey, { isDue, news, note }: DirectPush): void {
     const author = this.#deps.group.self;
     const alert = { kind: 'direct', id: note ?? null, author, news, isValid: isDue } as const;
     if (note === undefined || !(device in this.#mail.subscriptions))
-      this.#ringer.add(device, alert, now(), DIRECT_MS);
+      this.#ringer.add(device, alert, now(), DIRECT_PUSH_DELAY_MS);
     else this.#unposted.set(device, alert);
     this.#afterLetter();
   }
@@ -233,11 +234,11 @@ export class PushSender implements Ringing {
     const outcomes = await this.#client.send(rings.map((ring) => this.#requestOf(ring)));
     const ringsWith = (...wanted: readonly PushOutcome[]): readonly Ring[] =>
       rings.filter((_, index) => wanted.includes(outcomes[index] ?? 'failed'));
-    for (const ring of ringsWith('sent')) this.#ringer.sent(ring);
-    for (const ring of ringsWith('failed')) this.#ringer.failed(ring, now(), isStopping);
+    for (const ring of ringsWith('sent')) this.#ringer.onSent(ring);
+    for (const ring of ringsWith('failed')) this.#ringer.onFailed(ring, now(), isStopping);
     for (const ring of ringsWith('gone', 'forbidden')) {
-      this.#subscribers.ended.add(ring.subscriber.subscription);
-      this.#ringer.gone(ring, now());
+      this.#subscribers.unusableSubscriptions.add(ring.subscriber.subscription);
+      this.#ringer.onSubscriptionGone(ring, now());
     }
     if (outcomes.includes('failed')) this.#wakeMailbox();
     this.#poll(false);

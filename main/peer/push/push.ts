@@ -29,7 +29,7 @@ export class Push {
     this.#publisher ??= import('./record-publisher.ts').then(
       ({ PushRecordPublisher }) => new PushRecordPublisher(this.#deps),
     );
-    (await this.#publisher).want(subscription);
+    (await this.#publisher).setSubscription(subscription);
   }
 
   /** The invites that were revoked. Their holders may still have a join push for this device. */

@@ -31,7 +31,7 @@ export class PushRecordPublisher {
   readonly #deps: PushRecordPublisherDeps;
   readonly #topology: MailTopology;
   /** The encoded subscription to publish; null if there is none. */
-  #wanted: Uint8Array | null = null;
+  #encodedSubscription: Uint8Array | null = null;
   #isWriting = false;
 
   constructor(deps: PushRecordPublisherDeps) {
@@ -39,8 +39,9 @@ export class PushRecordPublisher {
     this.#topology = new MailTopology(deps);
   }
 
-  want(subscription: Subscription | null): void {
-    this.#wanted = subscription && encodeSubscription(subscription, this.#deps.group.self);
+  setSubscription(subscription: Subscription | null): void {
+    this.#encodedSubscription =
+      subscription && encodeSubscription(subscription, this.#deps.group.self);
     this.reconcile();
   }
 
@@ -48,7 +49,7 @@ export class PushRecordPublisher {
   reconcile(): void {
     const { directories, group, identity, mailbox, memberDescriber, status, transport } =
       this.#deps;
-    const [wanted, published] = [this.#wanted, directories.push.all.get(group.self)];
+    const [wanted, published] = [this.#encodedSubscription, directories.push.all.get(group.self)];
     if (this.#isWriting || !group.roster.isMember(group.self)) return;
     const older = new Set(
       membersWithout(FEATURE.ringing, status.current().members).map(({ key }) => key),

@@ -44,7 +44,7 @@ export class PushRecordTracker {
     this.#deps = deps;
   }
 
-  /** Returns the texts that this source brings for the first time. */
+  /** Returns the alerts for the texts that have not come from this source before. */
   add(
     records: readonly (Message & { readonly seq?: Seq })[],
     source: Source,

@@ -23,9 +23,9 @@ export interface SubscribersDeps extends Pick<
 
 export class Subscribers {
   /** The subscriptions from join requests. A browser peer of an older version publishes no other one until it is opened again. */
-  readonly requested = new Map<PeerKey, Subscription>();
+  readonly fromJoinRequests = new Map<PeerKey, Subscription>();
   /** The subscriptions that can't be used: the push service has ended them, or their endpoint or keys are not acceptable. */
-  readonly ended = new WeakSet<Subscription>();
+  readonly unusableSubscriptions = new WeakSet<Subscription>();
   readonly #deps: SubscribersDeps;
   readonly #decoded = new WeakMap<SignedSubscription | SealedSubscription, Subscription | null>();
 
@@ -38,19 +38,19 @@ export class Subscribers {
     const keys = new Set([
       ...Object.keys(mail.subscriptions),
       ...directories.push.all.keys(),
-      ...this.requested.keys(),
+      ...this.fromJoinRequests.keys(),
     ]);
     return [...keys]
       .filter((key) => key !== this.#deps.group.self)
       .flatMap((key) => {
         const subscription = this.#subscriptionOf(key);
-        return subscription === null || this.ended.has(subscription)
+        return subscription === null || this.unusableSubscriptions.has(subscription)
           ? []
           : this.#toPushSubscriber(key, subscription);
       });
   }
 
-  /** A device's subscription as letters carry it. */
+  /** The device's signed subscription from a letter; null if there is none. */
   signedBy(key: PeerKey): Subscription | null {
     return key in this.#deps.mail.subscriptions ? this.#subscriptionOf(key) : null;
   }
@@ -60,7 +60,7 @@ export class Subscribers {
     const { directories, mail, topology } = this.#deps;
     if (!directories.isCurrentMember(key) || topology.isForbiddenBrowser(key)) return null;
     const source = mail.subscriptions[key] ?? directories.push.all.get(key);
-    if (source === undefined) return this.requested.get(key) ?? null;
+    if (source === undefined) return this.fromJoinRequests.get(key) ?? null;
     if (!this.#decoded.has(source)) this.#decoded.set(source, this.#decode(source, key));
     return this.#decoded.get(source) ?? null;
   }

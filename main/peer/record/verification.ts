@@ -106,8 +106,8 @@ export class DerivedEntry implements Entry {
 /** Checks ids and signatures in one group. */
 export class RecordVerifier {
   readonly #origin: Uint8Array;
-  /** Cached verdicts, by author, root and signature. */
-  readonly #known = new Map<string, boolean>();
+  /** Results of signature checks, by author, root and signature. */
+  readonly #signatureCache = new Map<string, boolean>();
   readonly #checkLimit = TokenBucket.perSecond(CHECKED_A_SECOND, performance.now());
 
   constructor(origin: Uint8Array) {
@@ -204,11 +204,11 @@ export class RecordVerifier {
   }
 
   #cached(name: string, verify: () => boolean): boolean {
-    const known = this.#known.get(name);
+    const known = this.#signatureCache.get(name);
     if (known !== undefined) return known;
     const isValid = verify();
-    if (this.#known.size >= ROOTS_KEPT) this.#known.clear();
-    this.#known.set(name, isValid);
+    if (this.#signatureCache.size >= ROOTS_KEPT) this.#signatureCache.clear();
+    this.#signatureCache.set(name, isValid);
     return isValid;
   }
 }

@@ -21,9 +21,9 @@ export interface CoreRunnerOwner {
   /** Applies the committed entries and the events of a `Ready`. */
   readonly apply: (ready: Ready) => void;
   /** After {@link CoreRunner.stop}: an own message has become durable. */
-  readonly accepted: (message: Message) => void;
+  readonly onAccepted: (message: Message) => void;
   /** After {@link CoreRunner.stop}: an own message never reached the replica. */
-  readonly dropped: (id: MessageId) => void;
+  readonly onDropped: (id: MessageId) => void;
 }
 
 export class CoreRunner {
@@ -187,7 +187,7 @@ export class CoreRunner {
     return new Promise((resolve) => void this.#waitingForDisk.push({ write, resolve }));
   }
 
-  /** Writes up to this number are durable. */
+  /** Called when the writes up to number `upTo` are durable. */
   onPersisted(upTo: number): void {
     this.#lastDurableWrite = upTo;
     while ((this.#waitingForDisk[0]?.write ?? Infinity) <= upTo)
@@ -207,7 +207,7 @@ export class CoreRunner {
     const inbox = this.#inbox;
     this.#inbox = [];
     for (const input of inbox) {
-      if (input.kind === 'submit') this.#owner.dropped(input.id);
+      if (input.kind === 'submit') this.#owner.onDropped(input.id);
       else if (input.kind === 'persisted') this.#acceptDurable(input.upTo);
     }
   }
@@ -217,7 +217,7 @@ export class CoreRunner {
     if (this.#replica === null) return;
     this.#replica.step(monotonicNow(), { kind: 'persisted', upTo });
     for (const event of this.#replica.takeReady().events) {
-      if (event.kind === 'accepted') this.#owner.accepted(event.message);
+      if (event.kind === 'accepted') this.#owner.onAccepted(event.message);
     }
   }
 }

@@ -91,7 +91,7 @@ export class Lifecycle {
    * A member has seen a higher promise from this peer than its data folder holds. The peer closes, and its host reopens it under
    * a new id (main/peer/data-folder/rejoin.ts).
    */
-  rolledBack(error: PeerError, theirPromise: Epoch | null): void {
+  failAsRolledBack(error: PeerError, theirPromise: Epoch | null): void {
     if (this.#isClosing) return;
     this.#rollbackPromise = theirPromise ?? EPOCH_ZERO;
     this.emit({ kind: 'error', error });

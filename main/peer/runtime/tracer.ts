@@ -1,6 +1,6 @@
 /**
  * Turns the replica's inputs and outputs into the trace events of shared/trace, for the inspector. It sees only this
- * peer's end of each frame, has no side effects, and exists only while the peer is watched.
+ * peer's end of each frame, has no side effects, and exists only while a trace listener is set.
  */
 import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { Member, ReplicaStatus } from '../../../shared/model.ts';
@@ -34,13 +34,13 @@ interface TracerDeps {
 }
 
 export class Tracer {
-  readonly #watched: TracerDeps;
-  #members = '';
+  readonly #deps: TracerDeps;
+  #lastMembersJson = '';
   #replica: Replica | null = null;
   #nextHealthAt = 0;
 
   constructor(watched: TracerDeps) {
-    this.#watched = watched;
+    this.#deps = watched;
   }
 
   /** Emits a snapshot of the current state. */
@@ -61,7 +61,7 @@ export class Tracer {
       const message = inspection.pendingMessage(id);
       if (message !== undefined) pending.push(message);
     }
-    const self = this.#watched.self();
+    const self = this.#deps.self();
     const [at, peer] = [monotonicNow(), self.id];
     const status = replica.status();
     const beginning = traceStart(
@@ -69,7 +69,7 @@ export class Tracer {
       { log, commitIndex: inspection.commitIndex, pending },
       readText,
     );
-    this.#watched.onTrace([
+    this.#deps.onTrace([
       { at, peer, ...beginning },
       ...this.#memberList(status, { at, peer }),
       { at, peer, kind: 'stands', standing: tracedStatusOf(status) },
@@ -78,11 +78,11 @@ export class Tracer {
 
   /** Traces one turn of the replica. */
   trace(inputs: readonly Input[], ready: Ready): void {
-    const now = { at: monotonicNow(), peer: this.#watched.self().id };
+    const now = { at: monotonicNow(), peer: this.#deps.self().id };
     const events = traceTurn(now, { inputs, ready }, readText);
     const known = ready.status === null ? [] : this.#memberList(ready.status, now);
     const all = [...known, ...events, ...this.#health(now)];
-    if (all.length > 0) this.#watched.onTrace(all);
+    if (all.length > 0) this.#deps.onTrace(all);
   }
 
   /** The failure detector's state, throttled. */
@@ -97,16 +97,16 @@ export class Tracer {
     status: ReplicaStatus,
     now: Pick<ReportedTraceEvent, 'at' | 'peer'>,
   ): readonly ReportedTraceEvent[] {
-    const { members } = this.#watched.extendStatus(status);
+    const { members } = this.#deps.extendStatus(status);
     const known = members.map(({ id, key, name }) => ({ id, key, name }));
     const text = JSON.stringify(known);
-    if (text === this.#members) return [];
-    this.#members = text;
+    if (text === this.#lastMembersJson) return [];
+    this.#lastMembersJson = text;
     return [{ ...now, kind: 'knows', members: known }];
   }
 }
 
-/** Longer texts are truncated for the diagram, in characters. */
+/** The maximum length of a diagram label, in characters. */
 const LABEL_LENGTH_MAX = 200;
 
 function readText(body: Uint8Array): string {

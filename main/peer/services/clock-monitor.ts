@@ -5,7 +5,7 @@ import { monotonicNow, wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { ClockSkew, inviteExpiredBySkew, clockSkewError } from './clock-skew.ts';
 
-/** How often joining peers are checked for having become voters. There may be many. */
+/** The interval between checks of whether joining peers have become voters. Throttled, because there may be many such peers. */
 const RECOUNT_MS = 5_000;
 
 export type ClockMonitorDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'network' | 'status'>;

@@ -8,7 +8,7 @@ import type { Clocks } from '../../../shared/view/written-at.ts';
 /** Smaller skew is not reported. */
 const SKEW_MIN_MS = 5 * 60_000;
 /** Two clocks that differ by less than this agree. */
-const AGREE_MS = 60_000;
+const CLOCK_TOLERANCE_MS = 60_000;
 
 /** A member's clock that is ahead of this computer's. */
 interface FastClock {
@@ -18,14 +18,14 @@ interface FastClock {
 
 export class ClockSkew {
   /** Each peer's offset from the local clock, milliseconds. */
-  readonly #ahead = new Map<PeerKey, number>();
+  readonly #offsetsMs = new Map<PeerKey, number>();
   /** The connected peers whose offsets count when deciding whether the local clock is wrong. */
-  readonly #counted = new Set<PeerKey>();
+  readonly #connectedVoters = new Set<PeerKey>();
   /** Connected peers whose offsets will count once they are voters. */
   readonly #nonVoters = new Set<PeerKey>();
   #isReported = false;
   /** Wall clock minus monotonic clock. */
-  #offset: number | null = null;
+  #wallMinusMonotonicMs: number | null = null;
 
   /**
    * Records a peer's wall-clock time. The time of a peer that was never a voter is no evidence yet.
@@ -34,13 +34,13 @@ export class ClockSkew {
    */
   addSample(who: PeerKey, theirs: number, localWallMs: number, wasEverVoter = true): number | null {
     const ahead = theirs - localWallMs;
-    this.#ahead.set(who, ahead);
+    this.#offsetsMs.set(who, ahead);
     if (!wasEverVoter) {
       this.#nonVoters.add(who);
       return null;
     }
     this.#nonVoters.delete(who);
-    this.#counted.add(who);
+    this.#connectedVoters.add(who);
     const isFine = Math.abs(ahead) < SKEW_MIN_MS;
     if (isFine) this.#isReported = false;
     if (isFine || this.#isReported || !this.#isMajorityOffset(ahead)) return null;
@@ -51,14 +51,14 @@ export class ClockSkew {
   /** Starts counting the offsets of peers that have become voters. Returns the same as `addSample`. */
   includeNewVoters(wasNeverVoter: (who: PeerKey) => boolean): number | null {
     const members = [...this.#nonVoters].filter((who) => !wasNeverVoter(who));
-    const behind = members.map((who) => this.addSample(who, this.#ahead.get(who) ?? 0, 0));
+    const behind = members.map((who) => this.addSample(who, this.#offsetsMs.get(who) ?? 0, 0));
     return behind.find((ms) => ms !== null) ?? null;
   }
 
   /** Call when a peer disconnects. A voter's offset leaves the majority vote, but is kept because its messages may still arrive. */
   forget(who: PeerKey): void {
     this.#nonVoters.delete(who);
-    if (!this.#counted.delete(who)) this.#ahead.delete(who);
+    if (!this.#connectedVoters.delete(who)) this.#offsetsMs.delete(who);
   }
 
   /**
@@ -67,11 +67,12 @@ export class ClockSkew {
    */
   hasJumped(localWallMs: number, monotonicMs: number): boolean {
     const offset = localWallMs - monotonicMs;
-    const jump = Math.abs(offset - (this.#offset ?? offset));
-    if (this.#offset === null || jump >= AGREE_MS) this.#offset = offset;
-    if (jump < AGREE_MS) return false;
-    this.#ahead.clear();
-    this.#counted.clear();
+    const jump = Math.abs(offset - (this.#wallMinusMonotonicMs ?? offset));
+    if (this.#wallMinusMonotonicMs === null || jump >= CLOCK_TOLERANCE_MS)
+      this.#wallMinusMonotonicMs = offset;
+    if (jump < CLOCK_TOLERANCE_MS) return false;
+    this.#offsetsMs.clear();
+    this.#connectedVoters.clear();
     this.#nonVoters.clear();
     return true;
   }
@@ -81,11 +82,11 @@ export class ClockSkew {
    * clocks agrees on another time.
    */
   all(self: PeerKey, localWallMs: number): Clocks {
-    const counted = [...this.#counted].map((who) => this.#ahead.get(who) ?? 0);
+    const counted = [...this.#connectedVoters].map((who) => this.#offsetsMs.get(who) ?? 0);
     const referenceOffset = counted.find((ahead) => this.#isMajorityOffset(ahead)) ?? 0;
-    const ahead = [...this.#ahead, [self, 0] as const].map(([who, theirs]) => {
+    const ahead = [...this.#offsetsMs, [self, 0] as const].map(([who, theirs]) => {
       const skew = theirs - referenceOffset;
-      return [who, Math.abs(skew) < AGREE_MS ? 0 : skew] as const;
+      return [who, Math.abs(skew) < CLOCK_TOLERANCE_MS ? 0 : skew] as const;
     });
     return { now: localWallMs + referenceOffset, ahead: Object.fromEntries(ahead) };
   }
@@ -93,7 +94,7 @@ export class ClockSkew {
   /** The member whose clock is furthest ahead, connected or not; null if none is noticeably ahead. */
   fastest(): FastClock | null {
     let fastest: FastClock | null = null;
-    for (const [who, aheadMs] of this.#ahead) {
+    for (const [who, aheadMs] of this.#offsetsMs) {
       if (this.#nonVoters.has(who) || aheadMs < (fastest?.aheadMs ?? SKEW_MIN_MS)) continue;
       fastest = { who, aheadMs };
     }
@@ -102,10 +103,10 @@ export class ClockSkew {
 
   /** Whether a majority of the counted clocks, and at least two, have this offset. */
   #isMajorityOffset(ahead: number): boolean {
-    const agreeing = [...this.#counted].filter(
-      (who) => Math.abs((this.#ahead.get(who) ?? 0) - ahead) < AGREE_MS,
+    const agreeing = [...this.#connectedVoters].filter(
+      (who) => Math.abs((this.#offsetsMs.get(who) ?? 0) - ahead) < CLOCK_TOLERANCE_MS,
     );
-    return agreeing.length >= 2 && agreeing.length > this.#counted.size / 2;
+    return agreeing.length >= 2 && agreeing.length > this.#connectedVoters.size / 2;
   }
 }
 

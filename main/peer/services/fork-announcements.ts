@@ -13,7 +13,7 @@ export class ForkAnnouncements {
   readonly #disconnectedAt = new Map<PeerKey, number>();
   /** Null while there is a quorum. */
   #withoutQuorumSince: number | null = monotonicNow();
-  #offer: (ForkAnnouncement & { readonly roots: Uint8Array }) | null = null;
+  #announcement: (ForkAnnouncement & { readonly roots: Uint8Array }) | null = null;
   /** The members whose forks have been reported. */
   readonly #reported = new Set<PeerKey>();
 
@@ -35,30 +35,30 @@ export class ForkAnnouncements {
 
   /** Handles the evidence in a GONE_ON refusal, by which a member says that the group has forked. */
   receive(evidence: Uint8Array): void {
-    const { known } = this.#deps.group;
-    if (known === null) return;
-    const fork = forkIn(known, evidence)?.roots.fork;
-    if (!fork || !known.forkEvidence.isByMember(fork.by, evidence)) return;
+    const { knownGroup } = this.#deps.group;
+    if (knownGroup === null) return;
+    const fork = forkIn(knownGroup, evidence)?.roots.fork;
+    if (!fork || !knownGroup.forkEvidence.isByMember(fork.by, evidence)) return;
     const { by, from } = fork;
     if (this.#reported.has(by)) return;
     const heardAt = monotonicNow();
-    const since = this.#offer?.by === by ? this.#offer.since : heardAt;
-    this.#offer = { by, from, roots: evidence, since, heardAt };
+    const since = this.#announcement?.by === by ? this.#announcement.since : heardAt;
+    this.#announcement = { by, from, roots: evidence, since, heardAt };
     this.#emitIfDue();
   }
 
   /** Emits `fork-announced` at most once for each member's fork. */
   #emitIfDue(): void {
-    if (this.#offer === null) return;
-    const { by, roots } = this.#offer;
-    const reaction = reactionToFork(this.#offer, {
+    if (this.#announcement === null) return;
+    const { by, roots } = this.#announcement;
+    const reaction = reactionToFork(this.#announcement, {
       now: monotonicNow(),
       withoutQuorumSince: this.#withoutQuorumSince,
       partedAt: this.#disconnectedAt.get(by) ?? null,
       status: () => this.#deps.status.current(),
     });
     if (reaction === 'wait') return;
-    this.#offer = null;
+    this.#announcement = null;
     if (reaction === 'forget') return;
     this.#reported.add(by);
     this.#deps.lifecycle.emit({

@@ -21,7 +21,7 @@ const ASK_AGAIN_MS = 2_500;
 /** How long catch-up is delayed after the first request, so that a phone can fetch, verify and render the answer; milliseconds. */
 const HEAD_START_MS = 2_500;
 /** Rate limit on the answers to one member. Further requests are ignored. */
-const ANSWERS = { rate: 0.5, capacity: 2 };
+const ANSWER_RATE_LIMIT = { rate: 0.5, capacity: 2 };
 /** Backpressure: a member's requests are ignored while more than this is queued for it. */
 const QUEUED_BYTES_MAX = 2 * ANSWER_BYTES_MAX;
 const REPLY_BYTES_MAX = FRAME_BYTES_MAX / 2;
@@ -106,7 +106,8 @@ export class RecentExchange {
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
     const { group, network, source } = this.#deps;
     if (!group.roster.isMember(key)) return;
-    const answers = this.#answerBuckets.get(key) ?? new TokenBucket(ANSWERS, monotonicNow());
+    const answers =
+      this.#answerBuckets.get(key) ?? new TokenBucket(ANSWER_RATE_LIMIT, monotonicNow());
     this.#answerBuckets.set(key, answers);
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
     if (isCongested || !answers.tryTake(1, monotonicNow())) return;

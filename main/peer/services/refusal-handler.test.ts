@@ -27,7 +27,7 @@ function refused(code: RefusalCode, fields: Partial<ConnectionRefused> = {}): Co
     promised: null,
     address: '127.0.0.1:1',
     seed: false,
-    proven: false,
+    isVerifiedMember: false,
     ...fields,
   };
 }
@@ -36,36 +36,56 @@ describe('fatalErrorFor', () => {
   test.each<[string, ConnectionRefused, BindingState, PeerError['code'] | null]>([
     [
       'a proven peer says that this is a copy',
-      refused('ID_IN_USE', { proven: true }),
+      refused('ID_IN_USE', { isVerifiedMember: true }),
       'bound',
       'ID_IN_USE',
     ],
     ['a stranger says so', refused('ID_IN_USE'), 'bound', null],
     [
       'this peer says so of another',
-      refused('ID_IN_USE', { by: 'us', proven: true }),
+      refused('ID_IN_USE', { by: 'us', isVerifiedMember: true }),
       'bound',
       null,
     ],
     [
       'a proven peer says rolled back',
-      refused('ROLLED_BACK', { proven: true }),
+      refused('ROLLED_BACK', { isVerifiedMember: true }),
       'bound',
       'ROLLED_BACK',
     ],
     [
       'the id is taken, while joining',
-      refused('ID_TAKEN', { proven: true }),
+      refused('ID_TAKEN', { isVerifiedMember: true }),
       'joining',
       'ID_TAKEN',
     ],
-    ['the id is taken, as a member', refused('ID_TAKEN', { proven: true }), 'bound', null],
-    ['nobody knows whose the id is', refused('ID_CLASH', { proven: true }), 'joining', 'ID_TAKEN'],
-    ['the same, for an unbound voter', refused('ID_CLASH', { proven: true }), 'unbound', null],
-    ['it is bound elsewhere, though', refused('ID_TAKEN', { proven: true }), 'unbound', 'ID_TAKEN'],
+    [
+      'the id is taken, as a member',
+      refused('ID_TAKEN', { isVerifiedMember: true }),
+      'bound',
+      null,
+    ],
+    [
+      'nobody knows whose the id is',
+      refused('ID_CLASH', { isVerifiedMember: true }),
+      'joining',
+      'ID_TAKEN',
+    ],
+    [
+      'the same, for an unbound voter',
+      refused('ID_CLASH', { isVerifiedMember: true }),
+      'unbound',
+      null,
+    ],
+    [
+      'it is bound elsewhere, though',
+      refused('ID_TAKEN', { isVerifiedMember: true }),
+      'unbound',
+      'ID_TAKEN',
+    ],
     [
       'a member refuses the invite',
-      refused('INVITE_USED', { seed: true, proven: true }),
+      refused('INVITE_USED', { seed: true, isVerifiedMember: true }),
       'joining',
       'INVITE_USED',
     ],
@@ -74,7 +94,7 @@ describe('fatalErrorFor', () => {
     ['another version, as a member', refused('TOO_OLD', { seed: true }), 'bound', null],
     [
       'another version at the seed',
-      refused('TOO_NEW', { seed: true, proven: true }),
+      refused('TOO_NEW', { seed: true, isVerifiedMember: true }),
       'joining',
       'VERSION',
     ],
@@ -87,14 +107,14 @@ describe('fatalErrorFor', () => {
   });
 
   test('a refusal by a peer that was never a voter is not fatal', () => {
-    const refusal = refused('ROLLED_BACK', { proven: true });
+    const refusal = refused('ROLLED_BACK', { isVerifiedMember: true });
     expect(fatalErrorFor(refusal, 'bound', { ...sure, mayBeFatal: false })).toBeNull();
   });
 
   test.each(['NOT_INVITED', 'INVITE_EXPIRED'] as const)(
     'one member who says %s may be wrong: the others are asked, too',
     (code) => {
-      const refusal = refused(code, { seed: true, proven: true });
+      const refusal = refused(code, { seed: true, isVerifiedMember: true });
       expect(fatalErrorFor(refusal, 'joining', { ...sure, isUnanimous: false })).toBeNull();
       expect(fatalErrorFor(refusal, 'joining', sure)?.code).toBe(code);
     },
@@ -118,7 +138,7 @@ test.each([
   ['TOO_OLD', 'us', 'other'],
   ['TOO_NEW', 'us', 'this'],
 ] as const)('%s, as %s say it: %s program needs the update', (code, by, outdated) => {
-  expect(versionError(refused(code, { by, proven: true }))?.outdated).toBe(outdated);
+  expect(versionError(refused(code, { by, isVerifiedMember: true }))?.outdated).toBe(outdated);
   expect(versionError(refused(code, { by }))).toBeNull();
 });
 

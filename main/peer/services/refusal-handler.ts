@@ -40,7 +40,7 @@ const MESSAGES: Readonly<Partial<Record<RefusalCode, string>>> = {
 const INCONCLUSIVE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_EXPIRED']);
 
 /** An {@link INCONCLUSIVE} refusal becomes fatal once every member that answers has refused this peer for this long. */
-const UNANIMOUS_MS = 60_000;
+const REFUSAL_GRACE_MS = 60_000;
 
 const OLD_COPY: PeerError = {
   code: 'ROLLED_BACK',
@@ -93,9 +93,9 @@ export function fatalErrorFor(
   stage: BindingState,
   { isUnanimous, mayBeFatal, isInviteInvalid }: RefusalContext,
 ): PeerError | null {
-  const { code, by, proven, seed } = refused;
+  const { code, by, isVerifiedMember, seed } = refused;
   const joining = stage === 'joining';
-  const isCredible = by === 'them' && proven && (mayBeFatal || (joining && seed));
+  const isCredible = by === 'them' && isVerifiedMember && (mayBeFatal || (joining && seed));
   if (code === 'ID_IN_USE' && isCredible) return fatalError(code);
   if (code === 'ROLLED_BACK' && isCredible) return OLD_COPY;
   // Treat ID_CLASH as fatal only while joining: once a voter set lists this peer, it may still win the id.
@@ -115,9 +115,9 @@ export function versionError({
   by,
   peer,
   name,
-  proven,
+  isVerifiedMember,
 }: ConnectionRefused): PeerError | null {
-  if (!proven || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
+  if (!isVerifiedMember || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
   const isOurs = (code === 'TOO_OLD') === (by === 'them');
   const who = name === '' ? `peer ${peer ?? 'there'}` : name;
   const message = isOurs
@@ -165,15 +165,16 @@ export class RefusalHandler {
       return;
     }
     if (refused.code === 'WAIT') this.#refusedSince = null;
-    else if (refused.proven) this.#refusedSince ??= monotonicNow();
+    else if (refused.isVerifiedMember) this.#refusedSince ??= monotonicNow();
     const error = this.#isEverySeedWrong(refused)
       ? fatalError('NOT_INVITED')
       : this.#fatalErrorFor(refused);
     const mismatch = versionError(refused);
-    if (error?.code === 'ROLLED_BACK') this.#deps.lifecycle.rolledBack(error, refused.promised);
+    if (error?.code === 'ROLLED_BACK')
+      this.#deps.lifecycle.failAsRolledBack(error, refused.promised);
     else if (error !== null) this.#deps.lifecycle.fail(error);
     else if (mismatch !== null) this.#reportVersion(mismatch);
-    else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.proven) {
+    else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.isVerifiedMember) {
       if (refused.peer !== null)
         this.#deps.runner.queueAndSchedule({ kind: 'refused-as-diverged', by: refused.peer });
     }
@@ -190,7 +191,7 @@ export class RefusalHandler {
     const mayBeFatal = mayRefuseFatally(refused.key, group.self, runner.knownPeers);
     const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
-    const isUnanimous = monotonicNow() - since >= UNANIMOUS_MS;
+    const isUnanimous = monotonicNow() - since >= REFUSAL_GRACE_MS;
     const error = fatalErrorFor(refused, this.#bindingState(), {
       mayBeFatal,
       isInviteInvalid,
@@ -207,10 +208,16 @@ export class RefusalHandler {
    * Whether every typed seed has refused this peer, which means that the addresses or the code are wrong. A peer with
    * an invite link keeps trying instead: private addresses repeat across networks, and the inviter may come back.
    */
-  #isEverySeedWrong({ address, code, proven, seed }: ConnectionRefused): boolean {
+  #isEverySeedWrong({ address, code, isVerifiedMember, seed }: ConnectionRefused): boolean {
     const { checkedOptions, group } = this.#deps;
     const { invite, seeds } = checkedOptions;
-    if (code !== 'NOT_INVITED' || proven || !seed || invite !== null || group.known !== null) {
+    if (
+      code !== 'NOT_INVITED' ||
+      isVerifiedMember ||
+      !seed ||
+      invite !== null ||
+      group.knownGroup !== null
+    ) {
       return false;
     }
     this.#wrongSeeds.add(address);

@@ -65,7 +65,7 @@ export class LogDatabase {
   readonly #db: SqlDatabase;
   readonly #folder: string;
   readonly #checkFiles: () => PeerError | null;
-  readonly #run: LogStatements;
+  readonly #statements: LogStatements;
   readonly #ranges: RangeReader;
   readonly #checkpointer: WalCheckpointer;
   readonly #pending: PendingTable;
@@ -83,7 +83,7 @@ export class LogDatabase {
     this.#db = db;
     this.#folder = folder;
     this.#checkFiles = file.watch();
-    this.#run = prepareLogStatements(db);
+    this.#statements = prepareLogStatements(db);
     this.#ranges = new RangeReader(db);
     this.#checkpointer = new WalCheckpointer(db);
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
@@ -201,12 +201,12 @@ export class LogDatabase {
   }
 
   #commit(work: () => void): PeerError | null {
-    const { begin, commit, rollback, saveState } = this.#run;
+    const { begin, commit, rollback, saveState } = this.#statements;
     try {
       begin.run();
       work();
       const { last_own, mark, promised_leader, promised_number } = this.#state;
-      saveState.run(mark, promised_number, promised_leader, last_own, this.#seal());
+      saveState.run(mark, promised_number, promised_leader, last_own, this.#stateChecksum());
       commit.run();
       return this.#checkFiles();
     } catch (error) {
@@ -312,7 +312,7 @@ export class LogDatabase {
     w.reset();
     for (let at = 0; at < packed.length; at += UUID_BYTES) {
       const id = packed.subarray(at, at + UUID_BYTES);
-      if (this.#run.hasId.get(id) !== undefined) w.bytes(id);
+      if (this.#statements.hasId.get(id) !== undefined) w.bytes(id);
     }
     return w.take();
   }
@@ -334,7 +334,7 @@ export class LogDatabase {
 
   #rowsIn({ from, to, only, bytesMax }: EntryRange): Iterable<LogRow> {
     if (only === undefined) return this.#ranges.read(from, to, bytesMax);
-    const { readAdditions, readByKind, readOne } = this.#run;
+    const { readAdditions, readByKind, readOne } = this.#statements;
     const rowsBy = (): IterableIterator<unknown> => {
       if (typeof only === 'string') return readByKind[only].iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
@@ -373,7 +373,7 @@ export class LogDatabase {
       this.#lastSeq++;
       assert(entry[4] === this.#lastSeq, 'stored entries have no gap');
     }
-    this.#run.insertEntries.run(packed, entries);
+    this.#statements.insertEntries.run(packed, entries);
     if (this.#pending.size > 0) this.#pending.remove(packed, entries);
     for (const entry of entries) if (entry[7] === MESSAGE) this.#deleteIfAsked(packed, entry);
   }
@@ -395,18 +395,18 @@ export class LogDatabase {
 
   #cut(after: number): void {
     assert(after >= this.#state.mark, 'final entries are never cut');
-    this.#run.cut.run(after);
+    this.#statements.cut.run(after);
     this.#lastSeq = Math.min(this.#lastSeq, after);
   }
 
-  #seal(): Uint8Array {
+  #stateChecksum(): Uint8Array {
     return stateChecksumOf(this.#state, { pending: this.#pending.size, known: this.#known.size });
   }
 
   #saveKnownPeer(peer: KnownPeer): void {
     const { member, bound, promised, nonce } = peer;
     this.#known.add(member.key);
-    this.#run.saveKnownPeer.run(
+    this.#statements.saveKnownPeer.run(
       bytesOfHex(member.key),
       member.id,
       member.name,

@@ -27,7 +27,7 @@ export interface StateRow {
   /** Null once the journal of an older layout is replayed (legacy-journal.ts). */
   journal_key: number | null;
   stale: Staleness | null;
-  /** Not covered by the row's checksum: it differs between the database file and its WAL (checkpointer.ts). */
+  /** Not covered by the row's checksum: it differs between the database file and its WAL (wal-checkpointer.ts). */
   readonly needs_wal: number;
   /** Null until the first write. */
   readonly seal: Uint8Array | null;

@@ -243,8 +243,8 @@ test('a member whose nonce does not match its commitment is rejected', async () 
       stream.write(`${JSON.stringify({ fixed: '00'.repeat(32) })}\n`);
       stream.once('data', () => stream.write(`${JSON.stringify({ part: '00'.repeat(16) })}\n`));
     },
-    found: () => undefined,
-    moved: () => undefined,
+    onDhtReachability: () => undefined,
+    onAddressChanged: () => undefined,
     failed: () => undefined,
   };
   const listening = await carrier.listen({ host: '127.0.0.1', port: 0 }, host);

@@ -110,8 +110,8 @@ export class MdnsDiscovery implements LocalDiscovery {
       {
         enter: (from, close) => limiter.enter(from, close),
         accepted: (channel) => void answerInviteRequest(channel, decide),
-        found: () => undefined,
-        moved: () => undefined,
+        onDhtReachability: () => undefined,
+        onAddressChanged: () => undefined,
         failed: (why) => this.#options.logger.warn('nearby-failed', { why }),
       },
     );

@@ -11,9 +11,15 @@ vi.mock('hyperdht', () => {
 test("a transport that can't load the DHT reports why, and fails its dials", async () => {
   const { privateKey } = createIdentity();
   const carrier = new DhtTransport({ privateKey, bootstrap: [], groupId: () => null });
-  const found = vi.fn<TransportOwner['found']>();
+  const found = vi.fn<TransportOwner['onDhtReachability']>();
   const nothing = (): undefined => undefined;
-  const owner = { enter: () => null, accepted: nothing, moved: nothing, failed: nothing, found };
+  const owner = {
+    enter: () => null,
+    accepted: nothing,
+    onAddressChanged: nothing,
+    failed: nothing,
+    onDhtReachability: found,
+  };
   const listening = await carrier.listen({ host: '127.0.0.1', port: 0 }, owner);
   await vi.waitFor(() => expect(found).toHaveBeenCalledWith(false, expect.any(String)));
   if (!listening.ok) throw listening.error;

@@ -28,8 +28,8 @@ test('a member relays between two others, and survives when one of them vanishes
   const host = { enter: () => null, accepted: () => undefined, failed: () => undefined };
   const listening = await carrier.listen(at, {
     ...host,
-    moved: () => undefined,
-    found: () => found(),
+    onAddressChanged: () => undefined,
+    onDhtReachability: () => found(),
   });
   if (listening.ok) at = listening.value;
   await isFound;
@@ -82,8 +82,8 @@ test('the cached route of a destroyed stream is dropped', async () => {
     const listening = called.listen(dhtAddress(''), {
       enter: () => ({ release: () => undefined }),
       accepted: () => undefined,
-      found: () => void listening.then((place) => place.ok && resolve(place.value)),
-      moved: () => undefined,
+      onDhtReachability: () => void listening.then((place) => place.ok && resolve(place.value)),
+      onAddressChanged: () => undefined,
       failed: () => undefined,
     });
   });
@@ -111,8 +111,8 @@ function announced(privateKey: Uint8Array, group: Uint8Array | null): Transport 
       new Promise((resolve) => {
         const listening = transport.listen(at, {
           ...owner,
-          moved: () => undefined,
-          found: () => resolve(listening),
+          onAddressChanged: () => undefined,
+          onDhtReachability: () => resolve(listening),
         });
       }),
   };

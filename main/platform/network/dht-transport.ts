@@ -55,7 +55,7 @@ export class DhtTransport implements Transport {
   listen(_at: Address, owner: TransportOwner): Promise<Result<Listening, NodeJS.ErrnoException>> {
     void this.#join().then(
       (node) => this.#announce(node, owner).catch((error: Error) => owner.failed(error.message)),
-      (error: Error) => owner.found(false, error.message),
+      (error: Error) => owner.onDhtReachability(false, error.message),
     );
     const at = dhtAddress(this.#dhtIdentity.publicKey);
     return Promise.resolve(ok({ ...at, address: formatAddress(at) }));
@@ -83,7 +83,7 @@ export class DhtTransport implements Transport {
     const poll = (): void => {
       if (this.#isClosing) return;
       const isFound = server.relayAddresses.length > 0 && dht.online;
-      if (isFound !== wasFound) owner.found(isFound);
+      if (isFound !== wasFound) owner.onDhtReachability(isFound);
       wasFound = isFound;
       if (!isFound) server.refresh();
       this.#watching = setTimeout(poll, DHT_POLL_MS);

@@ -13,8 +13,8 @@ test('both ends have a minimal high-water mark, and the limiter learns how many 
     {
       enter: () => ({ release: (bytes = 0) => left.push(bytes) }),
       accepted: (channel) => accepted.push(channel),
-      found: () => undefined,
-      moved: () => undefined,
+      onDhtReachability: () => undefined,
+      onAddressChanged: () => undefined,
       failed: () => undefined,
     },
   );

@@ -74,7 +74,7 @@ export class TlsTransport implements Transport<Duplex> {
         advertisedHosts().filter((each) => listener.accepts(each)),
       );
     this.#unwatch = watchNetwork((hosts) => {
-      owner.moved(currentAddress());
+      owner.onAddressChanged(currentAddress());
       this.#moved(hosts);
     });
     return ok({ ...place, address: currentAddress() });

@@ -102,7 +102,7 @@ export function configure(db: SqlDatabase): void {
   // A plain fsync on macOS stops at the drive's cache.
   db.pragma('fullfsync = ON');
   db.pragma('checkpoint_fullfsync = ON');
-  // checkpointer.ts makes the checkpoints.
+  // wal-checkpointer.ts makes the checkpoints.
   db.pragma('wal_autocheckpoint = 0');
   db.pragma(`cache_size = -${CACHE_KIB}`);
   db.pragma('trusted_schema = OFF');

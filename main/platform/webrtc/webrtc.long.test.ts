@@ -58,8 +58,8 @@ async function listen(transport: Transport) {
   const ignore = () => undefined;
   const owner = {
     enter: () => ({ release: ignore }),
-    found: ignore,
-    moved: ignore,
+    onDhtReachability: ignore,
+    onAddressChanged: ignore,
     failed: ignore,
   };
   await transport.listen(

@@ -31,7 +31,7 @@ export type Completion =
       /**
        * Whether Enter accepts this completion. If not, the typed text may be an emoticon or a time, and Enter sends it.
        */
-      readonly isMeant: boolean;
+      readonly isPreselected: boolean;
     }
   | { readonly kind: 'command'; readonly command: UiCommand; readonly label: string };
 
@@ -109,6 +109,6 @@ function emojisFor(typed: string, emojis: readonly NamedEmoji[]): readonly Compl
       kind: 'emoji',
       emoji,
       name: label,
-      isMeant: rank === 0 || typed.length > SMILEY_MAX,
+      isPreselected: rank === 0 || typed.length > SMILEY_MAX,
     }));
 }

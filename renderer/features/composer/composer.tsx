@@ -57,7 +57,7 @@ const TITLE_LENGTH_MAX = 32;
 /** The composer of one topic. `hint` says why new messages stay on this device; empty if they don't. */
 export function Composer({ hint }: { readonly hint: string }) {
   const files = useDraftAttachments();
-  const waiting = files.filter(({ taken }) => taken === null);
+  const waiting = files.filter(({ uploadedBytes }) => uploadedBytes === null);
   const compose = useCompose(waiting.length > 0);
   const id = useId();
   const field = useRef<HTMLTextAreaElement>(null);
@@ -167,7 +167,7 @@ function Field(props: {
     (state) => sanitizeLine(shownTopic(state)?.name ?? '') || groupTitle(state),
   );
   const { draftTarget, send, text } = compose;
-  const { editLast, report, setDraftTarget } = useActions();
+  const { editLast, showNotice, setDraftTarget } = useActions();
   useContentHeight(field, text);
   const isTouch = useIsTouch();
 
@@ -193,7 +193,7 @@ function Field(props: {
     }
     const hasOnlyImageUrl =
       clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
-    if (hasOnlyImageUrl) report(t.files.onlyAddress);
+    if (hasOnlyImageUrl) showNotice(t.files.onlyAddress);
   }
 
   return (
@@ -376,7 +376,7 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
 }
 
 /**
- * Fixed-height status line, usually empty. It shows the first that applies: an error, the text's size near the limit, a spoiler
+ * Fixed-height status line, usually empty. In order of priority, it shows: an error, the text's size near the limit, a spoiler
  * warning, the typing indicator, why messages are pending, or formatting help.
  */
 function ComposerLine(props: {

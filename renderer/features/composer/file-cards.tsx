@@ -23,8 +23,8 @@ export function useDraftAttachments(): readonly DraftAttachment[] {
 }
 
 export function FileCards({ files }: { readonly files: readonly DraftAttachment[] }) {
-  const waiting = files.filter(({ taken }) => taken === null);
-  const sending = files.filter(({ taken }) => taken !== null);
+  const waiting = files.filter(({ uploadedBytes }) => uploadedBytes === null);
+  const sending = files.filter(({ uploadedBytes }) => uploadedBytes !== null);
   return (
     <>
       {sending.length > 0 && <Sending files={sending} />}
@@ -71,13 +71,14 @@ function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
 
 /** Says whether the files carry location metadata, and offers to send photos with it. */
 function LocationHint({ files }: { readonly files: readonly DraftAttachment[] }) {
-  const { keepUnchanged } = useActions();
-  const hasPictures = files.some(({ facts }) => facts?.media === 'picture');
+  const { setSendUnchanged } = useActions();
+  const hasPictures = files.some(({ fileMetadata }) => fileMetadata?.media === 'picture');
   const changed = files.filter(
-    ({ facts }) => facts?.media === 'picture' || facts?.metadata === 'stripped',
+    ({ fileMetadata }) =>
+      fileMetadata?.media === 'picture' || fileMetadata?.metadata === 'stripped',
   );
   const isUnchanged = changed.some((file) => file.isUnchanged);
-  const [kept, ...more] = files.filter(({ facts }) => facts?.metadata === 'kept');
+  const [kept, ...more] = files.filter(({ fileMetadata }) => fileMetadata?.metadata === 'kept');
   return (
     <div className="file-place">
       {changed.length > 0 && (
@@ -85,7 +86,7 @@ function LocationHint({ files }: { readonly files: readonly DraftAttachment[] })
           <input
             type="checkbox"
             checked={isUnchanged}
-            onChange={({ target }) => keepUnchanged(target.checked)}
+            onChange={({ target }) => setSendUnchanged(target.checked)}
           />
           {hasPictures ? t.files.unchanged : t.files.allUnchanged}
         </label>
@@ -112,7 +113,7 @@ function TooLargeNote() {
 function SummaryCard({ files }: { readonly files: readonly DraftAttachment[] }) {
   const { detachFile } = useActions();
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
-  const isSending = files.some(({ taken }) => taken !== null);
+  const isSending = files.some(({ uploadedBytes }) => uploadedBytes !== null);
   const lost = files.find(({ isLost }) => isLost);
   return (
     <li className="file-card" data-lost={lost !== undefined}>
@@ -137,22 +138,22 @@ function SummaryCard({ files }: { readonly files: readonly DraftAttachment[] }) 
 }
 
 function FileCard({ of }: { readonly of: DraftAttachment }) {
-  const { facts, file, id, isLost, taken } = of;
+  const { fileMetadata, file, id, isLost, uploadedBytes } = of;
   const { detachFile } = useActions();
   return (
     <li
       className="file-card"
-      data-media={isLost ? undefined : facts?.media}
+      data-media={isLost ? undefined : fileMetadata?.media}
       data-lost={isLost}
       title={isLost ? t.files.unreadable(sanitizeLine(file.name)) : file.name}
     >
       <CardBody {...of} />
-      {taken !== null && (
+      {uploadedBytes !== null && (
         <progress
           aria-label={t.files.sending(file.name)}
           max={Math.max(1, file.size)}
           // Indeterminate while the file is prepared, or waits for its turn.
-          value={taken === 0 ? undefined : taken}
+          value={uploadedBytes === 0 ? undefined : uploadedBytes}
         />
       )}
       <IconButton
@@ -166,15 +167,15 @@ function FileCard({ of }: { readonly of: DraftAttachment }) {
   );
 }
 
-function CardBody({ facts, file, isLost }: DraftAttachment) {
+function CardBody({ fileMetadata, file, isLost }: DraftAttachment) {
   if (isLost) return <NamedFile name={file.name} words={t.files.isLost} />;
-  if (facts?.media === 'sound') return <DraftAudio facts={facts} file={file} />;
-  if (facts !== null && facts.thumbnail.length > 0) {
-    const words = t.files.named(t.files.media[facts.media], file.name);
+  if (fileMetadata?.media === 'sound') return <DraftAudio facts={fileMetadata} file={file} />;
+  if (fileMetadata !== null && fileMetadata.thumbnail.length > 0) {
+    const words = t.files.named(t.files.media[fileMetadata.media], file.name);
     return (
       <img
-        src={thumbnailDataUrl(facts.thumbnail)}
-        data-opaque={isOpaqueWebp(facts.thumbnail)}
+        src={thumbnailDataUrl(fileMetadata.thumbnail)}
+        data-opaque={isOpaqueWebp(fileMetadata.thumbnail)}
         alt={words}
       />
     );

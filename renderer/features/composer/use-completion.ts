@@ -21,20 +21,20 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   const [at, setAt] = useState<number | null>(null);
   /** Position of the trigger character whose suggestions were dismissed or accepted. */
   const [done, setDone] = useState<number | null>(null);
-  const begun = completionQueryIn(text.slice(0, cursor));
-  const isOpen = begun !== null && begun.from !== done;
+  const query = completionQueryIn(text.slice(0, cursor));
+  const isOpen = query !== null && query.from !== done;
   // Start loading the emoji data at the colon: a fast typist would otherwise press Enter before it arrives.
-  const emojis = useEmojis(text.slice(0, cursor).endsWith(':') || begun?.kind === 'emoji');
+  const emojis = useEmojis(text.slice(0, cursor).endsWith(':') || query?.kind === 'emoji');
   // Suggestions may depend on any state, so subscribe to all of it, but only while the list is open.
   const state = useChat((now) => (isOpen ? now : null));
-  const offered = isOpen && state !== null ? completionsFor(state, begun, emojis) : NOTHING;
-  const [first] = offered;
-  const isMeant = first?.kind !== 'emoji' || first.isMeant;
-  const chosen = Math.min(at ?? (isMeant ? 0 : NONE), offered.length - 1);
+  const suggestions = isOpen && state !== null ? completionsFor(state, query, emojis) : NOTHING;
+  const [first] = suggestions;
+  const isMeant = first?.kind !== 'emoji' || first.isPreselected;
+  const selectedIndex = Math.min(at ?? (isMeant ? 0 : NONE), suggestions.length - 1);
 
   function choose(completion: Completion): void {
-    if (begun === null) return;
-    const { from } = begun;
+    if (query === null) return;
+    const { from } = query;
     if (completion.kind === 'command') {
       replaceInputText(field.current, { from: 0, to: cursor, text: '' });
       run(completion.command);
@@ -53,24 +53,25 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
 
   /** Returns true if the suggestion list consumed the key. */
   function handleKey(event: KeyboardEvent): boolean {
-    const option = offered[Math.max(chosen, 0)];
+    const option = suggestions[Math.max(selectedIndex, 0)];
     if (option === undefined) return false;
     // As in other chat apps, a closing colon completes an emoji shortcode.
     const isEnd = event.key === ':' && option.kind === 'emoji';
     if (event.shiftKey && !isEnd) return false;
-    if (event.key === 'Enter' && chosen === NONE) return false;
-    if (event.key === 'ArrowDown') setAt((chosen + 1) % offered.length);
-    else if (event.key === 'ArrowUp') setAt((chosen > 0 ? chosen : offered.length) - 1);
+    if (event.key === 'Enter' && selectedIndex === NONE) return false;
+    if (event.key === 'ArrowDown') setAt((selectedIndex + 1) % suggestions.length);
+    else if (event.key === 'ArrowUp')
+      setAt((selectedIndex > 0 ? selectedIndex : suggestions.length) - 1);
     else if (event.key === 'Enter' || event.key === 'Tab' || isEnd) choose(option);
-    else if (event.key === 'Escape') setDone(begun?.from ?? null);
+    else if (event.key === 'Escape') setDone(query?.from ?? null);
     else return false;
     event.preventDefault();
     return true;
   }
 
   return {
-    offered,
-    chosen,
+    offered: suggestions,
+    chosen: selectedIndex,
     choose,
     handleKey,
     /** Call when the cursor or the text changes. */

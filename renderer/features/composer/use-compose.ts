@@ -118,12 +118,14 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
   }
 
   async function submitFiles(text: string): Promise<void> {
-    const unsent = await sendFiles({ text: storedText(text), replyTo }).then(withoutSpoilerMarks);
+    const rejectedText = await sendFiles({ text: storedText(text), replyTo }).then(
+      withoutSpoilerMarks,
+    );
     // The user has switched to another group or topic, so the text returns to the stored draft.
-    if (unsent !== '' && !mounted.current && group !== null)
-      void returnToDraft({ group, text: unsent, topic });
-    if (unsent === '' || !mounted.current) return;
-    restore(unsent);
+    if (rejectedText !== '' && !mounted.current && group !== null)
+      void returnToDraft({ group, text: rejectedText, topic });
+    if (rejectedText === '' || !mounted.current) return;
+    restore(rejectedText);
     if (replyTo !== null) setDraftTarget({ kind: 'reply', message: replyTo });
   }
 

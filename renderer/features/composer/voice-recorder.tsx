@@ -18,7 +18,7 @@ import './voice-recorder.css';
 const SHOWN_LEVELS = 60;
 
 /** Holding the microphone button longer than this sends the recording on release. */
-const HOLD_MS = 500;
+const HOLD_TO_SEND_MS = 500;
 
 export function VoiceButton({ start }: { readonly start: (how: 'held' | 'pressed') => void }) {
   return (
@@ -104,7 +104,7 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
     recording.current = now;
     const handled = now.ended.then((ended) => {
       end.current();
-      if (!ended.ok) actions.report(t.voice[ended.error]);
+      if (!ended.ok) actions.showNotice(t.voice[ended.error]);
       if (!ended.ok || ended.value === null) return;
       const recorded = { group, topic, ...ended.value };
       const chosen = outcome.current;
@@ -144,7 +144,9 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
 export function DiscardedRecording({ refocus }: { readonly refocus: () => void }) {
   const { keepRecording, setDiscardedRecording } = useActions();
   const recorded = useChat((state) =>
-    state.discarded !== null && isDraftShown(state, state.discarded) ? state.discarded : null,
+    state.discardedRecording !== null && isDraftShown(state, state.discardedRecording)
+      ? state.discardedRecording
+      : null,
   );
   if (recorded === null) return null;
   const end = (): void => {
@@ -175,7 +177,7 @@ function useSendOnRelease(isHeld: boolean, send: () => void): void {
     const since = performance.now();
     // Use the event's timestamp instead of the current time, because a busy window handles the event late.
     const onPointerUp = ({ timeStamp }: PointerEvent): void => {
-      if (timeStamp - since >= HOLD_MS) onRelease();
+      if (timeStamp - since >= HOLD_TO_SEND_MS) onRelease();
     };
     window.addEventListener('pointerup', onPointerUp, { once: true });
     return () => window.removeEventListener('pointerup', onPointerUp);

@@ -19,7 +19,7 @@ import {
   type SystemRow,
   type RowWithContext,
   type ShownRow,
-  stateIn,
+  effectiveStateOf,
 } from '../../store/conversation/rows.ts';
 import { authorName, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
@@ -42,7 +42,7 @@ export interface ConversationRowProps extends RowWithContext {
   /** Show the unread divider above the row. */
   readonly hasUnreadDivider: boolean;
   /** Show elections and voter set changes. */
-  readonly protocol: boolean;
+  readonly showsProtocol: boolean;
   /** The row's long text is expanded. */
   readonly unfolded: boolean;
   readonly onToggle: (id: string) => void;
@@ -58,7 +58,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     trailingProtocol,
     hasUnreadDivider,
     newestAbove,
-    protocol,
+    showsProtocol,
     row,
     today,
   } = props;
@@ -71,7 +71,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   // For `isOutOfOrder`, ignore a system row above: a message sent with a join request is always older than its author's “joined” row.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
   const day = above?.kind !== 'placeholder' && beginsDay;
-  const hasRun = protocol && row.protocol !== null;
+  const hasRun = showsProtocol && row.protocol !== null;
   const seqAbove = above === null || above.kind === 'placeholder' ? null : above.seq;
   const isSetApart =
     props.isBelowHistoryGap || day || hasUnreadDivider || hasRun || joinedAbove !== undefined;
@@ -87,8 +87,8 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           row={row}
           above={above}
           seqAbove={seqAbove}
-          protocol={protocol}
-          foldedJoins={protocol ? null : props.foldedJoins}
+          showsProtocol={showsProtocol}
+          foldedJoins={showsProtocol ? null : props.foldedJoins}
         />
       )}
       {row.kind === 'message' && display !== null && (
@@ -103,12 +103,12 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
           selfPerson={props.selfPerson}
           isLast={props.isLast}
           {...props.tile}
-          first={isSetApart || !continuesGroup(row, above)}
+          showsAuthor={isSetApart || !continuesGroup(row, above)}
           unfolded={props.unfolded}
           onToggle={props.onToggle}
         />
       )}
-      {protocol && trailingProtocol !== null && (
+      {showsProtocol && trailingProtocol !== null && (
         <RunLine run={trailingProtocol} isFirst={row.kind === 'message'} />
       )}
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
@@ -119,10 +119,10 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
 /** Whether a row is one that every direct chat has: its founding, its automatic mailbox record, and the admission. */
 function isImpliedIn(status: PeerStatus | null, row: SystemRow, above: ShownRow | null): boolean {
   if (status?.direct === undefined) return false;
-  const { about } = row;
-  if (about.kind === 'founded' || about.kind === 'joined') return true;
-  const isFirst = above?.kind === 'system' && above.about.kind === 'founded';
-  return about.kind === 'mailbox' && about.isOn && isFirst;
+  const { content } = row;
+  if (content.kind === 'founded' || content.kind === 'joined') return true;
+  const isFirst = above?.kind === 'system' && above.content.kind === 'founded';
+  return content.kind === 'mailbox' && content.isOn && isFirst;
 }
 
 /** The author's name and colour and the state of a message. Null for other rows. */
@@ -133,7 +133,7 @@ function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
   return {
     name: authorName(chat.status, author),
     colour: shownColourOf(chat, author),
-    state: stateIn(chat, row),
+    state: effectiveStateOf(chat, row),
     isNewestOwn: author === selfPerson && id === newestOwnMessage(chat.conversation, selfPerson),
     repairs: digest === undefined ? 0 : (chat.files.get(digest)?.repairs ?? 0),
   };
@@ -222,27 +222,27 @@ const SYSTEM_ICONS = {
   'group-name': PenLine,
   'group-info': PenLine,
   'member-name': PenLine,
-} satisfies Record<SystemRow['about']['kind'], unknown>;
+} satisfies Record<SystemRow['content']['kind'], unknown>;
 
 function SystemLine(props: {
   readonly row: SystemRow;
   readonly above: ShownRow | null;
   readonly seqAbove: Seq | null;
-  readonly protocol: boolean;
+  readonly showsProtocol: boolean;
   readonly foldedJoins: readonly PersonKey[] | null;
 }) {
-  const { above, foldedJoins, protocol, row, seqAbove } = props;
-  const { about, id, sentAt, seq } = row;
+  const { above, foldedJoins, showsProtocol, row, seqAbove } = props;
+  const { content, id, sentAt, seq } = row;
   const [wasPointedAt, setPointedAt] = useState(false);
   const gap = useSeqGap(seqAbove, seq, wasPointedAt);
   const words = useChat(({ status }) =>
-    foldedJoins === null ? describeRow(status, about) : describeJoin(status, foldedJoins),
+    foldedJoins === null ? describeRow(status, content) : describeJoin(status, foldedJoins),
   );
-  const isImplied = useChat(({ status }) => !protocol && isImpliedIn(status, row, above));
+  const isImplied = useChat(({ status }) => !showsProtocol && isImpliedIn(status, row, above));
   if (isImplied || foldedJoins?.length === 0) return null;
   const pinned =
-    about.kind === 'group-info' && 'message' in about.change ? about.change.message : null;
-  const Icon = pinned === null ? SYSTEM_ICONS[about.kind] : Pin;
+    content.kind === 'group-info' && 'message' in content.change ? content.change.message : null;
+  const Icon = pinned === null ? SYSTEM_ICONS[content.kind] : Pin;
   return (
     <div
       className="row row-note"
@@ -250,7 +250,7 @@ function SystemLine(props: {
       aria-label={`#${seq} ${words}`}
       data-seq={seq}
       data-state="final"
-      data-kind={about.kind}
+      data-kind={content.kind}
       data-message={id}
       data-first={above?.kind === 'message'}
       onPointerEnter={() => setPointedAt(true)}

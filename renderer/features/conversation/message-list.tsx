@@ -84,13 +84,13 @@ export function MessageList(props: MessageListProps) {
 
 function NumberedList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
-  const { dividerIndex, hasMissedMessages, unseen } = useChat((state) => state.attention);
+  const { dividerIndex, hasMissedMessages, unreadCount } = useChat((state) => state.attention);
   const { setViewingEnd, setPresent } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
   const list = useList(conversation, hasMissedMessages ? dividerIndex : null);
   useJumpOnSending(list);
-  useDestination(list);
+  useScrollRequest(list);
   useSearchHighlights(list.scroller);
   useCopying(list.scroller, conversation);
   const announcement = useAnnouncement(props.selfPerson);
@@ -145,7 +145,7 @@ function NumberedList(props: MessageListProps) {
           {conversation.topic === undefined ? <MissingHistory /> : t.topics.empty}
         </p>
       )}
-      {!list.atEnd && <JumpToLatest list={list} unseen={unseen} />}
+      {!list.atEnd && <JumpToLatest list={list} unreadCount={unreadCount} />}
       <div className="sr-only" aria-live="polite" role="status">
         {announcement}
       </div>
@@ -159,7 +159,13 @@ function MissingHistory() {
   return isWaiting ? words : t.conversation.earlierLoading(0);
 }
 
-function JumpToLatest({ list, unseen }: { readonly list: List; readonly unseen: number }) {
+function JumpToLatest({
+  list,
+  unreadCount,
+}: {
+  readonly list: List;
+  readonly unreadCount: number;
+}) {
   function jump({ currentTarget }: MouseEvent): void {
     // Move the keyboard focus to the list, because this button unmounts once the list is at its end.
     if (document.activeElement === currentTarget)
@@ -170,7 +176,7 @@ function JumpToLatest({ list, unseen }: { readonly list: List; readonly unseen: 
     <button type="button" className="button list-jump" onClick={jump}>
       <ArrowDown size={16} aria-hidden />
       {t.conversation.toLatest}
-      {unseen > 0 && <span className="list-jump-count">{t.groups.unread(unseen)}</span>}
+      {unreadCount > 0 && <span className="list-jump-count">{t.groups.unread(unreadCount)}</span>}
     </button>
   );
 }
@@ -187,22 +193,22 @@ function useJumpOnSending({ atEnd, jump, jumpTarget }: List): void {
 }
 
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
-function useDestination({ jump, currentAnchor, jumpToAnchor }: List): void {
-  const destination = useChat((state) => state.destination);
+function useScrollRequest({ jump, currentAnchor, jumpToAnchor }: List): void {
+  const scrollRequest = useChat((state) => state.scrollRequest);
   const followed = useRef<ScrollRequest | null>(null);
   const origin = useRef<ScrollAnchor | 'end' | null>(null);
   useEffect(() => {
-    if (destination === followed.current || destination === null) return;
-    followed.current = destination;
-    if (destination.kind === 'row') {
-      if (!destination.keepsOrigin) origin.current = currentAnchor();
-      jumpToAnchor({ rowIndex: destination.rowIndex, offsetTop: null });
+    if (scrollRequest === followed.current || scrollRequest === null) return;
+    followed.current = scrollRequest;
+    if (scrollRequest.kind === 'row') {
+      if (!scrollRequest.keepsReturnPosition) origin.current = currentAnchor();
+      jumpToAnchor({ rowIndex: scrollRequest.rowIndex, offsetTop: null });
       return;
     }
     if (origin.current === 'end') jump('end');
     else if (origin.current !== null) jumpToAnchor(origin.current);
     origin.current = null;
-  }, [destination, jump, currentAnchor, jumpToAnchor]);
+  }, [scrollRequest, jump, currentAnchor, jumpToAnchor]);
 }
 
 type List = ReturnType<typeof useList>;

@@ -17,7 +17,7 @@ export function useReadProgress(
   isReading: boolean,
 ): void {
   const { readUpTo } = useActions();
-  const unseen = useChat((state) => (state.isCached ? 0 : state.attention.unseen));
+  const unseen = useChat((state) => (state.isCached ? 0 : state.attention.unreadCount));
   const bottom = (virtualizer.scrollOffset ?? 0) + (virtualizer.scrollRect?.height ?? 0);
   const last = virtualizer.getVirtualItems().findLast(({ end }) => end <= bottom);
   const rowIndex = isReading && last !== undefined ? first + last.index : null;

@@ -79,14 +79,14 @@ export function VirtualRows(props: {
         isNearEnd={rowIndex > totalRowCount(conversation) - MOVING_ROWS}
         top={start - shift}
         measure={measure}
-        fade={rowIndex === highlighted ? fade : null}
+        onHighlightEnd={rowIndex === highlighted ? fade : null}
         {...inPlace}
         newestAbove={newest[rowIndex - from] ?? 0}
         tile={tiles[rowIndex - from] ?? SINGLE_TILE}
         today={today}
         selfPerson={props.selfPerson}
         hasUnreadDivider={rowIndex === dividerIndex}
-        protocol={protocol}
+        showsProtocol={protocol}
         unfolded={id !== null && unfolded.has(id)}
         onToggle={toggle}
         isLast={rowIndex === lastMessage}
@@ -109,12 +109,12 @@ interface SlotProps extends ConversationRowProps {
   readonly top: number;
   readonly measure: (slot: HTMLDivElement | null) => void;
   /** Ends the highlight of a jump's target row; null for every other row. */
-  readonly fade: (() => void) | null;
+  readonly onHighlightEnd: (() => void) | null;
 }
 
 /** Memoised: scrolling re-renders the list constantly, but leaves the props of most slots unchanged. */
 const Slot = memo(function Slot(props: SlotProps) {
-  const { fade, index, isNearEnd, measure, rowIndex, top, ...shown } = props;
+  const { onHighlightEnd, index, isNearEnd, measure, rowIndex, top, ...shown } = props;
   const { row } = shown;
   return (
     <div
@@ -123,10 +123,10 @@ const Slot = memo(function Slot(props: SlotProps) {
       className="list-slot"
       data-index={index}
       data-row-index={rowIndex}
-      data-sought={fade === null ? undefined : true}
+      data-sought={onHighlightEnd === null ? undefined : true}
       data-near-end={isNearEnd ? true : undefined}
       onAnimationEnd={({ animationName }) => {
-        if (animationName === 'sought') fade?.();
+        if (animationName === 'sought') onHighlightEnd?.();
       }}
       style={{ transform: `translateY(${top}px)` }}
     >
@@ -141,10 +141,13 @@ const Slot = memo(function Slot(props: SlotProps) {
 
 /** Position of the briefly highlighted jump target; `fade` ends the highlight. */
 function useJumpHighlight(): { readonly highlighted: RowIndex | null; readonly fade: () => void } {
-  const destination = useChat((state) => state.destination);
+  const scrollRequest = useChat((state) => state.scrollRequest);
   const [faded, setFaded] = useState<ScrollRequest | null>(null);
-  const isNew = destination !== faded && destination?.kind === 'row';
-  return { highlighted: isNew ? destination.rowIndex : null, fade: () => setFaded(destination) };
+  const isNew = scrollRequest !== faded && scrollRequest?.kind === 'row';
+  return {
+    highlighted: isNew ? scrollRequest.rowIndex : null,
+    fade: () => setFaded(scrollRequest),
+  };
 }
 
 /** Tracks which long texts are expanded. */

@@ -10,20 +10,20 @@ import { useBackGesture } from '../../ui/touch/back-stack.ts';
 
 export function GroupListSearch() {
   const { run, setGroupListSearch } = useActions();
-  const { isWanted, query } = useChat((state) => state.groupListSearch);
+  const { isFocusRequested, query } = useChat((state) => state.groupListSearch);
   const field = useRef<HTMLInputElement>(null);
   const tooltipWithShortcut = useTooltipWithShortcut();
   const clear = (): void => setGroupListSearch({ query: '' });
   useBackGesture(query !== '', clear);
   useEffect(() => {
-    if (!isWanted) return;
+    if (!isFocusRequested) return;
     // Deferred, because a list that opens as an overlay takes the focus itself.
     queueMicrotask(() => {
       field.current?.focus();
       field.current?.select();
-      setGroupListSearch({ isWanted: false });
+      setGroupListSearch({ isFocusRequested: false });
     });
-  }, [isWanted, setGroupListSearch]);
+  }, [isFocusRequested, setGroupListSearch]);
   return (
     <div className="groups-tools">
       <div className="groups-search">

@@ -182,11 +182,13 @@ function ShareableInvite(props: {
   const { invite, reach, onChange, onCopy, self } = props;
   const { link } = invite;
   const isByMail = isMailLink(link);
-  const isOffline = addressScopeOf([self.host]) !== 'computer';
+  const listensOnNetwork = addressScopeOf([self.host]) !== 'computer';
   const isLocal = !isByMail && addressScopeOf(seedsIn(link)) === 'computer';
   return (
     <>
-      {isLocal && <p className="dialog-note">{isOffline ? t.invite.offline : t.invite.local}</p>}
+      {isLocal && (
+        <p className="dialog-note">{listensOnNetwork ? t.invite.offline : t.invite.local}</p>
+      )}
       <TermsLine invite={invite} onChange={onChange} />
       <CopyButton invite={invite} worksRemotely={!isLocal} onCopy={onCopy} />
       {!isByMail && (
@@ -201,7 +203,7 @@ function ShareableInvite(props: {
   );
 }
 
-/** Names the members who host the invite: one of them must be online for the link to work. Any of them can create another link. */
+/** Names the members whose addresses are in the link: one of them must be online for it to work. Any of them can create another link. */
 function Hosts({ link, self }: { readonly link: string; readonly self: PeerId }) {
   const status = useChat((state) => state.status);
   const ids = new Set(seedsIn(link).map((seed) => Number.parseInt(seed, 10)));

@@ -24,7 +24,9 @@ export function NearbyGroups(props: {
   const { askToJoinNearby, searchNearby } = useActions();
   const { asked, groups, search } = useChat((state) => state.app.nearby);
   if (asked !== null)
-    return <Asked asked={asked} onEnd={() => void askToJoinNearby({ id: null, name })} />;
+    return (
+      <InviteRequestStatus asked={asked} onEnd={() => void askToJoinNearby({ id: null, name })} />
+    );
   if (groups.length === 0) {
     if (search === null) return null;
     if (search === 'running') {
@@ -74,7 +76,7 @@ export function NearbyGroups(props: {
 }
 
 /** Status of an invite request. */
-function Asked(props: {
+function InviteRequestStatus(props: {
   readonly asked: NonNullable<NearbyView['asked']>;
   readonly onEnd: () => void;
 }) {

@@ -18,7 +18,7 @@ export function useInviteLocation(self: PeerProfile) {
   const [chosen, setChosen] = useState<InviteReach | null>(null);
   const { isBusy, problem, run } = useCommand();
 
-  async function place(where: InviteReach) {
+  async function applyReach(where: InviteReach) {
     setChosen(where);
     const placed = await setInviteReach({ reach: where });
     if (placed.ok && where === 'here') await advertiseNearby({ isOn: true });
@@ -40,7 +40,7 @@ export function useInviteLocation(self: PeerProfile) {
     isBusy,
     /** Why reopening failed; null otherwise. */
     problem,
-    choose: (where: InviteReach) => run(() => place(where)),
+    choose: (where: InviteReach) => run(() => applyReach(where)),
   };
 }
 

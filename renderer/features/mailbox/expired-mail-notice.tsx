@@ -14,7 +14,7 @@ export function ExpiredMailNotice() {
     ({ conversation, status }) =>
       status?.mailbox?.mayLackExpiredMail === true &&
       status.mailbox.isFetching !== true &&
-      conversation.belowGap === null,
+      conversation.messageBelowGap === null,
   );
   const isDismissed = useIsDismissed();
   if (!mayLackMail || isDismissed) return null;

@@ -46,10 +46,10 @@ export function Quote(props: {
 export function useMessage(id: MessageId): MessageRow | null | undefined {
   const { ensureMessageLoaded } = useActions();
   const conversation = useChat((state) => state.conversation);
-  const referenced = useChat((state) => state.referenced);
+  const referencedRows = useChat((state) => state.referencedRows);
   const message = useMemo(
-    () => messageById({ conversation, referenced }, id),
-    [conversation, referenced, id],
+    () => messageById({ conversation, referencedRows }, id),
+    [conversation, referencedRows, id],
   );
   const isUnknown = message === undefined;
   useEffect(() => {

@@ -93,12 +93,12 @@ function MessageHolders({ message }: { readonly message: MessageRow }) {
   const status = useChat((state) => state.status);
   const presence = useChat((state) => state.presence);
   const deliveries = useChat((state) => state.deliveries);
-  const { lacking, leftFor, stored } = holdersOf({ deliveries, presence, status }, message);
+  const { lacking, leftFor, storedBy } = holdersOf({ deliveries, presence, status }, message);
   const namesOf = (keys: readonly PeerKey[]): readonly string[] => ownerNamesOf(status, keys);
-  const holders = t.and(namesOf(stored));
+  const holders = t.and(namesOf(storedBy));
   const isComplete = status?.members
     .filter((member) => !isFormerMember(member))
-    .every(({ key }) => stored.includes(key));
+    .every(({ key }) => storedBy.includes(key));
   return (
     <>
       <dt>{t.about.storedBy}</dt>
@@ -168,7 +168,7 @@ function explainFile({ isUndelivered, mail }: FileState, isReduced: boolean): st
 }
 
 function explainMissingNumber(status: PeerStatus | null): string {
-  if (status === null || !canSendToGroup(status)) return t.states.stranded.long;
+  if (status === null || !canSendToGroup(status)) return t.states.unsendable.long;
   return t.about.noNumber(awaitedVoters(status));
 }
 

@@ -58,14 +58,14 @@ type MessageLineProps = MessageRow &
     /** How many times the file was repaired after corruption. */
     readonly repairs: number;
     /** First of an author's consecutive rows; it shows the name. */
-    readonly first: boolean;
+    readonly showsAuthor: boolean;
     readonly isLast: boolean;
     readonly unfolded: boolean;
     readonly onToggle: (id: string) => void;
   };
 
 export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
-  const { author, columns, first, id, isLate, name, selfPerson, sentAt, seq, state } = props;
+  const { author, columns, showsAuthor, id, isLate, name, selfPerson, sentAt, seq, state } = props;
   const time = isLate ? formatWritten(sentAt, props.today) : formatTime(sentAt);
   const arrived = describeArrival(props);
   const { isHoveredOrFocused, ...handlers } = useHoverOrFocus(id);
@@ -91,7 +91,7 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       data-author={author}
       data-own={author === selfPerson}
       data-direct={isDirect || undefined}
-      data-first={first}
+      data-first={showsAuthor}
       data-delivery={props.delivery?.kind}
       data-tile={columns > 1}
       data-album={columns > 1 ? props.part : undefined}
@@ -146,8 +146,18 @@ function MessageParts(
     readonly words: ReturnType<typeof describeState>;
   },
 ) {
-  const { author, captioned, first, isActive, isSelecting, name, selfPerson, time, topic, words } =
-    props;
+  const {
+    author,
+    captioned,
+    showsAuthor,
+    isActive,
+    isSelecting,
+    name,
+    selfPerson,
+    time,
+    topic,
+    words,
+  } = props;
   const written = formatFull(props.sentAt);
   const isTouch = useIsTouch();
   // In touch mode, rows show sequence numbers only if the `protocol` setting is on. A message's details always show its number.
@@ -162,7 +172,7 @@ function MessageParts(
       tick={props.delivery?.kind ?? null}
     />
   );
-  const head = first && (
+  const head = showsAuthor && (
     <header className="row-head">
       <bdi className="row-author">{name}</bdi>
       {/* A bubble has the time at its end. */}
@@ -184,7 +194,8 @@ function MessageParts(
       {isSelecting && isText(props) ? (
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
-        first && !(isTouch && author === selfPerson) && <MemberAvatar who={author} size="large" />
+        showsAuthor &&
+        !(isTouch && author === selfPerson) && <MemberAvatar who={author} size="large" />
       )}
       {isTouch ? (
         <Bubble colour={props.colour} head={head}>
@@ -407,7 +418,7 @@ function describeState({
   state,
 }: MessageLineProps): Readonly<Record<'place' | 'short' | 'long' | 'delivery', string>> {
   const words = { delivery: delivery === null ? '' : describeDelivery(delivery) };
-  if (state === 'stranded') return { ...words, ...t.states.stranded };
+  if (state === 'unsendable') return { ...words, ...t.states.unsendable };
   if (seq === null) return { ...words, place: '', short: '', long: '' };
   const { long, short } = t.states[state === 'doubtful' ? 'doubtful' : 'final'];
   return { ...words, place: `#${seq}`, short: short(String(seq)), long: long(seq) };

@@ -8,12 +8,12 @@ import { MenuItem } from '../../ui/menu-item.tsx';
 import './bookmark.css';
 
 export function BookmarkItem({ message }: { readonly message: MessageId }) {
-  const { bookmarkMessage, report } = useActions();
+  const { bookmarkMessage, showNotice } = useActions();
   const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(message));
   const Icon = isBookmarked ? BookmarkX : Bookmark;
   async function toggle(): Promise<void> {
     if (!(await bookmarkMessage({ message, isOn: !isBookmarked })))
-      report(t.bookmarks.full(BOOKMARKS_MAX));
+      showNotice(t.bookmarks.full(BOOKMARKS_MAX));
   }
   return (
     <MenuItem

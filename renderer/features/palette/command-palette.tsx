@@ -35,7 +35,7 @@ function useChoose(onClose: () => void): (item: PaletteItem) => void {
         run(item.command);
         return;
       case 'search':
-        if (item.isInAllGroups) setGroupListSearch({ query: item.query, isWanted: true });
+        if (item.isInAllGroups) setGroupListSearch({ query: item.query, isFocusRequested: true });
         else openSearch(item.query);
     }
   };

@@ -24,7 +24,7 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { useToday } from '../../hooks/use-today.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
-const MISSED: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
+const OTHERS_OFFLINE_KINDS: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
 
 /** Minimum number of members for showing the search field. */
 const SEARCH_MEMBERS_MIN = 10;
@@ -43,13 +43,17 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   return (
     <>
       {(!repeatsHeader || health.progress !== null) && <SituationBox health={health} />}
-      <Everybody key={group} status={status} isMissed={MISSED.has(health.kind)} />
+      <Everybody
+        key={group}
+        status={status}
+        areOthersOffline={OTHERS_OFFLINE_KINDS.has(health.kind)}
+      />
     </>
   );
 }
 
-function Everybody(props: { readonly status: PeerStatus; readonly isMissed: boolean }) {
-  const { isMissed, status } = props;
+function Everybody(props: { readonly status: PeerStatus; readonly areOthersOffline: boolean }) {
+  const { areOthersOffline, status } = props;
   const { openDialog } = useActions();
   const isTouch = useIsTouch();
   const [query, setQuery] = useState('');
@@ -83,7 +87,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly isMissed: bool
               {t.people.others}
             </h2>
             <PeopleList people={found.offline} aria-labelledby={title} />
-            {areLost && isMissed && (
+            {areLost && areOthersOffline && (
               <Button
                 look="link"
                 className="people-go-on"

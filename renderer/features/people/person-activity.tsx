@@ -14,7 +14,7 @@ import { authorQuery } from '../search/use-search.ts';
 import { useToday } from '../../hooks/use-today.ts';
 
 /** Number of search hits scanned for the member's last message: a search by name also matches longer names. */
-const LOOKED_AT = 100;
+const SEARCH_HITS_MAX = 100;
 
 interface Activity {
   /** Join time, milliseconds since 1970; null while unknown. */
@@ -50,7 +50,11 @@ function useActivity(who: PersonKey): Activity | null {
     return member?.admitted ?? member?.joined;
   });
   const load = useCallback(async (): Promise<Activity> => {
-    const { hits } = await search({ query: authorQuery(name), before: null, limit: LOOKED_AT });
+    const { hits } = await search({
+      query: authorQuery(name),
+      before: null,
+      limit: SEARCH_HITS_MAX,
+    });
     const last = hits.find(({ row }) => row.author === who)?.row ?? null;
     const from = joined === undefined ? null : await findRowIndex({ seq: joined });
     const [row] = from === null ? [] : await loadRows({ from, limit: 1 });

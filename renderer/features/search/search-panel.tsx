@@ -31,7 +31,7 @@ export function SearchPanel(props: {
   readonly above: boolean;
 }) {
   const { endSearch, goBack } = useActions();
-  const searching = useChat((state) => state.searching);
+  const searchRequest = useChat((state) => state.searchRequest);
   const search = useSearch();
   const { at, hits, result, type, query } = search;
   const field = useModalFocus<HTMLInputElement>(true);
@@ -39,12 +39,12 @@ export function SearchPanel(props: {
   const today = useToday();
 
   useEffect(() => {
-    const wanted = searching?.query ?? null;
+    const wanted = searchRequest?.query ?? null;
     if (wanted !== null) type(wanted);
     field.current?.focus();
     // Select an old query so that typing replaces it; a prefilled query is continued instead.
     if (wanted === null) field.current?.select();
-  }, [field, searching, type]);
+  }, [field, searchRequest, type]);
 
   function onKeyDown(event: KeyboardEvent): void {
     // The calendar gets these keys first.
@@ -127,7 +127,7 @@ function AllGroupsButton({ query }: { readonly query: string }) {
       className="search-everywhere"
       onClick={() => {
         endSearch();
-        setGroupListSearch({ query, isWanted: true });
+        setGroupListSearch({ query, isFocusRequested: true });
       }}
     >
       {t.allGroups.search}
@@ -193,7 +193,7 @@ function HitLine(props: {
         <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
         {!isPlain && (
           <span className="hit-number mono">
-            {'seq' in hit.row ? `#${hit.row.seq}` : !isWaiting && t.states.stranded.place}
+            {'seq' in hit.row ? `#${hit.row.seq}` : !isWaiting && t.states.unsendable.place}
           </span>
         )}
       </span>

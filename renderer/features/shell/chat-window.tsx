@@ -35,7 +35,7 @@ import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './chat-window.css';
 import { useToday } from '../../hooks/use-today.ts';
 
-/** A hint from the host, such as a browser's offer to notify. It is shown above the composer. */
+/** A hint from the host, such as a browser's prompt to enable notifications. It is shown above the composer. */
 export const HostHint = createContext<ReactNode>(null);
 
 /** Whether the user has gone back from the conversation to the list of groups. Read by {@link HostHint}. */
@@ -50,7 +50,7 @@ export function ChatWindow(props: {
   const isNarrow = details.over || sides.isStacked;
   const { endSearch, run } = useActions();
   const Header = useIsTouch() ? TouchHeader : HeaderBar;
-  const isSearching = useChat((state) => state.searching !== null);
+  const isSearching = useChat((state) => state.searchRequest !== null);
   const isSelecting = useChat((state) => state.selection !== null);
   const isClosed = useChat(isInClosedTopic);
   const topic = useChat(({ conversation }) => conversation.topic);

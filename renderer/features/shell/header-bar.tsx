@@ -27,7 +27,7 @@ const AVATARS_MAX = 5;
 export function HeaderBar({ sides, health }: HeaderBarProps) {
   const { details } = sides;
   const { endSearch, run } = useActions();
-  const isSearching = useChat((state) => state.searching !== null);
+  const isSearching = useChat((state) => state.searchRequest !== null);
   const canInvite = useChat((state) => isCommandEnabled(state, 'invite'));
   const tooltipWithShortcut = useTooltipWithShortcut();
   const title = useChat(groupTitle);

@@ -1,4 +1,4 @@
-/** The banners below the header: faults, errors and news. banner.tsx shows one of them. */
+/** The banners below the header: faults, errors and notifications. banner.tsx shows one at a time. */
 import { ListChecks, OctagonAlert } from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { describeListNotification } from '../../../shared/i18n/row-text.ts';
@@ -63,7 +63,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       <LostVoteNotice />
       <ChatInvitation />
       <TurnedAwayNotice />
-      <TurnNotice />
+      <ListNoticeBanner />
     </>
   );
 }
@@ -81,7 +81,7 @@ function StaleNotice() {
 }
 
 /** Reports a list's last seat being taken, or the user moving up in it, since the list may be scrolled out of view. */
-function TurnNotice() {
+function ListNoticeBanner() {
   const { dismissListNotice, goTo } = useActions();
   const news = useChat((state) => state.listNotice);
   if (news === null) return null;

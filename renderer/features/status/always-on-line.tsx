@@ -17,7 +17,7 @@ import { Banner } from '../../ui/banner.tsx';
 export function AlwaysOnLine({ health }: { readonly health: GroupHealth | null }) {
   const { openDialog } = useActions();
   const [settings, choose] = useSettings();
-  const hasUnsent = useChat((state) => state.unsent.size > 0);
+  const hasUnsent = useChat((state) => state.writtenWhileAlone.size > 0);
   const hasMailbox = useChat((state) => usesMailbox(state.status) || isMailboxOffered(state));
   const isOfUse =
     settings.alwaysOn === null && health?.kind === 'alone' && hasUnsent && !hasMailbox;

@@ -76,7 +76,7 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
   const isMuted = useChat((state) => unreadByTopic(state).muted.includes(topic.id));
   // For the visible topic, the renderer's own unread count is more current.
   const unread = useChat((state) =>
-    isShown ? state.attention.unseen : (unreadByTopic(state).unread[topic.id] ?? 0),
+    isShown ? state.attention.unreadCount : (unreadByTopic(state).unread[topic.id] ?? 0),
   );
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {

@@ -27,12 +27,12 @@ export type RowPage = readonly (Row | undefined)[];
 export interface ConversationState extends Omit<ConversationRows, 'rows'> {
   readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
-  readonly newestIn: ReadonlyMap<number, number>;
+  readonly latestTimeByPage: ReadonlyMap<number, number>;
   /** Pending and detached messages, in the order `order`. */
   readonly pending: readonly PendingMessage[];
   readonly order: PendingOrder;
   /** The first detached message, above which the history gap is shown; null if none is detached, or no earlier message is missing. */
-  readonly belowGap: MessageId | null;
+  readonly messageBelowGap: MessageId | null;
   /** The pending messages projected for display; in a topic view, only that topic's. */
   readonly foldedPending: FoldedPending;
   /** Row index of the viewport, which decides eviction. */
@@ -45,10 +45,10 @@ export const EMPTY_CONVERSATION: ConversationState = {
   rowCount: 0,
   trailingProtocol: null,
   pages: new Map(),
-  newestIn: new Map(),
+  latestTimeByPage: new Map(),
   pending: [],
   order: BY_POSITION,
-  belowGap: null,
+  messageBelowGap: null,
   foldedPending: foldPending([]),
   viewport: 0,
 };
@@ -99,7 +99,7 @@ export function withChange(
   const final = new Set(finalized);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
-  const { newestIn, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
+  const { latestTimeByPage, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
   const changed = {
     ...conversation,
     rowGeneration,
@@ -107,7 +107,7 @@ export function withChange(
     rowCount,
     trailingProtocol,
     pages,
-    newestIn,
+    latestTimeByPage,
   };
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
@@ -115,7 +115,7 @@ export function withChange(
 export function withRows(conversation: ConversationState, rows: readonly Row[]): ConversationState {
   if (rows.length === 0) return conversation;
   const pages = new Map(conversation.pages);
-  const newestIn = new Map(conversation.newestIn);
+  const newestIn = new Map(conversation.latestTimeByPage);
   const copied = new Map<number, (Row | undefined)[]>();
   for (const row of rows) {
     const page = pageOf(row.rowIndex);
@@ -128,7 +128,7 @@ export function withRows(conversation: ConversationState, rows: readonly Row[]):
     slots[(row.rowIndex - 1) % PAGE_SIZE] = row;
     if (row.kind !== 'joined') newestIn.set(page, Math.max(newestIn.get(page) ?? 0, row.sentAt));
   }
-  return withPagesEvicted({ ...conversation, pages, newestIn });
+  return withPagesEvicted({ ...conversation, pages, latestTimeByPage: newestIn });
 }
 
 /** Adds or moves pending messages; those that are already final stay final. */
@@ -176,7 +176,7 @@ function withPendingReplaced(
       : { ...all, rows: all.rows.filter((row) => row.topic === topic), pendingJoins: new Map() };
   const detached = foldedPending.rows.find(({ isDetached }) => isDetached === true);
   const belowGap = detached !== undefined && mayLackMessages(pending) ? detached.id : null;
-  return { ...conversation, pending, foldedPending, belowGap };
+  return { ...conversation, pending, foldedPending, messageBelowGap: belowGap };
 }
 
 /**

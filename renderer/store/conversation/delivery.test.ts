@@ -17,11 +17,11 @@ function shown({ file, group, mail, presence, row, ...part }) {
     presence: { ...snapshot().presence, ...presence },
     deliveries: [{ message: 'm5', leftFor: [], deliveredTo: [], ...mail }],
     files: new Map(file && [['d', { holders: [], isUndelivered: false, ...file }]]),
-    unsent: new Set(),
+    writtenWhileAlone: new Set(),
     ...part,
   };
   const content = { kind: 'text', file: file && { digest: 'd' } };
-  const message = { id: 'm5', author: ann, seq: null, state: 'provisional', content, ...row };
+  const message = { id: 'm5', author: ann, seq: null, state: 'handed-on', content, ...row };
   const delivery = deliveryOf(facts, message);
   return delivery && describeDelivery(delivery);
 }

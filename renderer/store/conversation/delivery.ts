@@ -24,7 +24,7 @@ export type Delivery =
 
 type DeliveryInputs = Pick<
   ChatState,
-  'app' | 'conversation' | 'deliveries' | 'files' | 'presence' | 'status' | 'unsent'
+  'app' | 'conversation' | 'deliveries' | 'files' | 'presence' | 'status' | 'writtenWhileAlone'
 >;
 
 /** How many rows at the start of a direct chat are searched for the first answer. */
@@ -59,8 +59,8 @@ function deliveryOfRecord(
   const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
   if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };
   const isOther = (key: string): boolean => !isSelf(status, key);
-  const { lacking, leftFor, stored } = holdersOf(inputs, row);
-  if (stored.some(isOther)) return DELIVERED;
+  const { lacking, leftFor, storedBy } = holdersOf(inputs, row);
+  if (storedBy.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
   if (wasBroadcast(inputs, status, row)) return DELIVERED;
   // A direct chat's first messages travel inside the invitation, so they are delivered once the other person has accepted it.
@@ -95,14 +95,14 @@ function hasPartnerAnswered(
  * without a quorum they don't acknowledge them.
  */
 function wasBroadcast(
-  { unsent }: DeliveryInputs,
+  { writtenWhileAlone }: DeliveryInputs,
   status: PeerStatus,
   { id, state }: MessageRow,
 ): boolean {
-  if (state === 'pending' || unsent.has(id)) return false;
+  if (state === 'pending' || writtenWhileAlone.has(id)) return false;
   if (status.peers.some((peer) => isLive(peer) && !isSelf(status, peer.key))) return true;
-  // The message is not in `unsent`, so some peer was connected. If the user has only this device, that peer was another person's.
-  return state === 'provisional' && !usesMailbox(status) && isOnlyDevice(status);
+  // The message is not in `writtenWhileAlone`, so some peer was connected. If the user has only this device, that peer was another person's.
+  return state === 'handed-on' && !usesMailbox(status) && isOnlyDevice(status);
 }
 
 function isOnlyDevice(status: PeerStatus): boolean {
@@ -151,7 +151,7 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
   return isReduced ? DELIVERED : SENDING;
 }
 
-/** Whether the state is spelled out below a message. Ticks need no words, except to count the readers in a group. */
+/** Whether the state is also shown as text. The tick is enough for sent and delivered, and for read with one recipient. */
 export function needsWords(delivery: Delivery): boolean {
   return delivery.kind === 'read'
     ? delivery.of > 1

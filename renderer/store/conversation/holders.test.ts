@@ -9,14 +9,14 @@ const { presence } = snapshot();
 test('alone after a restart, only the last known state of other members is used', () => {
   const alone = status({ peers: [] });
   expect(holdersOf({ deliveries: [], presence, status: alone }, { author: ann, seq: 7 })).toEqual({
-    stored: [ann],
+    storedBy: [ann],
     leftFor: [],
     lacking: [],
   });
   const lastSeen = { [ben]: { at: 1, storedTo: 9 }, [chiara]: { at: 1, storedTo: 6 } };
   const known = { deliveries: [], presence: { ...presence, lastSeen }, status: alone };
   expect(holdersOf(known, { author: ann, seq: 7 })).toEqual({
-    stored: [ben, ann],
+    storedBy: [ben, ann],
     leftFor: [],
     lacking: [chiara],
   });
@@ -29,12 +29,12 @@ test('the author holds a pending message, and online members report what they ha
     status: status({ peers: [peer(2, { commit: 6 }), peer(3)] }),
   };
   expect(holdersOf(now, { author: ben, seq: null })).toEqual({
-    stored: [ben, ann],
+    storedBy: [ben, ann],
     leftFor: [],
     lacking: [],
   });
   expect(holdersOf(now, { author: ann, seq: 7 })).toEqual({
-    stored: [chiara, ann],
+    storedBy: [chiara, ann],
     leftFor: [],
     lacking: [ben],
   });

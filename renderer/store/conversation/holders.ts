@@ -8,7 +8,7 @@ import type { MessageRow } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface Holders {
-  readonly stored: readonly PeerKey[];
+  readonly storedBy: readonly PeerKey[];
   /** Members for whom the message waits on relays. */
   readonly leftFor: readonly PeerKey[];
   /** Other members that lacked the message at last contact. */
@@ -24,7 +24,7 @@ export function holdersOf(
   { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
   { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): Holders {
-  if (status === null) return { stored: [], leftFor: [], lacking: [] };
+  if (status === null) return { storedBy: [], leftFor: [], lacking: [] };
   const mail = deliveries.find(({ message }) => message === id);
   const commits = new Map(status.peers.map(({ commit, key }) => [key, commit]));
   const others = status.members
@@ -46,7 +46,7 @@ export function holdersOf(
   const lacks = (key: PeerKey): boolean =>
     !has(key) && !leftFor.includes(key) && storedSeqOf(key) > 0;
   return {
-    stored: [...others.filter(has), status.key],
+    storedBy: [...others.filter(has), status.key],
     leftFor,
     lacking: seq === null ? [] : others.filter(lacks),
   };

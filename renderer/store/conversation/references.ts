@@ -45,13 +45,13 @@ export function loadedRow({ pages }: ConversationState, id: MessageId): Row | un
 
 /** A message by its id; null if this peer lacks it, undefined if it has not been fetched yet. */
 export function messageById(
-  { conversation, referenced }: Pick<ChatState, 'conversation' | 'referenced'>,
+  { conversation, referencedRows }: Pick<ChatState, 'conversation' | 'referencedRows'>,
   id: MessageId,
 ): MessageRow | null | undefined {
   const { foldedPending, rowCount } = conversation;
   const pending = foldedPending.rows.findIndex((row) => row.id === id);
   if (pending !== -1) return messageOf(rowAt(conversation, rowCount + pending + 1));
-  const row = loadedRow(conversation, id) ?? referenced.get(id);
+  const row = loadedRow(conversation, id) ?? referencedRows.get(id);
   return row === undefined || row === null ? row : messageOf(withPendingChanges(conversation, row));
 }
 
@@ -111,7 +111,7 @@ export function isChangeable(status: PeerStatus | null, { author, content }: Tex
   return canSendToGroup(status) && isSelf(status, author) && content.isUnsigned !== true;
 }
 
-/** Whether the user may hide a message. Admins hide other members' messages; their own they delete. */
+/** Whether the user may hide a message: an admin may, unless they can delete it instead. */
 export function isHideable(status: PeerStatus | null, message: TextRow): boolean {
   return canSendToGroup(status) && isAdmin(status) && !isChangeable(status, message);
 }

@@ -77,7 +77,7 @@ test('pending messages follow final ones, and pending deletions already apply', 
   expect(rows).toEqual([
     ['final', 'message 1'],
     ['final', 'erased'],
-    ['provisional', 'a'],
+    ['handed-on', 'a'],
     ['pending', 'b'],
     'placeholder',
   ]);

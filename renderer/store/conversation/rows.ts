@@ -24,13 +24,19 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 /**
  * A message's progress towards a final sequence number. Which members have it is a separate state: see delivery.ts.
- * - `unsent`: no other member has it.
+ * - `written-alone`: no other member has it.
  * - `pending`: it is in flight.
- * - `provisional`: the online members have it, or it travels by mail.
- * - `stranded`: it will get no sequence number, because this peer no longer syncs.
+ * - `handed-on`: the online members have it, or it travels by mail.
+ * - `unsendable`: it will get no sequence number, because this peer no longer syncs.
  * - `doubtful`: it is final here, but this peer's history has diverged from the group's.
  */
-export type MessageState = 'unsent' | 'pending' | 'provisional' | 'stranded' | 'final' | 'doubtful';
+export type MessageState =
+  | 'written-alone'
+  | 'pending'
+  | 'handed-on'
+  | 'unsendable'
+  | 'final'
+  | 'doubtful';
 
 /** A user's message. */
 export interface MessageRow {
@@ -68,7 +74,7 @@ export interface SystemRow {
   readonly seq: Seq;
   readonly sentAt: number;
   readonly protocol: ProtocolSummary | null;
-  readonly about: SystemRowContent;
+  readonly content: SystemRowContent;
 }
 
 export type SystemRowContent = Exclude<Row, Pick<MessageRowContent, 'kind'>>;
@@ -93,7 +99,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
     const pending = foldedPending.rows[rowIndex - rowCount - 1];
     if (pending === undefined) return PLACEHOLDER;
     const state =
-      pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'provisional';
+      pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'handed-on';
     return messageIn(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, rowIndex);
@@ -131,12 +137,12 @@ export function rowWithContext(
     joinedBelow: rowIndex === totalRowCount(conversation) ? pendingJoins.get(null) : undefined,
     foldedJoins: foldedJoinsAt(conversation, rowIndex),
     calendarTime: calendarTimeAt(conversation, rowIndex),
-    isBelowHistoryGap: row.kind === 'message' && row.id === conversation.belowGap,
+    isBelowHistoryGap: row.kind === 'message' && row.id === conversation.messageBelowGap,
     trailingProtocol: rowIndex === conversation.rowCount ? conversation.trailingProtocol : null,
   };
 }
 
-/** The position of the newest loaded message; system notes may follow it. */
+/** The position of the newest loaded message; system rows may follow it. */
 export function newestMessageIndex(conversation: ConversationState): RowIndex {
   let rowIndex = totalRowCount(conversation);
   while (rowIndex > 1 && rowAt(conversation, rowIndex).kind === 'system') rowIndex -= 1;
@@ -175,7 +181,7 @@ export interface RowRange {
   readonly to: RowIndex;
 }
 
-/** The rows of a span, if all are loaded. */
+/** The rows of a range; null unless all are loaded. */
 export function rowsBetween(
   conversation: ConversationState,
   { from, to }: RowRange,
@@ -190,7 +196,7 @@ export function rowsBetween(
 }
 
 /** Memoises rows without pending changes, so that the list does not re-render them. */
-const unchanged = new WeakMap<Row, MessageRow | SystemRow>();
+const shownRowCache = new WeakMap<Row, MessageRow | SystemRow>();
 
 /** A final row with its pending changes applied. */
 export function withPendingChanges(
@@ -199,8 +205,8 @@ export function withPendingChanges(
 ): MessageRow | SystemRow {
   const changes = foldedPending.changes.get(stored.id);
   if (changes !== undefined) return toShownRow(rowAfter(stored, changes), stored);
-  const shown = unchanged.get(stored) ?? toShownRow(stored, stored);
-  unchanged.set(stored, shown);
+  const shown = shownRowCache.get(stored) ?? toShownRow(stored, stored);
+  shownRowCache.set(stored, shown);
   return shown;
 }
 
@@ -215,7 +221,7 @@ function toShownRow(row: Row, stored: Row): MessageRow | SystemRow {
       return messageIn(row, { state: 'final', seq, protocol, ...(finalList && { finalList }) });
     }
     default:
-      return { kind: 'system', id, seq, sentAt, protocol, about: row };
+      return { kind: 'system', id, seq, sentAt, protocol, content: row };
   }
 }
 
@@ -245,16 +251,16 @@ export function latestTimestampsAbove(
   conversation: ConversationState,
   { from, to, until }: { readonly from: RowIndex; readonly to: RowIndex; readonly until: number },
 ): readonly number[] {
-  const { newestIn, rowCount } = conversation;
+  const { latestTimeByPage, rowCount } = conversation;
   const writtenAt = (rowIndex: RowIndex): number => {
     const time = calendarTimeAt(conversation, rowIndex);
     return time < until ? time : 0;
   };
   const page = pageOf(Math.max(1, Math.min(from, rowCount)));
-  // `newestIn` ignores join rows. A join's time is capped by the row after it, so only a join that ends the previous page can be later than
+  // `latestTimeByPage` ignores join rows. A join's time is capped by the row after it, so only a join that ends the previous page can be later than
   // all the other rows above. Start with that page's last row.
   let newest = page === 0 ? 0 : writtenAt(page * PAGE_SIZE);
-  for (const [other, there] of newestIn) {
+  for (const [other, there] of latestTimeByPage) {
     if (other >= page) continue;
     if (there < until) newest = Math.max(newest, there);
     else for (const rowIndex of rowIndexesOn(other)) newest = Math.max(newest, writtenAt(rowIndex));
@@ -272,7 +278,7 @@ function rowIndexesOn(page: number): readonly RowIndex[] {
 }
 
 /** An author's consecutive rows within this interval are grouped. */
-const GROUP_MS_MAX = 5 * 60_000;
+const ROW_GROUPING_WINDOW_MS = 5 * 60_000;
 
 /** Whether a row is grouped with the row above, and so omits the author's name. */
 export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
@@ -281,7 +287,7 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
     above?.kind === 'message' &&
     row.author === above.author &&
     row.topic === above.topic &&
-    Math.abs(row.sentAt - above.sentAt) <= GROUP_MS_MAX
+    Math.abs(row.sentAt - above.sentAt) <= ROW_GROUPING_WINDOW_MS
   );
 }
 
@@ -289,16 +295,15 @@ export function continuesGroup(row: ShownRow, above: ShownRow | null): boolean {
  * A message's effective state. After a divergence every final message is in doubt, because divergence is detected only
  * where two histories are compared and may start at any earlier entry.
  */
-export function stateIn(
-  { presence, status, unsent }: ChatState,
+export function effectiveStateOf(
+  { presence, status, writtenWhileAlone }: ChatState,
   { id, state }: MessageRow,
 ): MessageState {
   if (state === 'final') return status?.diverged === true ? 'doubtful' : 'final';
-  if (!canSendToGroup(status)) return 'stranded';
-  if (usesMailbox(status)) return 'provisional';
-  if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id)))
-    return 'provisional';
-  return unsent.has(id) ? 'unsent' : state;
+  if (!canSendToGroup(status)) return 'unsendable';
+  if (usesMailbox(status)) return 'handed-on';
+  if (Object.values(presence.lastSeen).some(({ holds }) => holds?.includes(id))) return 'handed-on';
+  return writtenWhileAlone.has(id) ? 'written-alone' : state;
 }
 
 /** A row as text: the message's text, or “Ann joined”. */
@@ -345,8 +350,11 @@ function describeInvited(status: PeerStatus | null, people: readonly PersonKey[]
 }
 
 /** “3 elections · Ben leads · epoch 4 · Ann is away”. */
-export function describeProtocolSummary(status: PeerStatus | null, run: ProtocolSummary): string {
-  const { away, back, elections, leader } = run;
+export function describeProtocolSummary(
+  status: PeerStatus | null,
+  summary: ProtocolSummary,
+): string {
+  const { away, back, elections, leader } = summary;
   const parts = [
     ...(elections > 1 ? [t.rows.elections(elections)] : []),
     ...(leader === null ? [] : [t.rows.leads(nameOf(status, leader[1])), t.rows.epoch(leader[0])]),

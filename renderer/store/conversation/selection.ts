@@ -48,13 +48,13 @@ export function createSelectionActions(
     const chosen = selectedMessages(store.getState()).map(({ id }) => id);
     const all = new Set([...chosen, ...messages]);
     if (all.size > SELECTION_MAX) reportLimit();
-    else change({ messages: all, last });
+    else change({ messages: all, lastToggled: last });
   }
 
   function addRange(first: MessageId, last: MessageId): void {
-    const { conversation, referenced } = store.getState();
+    const { conversation, referencedRows } = store.getState();
     const rowIndexes = [first, last].map(
-      (id) => rowIndexOf(conversation, id) ?? referenced.get(id)?.rowIndex ?? 0,
+      (id) => rowIndexOf(conversation, id) ?? referencedRows.get(id)?.rowIndex ?? 0,
     );
     const [from, to] = [Math.min(...rowIndexes), Math.max(...rowIndexes)];
     if (from === 0) {
@@ -71,14 +71,17 @@ export function createSelectionActions(
 
   return {
     beginSelection: (message) =>
-      change({ messages: new Set(message === null ? [] : [message]), last: message }),
+      change({ messages: new Set(message === null ? [] : [message]), lastToggled: message }),
     toggleSelected: (message, isRange) => {
       const { selection } = store.getState();
       if (selection === null) return;
-      const { last, messages } = selection;
-      if (isRange && last !== null) addRange(last, message);
+      const { lastToggled, messages } = selection;
+      if (isRange && lastToggled !== null) addRange(lastToggled, message);
       else if (messages.has(message)) {
-        change({ messages: new Set([...messages].filter((id) => id !== message)), last: message });
+        change({
+          messages: new Set([...messages].filter((id) => id !== message)),
+          lastToggled: message,
+        });
       } else add([message], message);
     },
     endSelection: () => change(null),

@@ -29,11 +29,11 @@ export interface DraftAttachment extends DraftScope {
   readonly id: number;
   readonly file: File;
   /** Null until the file has been probed. */
-  readonly facts: AttachmentMetadata | null;
+  readonly fileMetadata: AttachmentMetadata | null;
   /** Send the picture as a plain file, byte for byte. */
   readonly isUnchanged: boolean;
-  /** Bytes uploaded to the main process; null before sending starts. */
-  readonly taken: number | null;
+  /** Null until sending starts. */
+  readonly uploadedBytes: number | null;
   /** The caption of the batch that is being uploaded; empty once its first file is sent. */
   readonly caption: string;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
@@ -48,7 +48,7 @@ export const MANY_ATTACHMENTS = 20;
 /** A voice message recorded in this app. */
 export interface VoiceRecording extends DraftScope {
   readonly file: File;
-  readonly facts: AttachmentMetadata;
+  readonly fileMetadata: AttachmentMetadata;
 }
 
 /** The caption and context sent with the first of several files. */
@@ -77,11 +77,11 @@ export class DraftAttachments {
   readonly #requests: IpcRequests;
   readonly #store: StoreApi<ChatState>;
   readonly #apply: (event: ChatEvent) => void;
-  readonly #facts = new Map<number, Promise<AttachmentMetadata>>();
-  readonly #stored: DraftAttachmentStorage;
-  #last = 0;
+  readonly #metadataById = new Map<number, Promise<AttachmentMetadata>>();
+  readonly #storage: DraftAttachmentStorage;
+  #lastId = 0;
   #probeQueue: Promise<unknown> = Promise.resolve();
-  #reducing: Promise<unknown> = Promise.resolve();
+  #reduceQueue: Promise<unknown> = Promise.resolve();
   /** Serialises uploads: the main process accepts one file at a time. */
   #uploadQueue: Promise<unknown> = Promise.resolve();
 
@@ -89,16 +89,16 @@ export class DraftAttachments {
     this.#requests = requests;
     this.#store = store;
     this.#apply = apply;
-    this.#stored = new DraftAttachmentStorage(requests);
+    this.#storage = new DraftAttachmentStorage(requests);
   }
 
-  /** Restores the previous run's attachments and starts persisting changes. Returns a function that stops this. */
+  /** Restores the stored attachments and starts persisting changes. Returns a function that stops this. */
   start(): () => void {
-    void this.#stored.restore((stored, file) => this.#restore(stored, file));
+    void this.#storage.restore((stored, file) => this.#restore(stored, file));
     const stopMirror = this.#store.subscribe(({ draftAttachments }, before) => {
-      if (draftAttachments !== before.draftAttachments) this.#stored.mirror(draftAttachments);
+      if (draftAttachments !== before.draftAttachments) this.#storage.mirror(draftAttachments);
     });
-    const stopBeforeUnload = onBeforeUnload(() => this.#stored.untilStored());
+    const stopBeforeUnload = onBeforeUnload(() => this.#storage.untilStored());
     const stopBeforeQuit = onBeforeQuit(() => this.#uploadQueue);
     return () => {
       stopMirror();
@@ -108,25 +108,25 @@ export class DraftAttachments {
   }
 
   /** Resolves when all draft attachments are persisted. */
-  readonly untilFilesStored = (): Promise<void> => this.#stored.untilStored();
+  readonly untilFilesStored = (): Promise<void> => this.#storage.untilStored();
 
   /** Sets the discarded recording that can be restored; null clears it. */
   readonly setDiscardedRecording = (discarded: VoiceRecording | null): void =>
-    this.#apply({ kind: 'fields-set', discarded });
+    this.#apply({ kind: 'fields-set', discardedRecording: discarded });
 
   /** Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isConfirmed`. */
   readonly attachFiles = (all: readonly File[], wanted?: GroupRef, isConfirmed = false): void => {
     const group = wanted ?? this.#store.getState().app.selected;
     if (group === null) return;
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
-    if (files.length < all.length) this.report(t.files.tooLarge);
+    if (files.length < all.length) this.showNotice(t.files.tooLarge);
     if (files.length > MANY_ATTACHMENTS && !isConfirmed) {
       this.#apply({ kind: 'fields-set', dialog: { kind: 'many-files', files, to: group } });
       return;
     }
     const scope = draftScopeIn(this.#store.getState(), group);
     this.#add(files.map((file) => this.#attach(scope, file, this.#probe(file))));
-    this.#reducing = Promise.all([this.#reducing, this.#probeQueue]).then(() =>
+    this.#reduceQueue = Promise.all([this.#reduceQueue, this.#probeQueue]).then(() =>
       this.#reduceAhead(scope),
     );
   };
@@ -137,18 +137,18 @@ export class DraftAttachments {
     if (!isDraftShown(state, scope) || !hasMailbox(state, scope.group)) return;
     const shown = state.draftAttachments.filter((file) => isDraftShown(state, file));
     // The size limit depends on the batch's file count, which is unknown for a batch that is already uploading.
-    if (shown.some(({ taken }) => taken !== null)) return;
-    for (const { facts, file, id, isUnchanged } of shown) {
-      if (facts?.media === 'picture' && !isUnchanged && this.#facts.has(id))
+    if (shown.some(({ uploadedBytes }) => uploadedBytes !== null)) return;
+    for (const { fileMetadata, file, id, isUnchanged } of shown) {
+      if (fileMetadata?.media === 'picture' && !isUnchanged && this.#metadataById.has(id))
         await reducedPictureOf(file, shown.length);
     }
   }
 
   /** Probes files one at a time: decoding many photos at once would exhaust memory. */
   #probe(file: File): Promise<AttachmentMetadata> {
-    const facts = this.#probeQueue.then(() => probeAttachment(file));
-    this.#probeQueue = facts.catch(() => undefined);
-    return facts;
+    const fileMetadata = this.#probeQueue.then(() => probeAttachment(file));
+    this.#probeQueue = fileMetadata.catch(() => undefined);
+    return fileMetadata;
   }
 
   #add(attached: readonly DraftAttachment[]): void {
@@ -171,15 +171,19 @@ export class DraftAttachments {
       restored = this.#recording({
         ...scope,
         file,
-        facts: recordingMetadata(name, Uint8Array.from(wave)),
+        fileMetadata: recordingMetadata(name, Uint8Array.from(wave)),
       });
     }
-    this.#stored.adopt(restored, key);
+    this.#storage.adopt(restored, key);
     this.#add([restored]);
   }
 
-  #recording({ facts, file, ...scope }: VoiceRecording): DraftAttachment {
-    return { ...this.#attach(scope, file, Promise.resolve(facts)), facts, isRecording: true };
+  #recording({ fileMetadata, file, ...scope }: VoiceRecording): DraftAttachment {
+    return {
+      ...this.#attach(scope, file, Promise.resolve(fileMetadata)),
+      fileMetadata,
+      isRecording: true,
+    };
   }
 
   /** Attaches a recording to its group's draft, for playback and sending. */
@@ -208,10 +212,10 @@ export class DraftAttachments {
   };
 
   /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
-  readonly keepUnchanged = (isUnchanged: boolean): void => {
+  readonly setSendUnchanged = (isUnchanged: boolean): void => {
     const state = this.#store.getState();
     this.#change((file) =>
-      isDraftShown(state, file) && file.taken === null ? { ...file, isUnchanged } : file,
+      isDraftShown(state, file) && file.uploadedBytes === null ? { ...file, isUnchanged } : file,
     );
   };
 
@@ -219,13 +223,13 @@ export class DraftAttachments {
   readonly detachFile = (id: number): void => {
     const own = this.#store.getState().draftAttachments.find((file) => file.id === id);
     this.#detach(id);
-    if (own?.isRecording !== true || own.facts === null) return;
-    const { facts, file, group, topic } = own;
-    this.#apply({ kind: 'fields-set', discarded: { facts, file, group, topic } });
+    if (own?.isRecording !== true || own.fileMetadata === null) return;
+    const { fileMetadata, file, group, topic } = own;
+    this.#apply({ kind: 'fields-set', discardedRecording: { fileMetadata, file, group, topic } });
   };
 
   #detach(id: number): void {
-    this.#facts.delete(id);
+    this.#metadataById.delete(id);
     this.#change((file) => (file.id === id ? null : file));
   }
 
@@ -235,7 +239,7 @@ export class DraftAttachments {
     const group = state.app.selected;
     if (group === null) return Promise.resolve(words.text);
     const files = state.draftAttachments.filter(
-      (file) => isDraftShown(state, file) && file.taken === null,
+      (file) => isDraftShown(state, file) && file.uploadedBytes === null,
     );
     return this.#enqueueUpload(draftScopeIn(state, group), files, words);
   };
@@ -246,7 +250,7 @@ export class DraftAttachments {
     words: Caption,
   ): Promise<string> {
     const { group, topic } = scope;
-    for (const { id } of files) this.#put(id, { taken: 0, caption: words.text });
+    for (const { id } of files) this.#put(id, { uploadedBytes: 0, caption: words.text });
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
     const where = isDraftShown(state, scope) ? topicFor(state, words.replyTo) : topic && { topic };
@@ -258,28 +262,32 @@ export class DraftAttachments {
     if (words.text === '') return sent;
     // Return the caption to the draft if the window unloads: until the first file is sent, the caption exists only in memory.
     const stop = onBeforeUnload(async () => {
-      if (files.every(({ id }) => this.#facts.has(id)))
+      if (files.every(({ id }) => this.#metadataById.has(id)))
         await this.#requests.returnToDraft({ group, topic, text: words.text });
     });
     return sent.finally(stop);
   }
 
   /** Shows a notice above the conversation. */
-  readonly report = (message: string): void => {
+  readonly showNotice = (message: string): void => {
     this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
   };
 
-  #attach(scope: DraftScope, file: File, facts: Promise<AttachmentMetadata>): DraftAttachment {
-    this.#last += 1;
-    const id = this.#last;
-    this.#facts.set(id, facts);
+  #attach(
+    scope: DraftScope,
+    file: File,
+    fileMetadata: Promise<AttachmentMetadata>,
+  ): DraftAttachment {
+    this.#lastId += 1;
+    const id = this.#lastId;
+    this.#metadataById.set(id, fileMetadata);
     // A failure is reported when the file is sent.
-    facts.then(
-      (known) => this.#put(id, { facts: known }),
+    fileMetadata.then(
+      (known) => this.#put(id, { fileMetadata: known }),
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };
-    return { id, ...scope, file, facts: null, taken: null, caption: '', ...flags };
+    return { id, ...scope, file, fileMetadata: null, uploadedBytes: null, caption: '', ...flags };
   }
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {
@@ -308,8 +316,8 @@ export class DraftAttachments {
       });
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
-        this.report(typeof sent === 'string' ? sent : sent.error.message);
-        for (const { id } of files) this.#put(id, { taken: null, caption: '' });
+        this.showNotice(typeof sent === 'string' ? sent : sent.error.message);
+        for (const { id } of files) this.#put(id, { uploadedBytes: null, caption: '' });
         return left.text;
       }
       this.#detach(file.id);
@@ -318,37 +326,42 @@ export class DraftAttachments {
     }
     if (left.text === '') return '';
     const outcome = await this.#requests.sendText({ group, ...left });
-    if (!outcome.ok) this.report(outcome.error.message);
+    if (!outcome.ok) this.showNotice(outcome.error.message);
     return outcome.ok ? '' : left.text;
   }
 
   /** Uploads and sends one file. Returns null if the user removed it meanwhile, or a user-facing text if it was held back. */
   async #sendOne(
-    { facts: shown, file, group, id, isUnchanged }: DraftAttachment,
+    { fileMetadata: shown, file, group, id, isUnchanged }: DraftAttachment,
     words: Caption,
     reduce: (file: File) => Promise<Uint8Array | null>,
   ): Promise<Result<MessageId, PeerError> | string | null> {
-    const seen = await this.#facts.get(id);
+    const seen = await this.#metadataById.get(id);
     if (seen === undefined) return null;
     // Hold back a file whose metadata could not be stripped, if the user sent it before the warning about that could be shown.
     if (shown === null && seen.metadata === 'kept')
       return t.files.heldBack(sanitizeLine(file.name));
-    const { metadata: _, ...facts } =
+    const { metadata: _, ...fileMetadata } =
       isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
     const body = isUnchanged ? file : await bodyOf(file);
-    const reduced = facts.media === 'picture' ? await reduce(file) : null;
+    const reduced = fileMetadata.media === 'picture' ? await reduce(file) : null;
     const begun = await this.#requests.beginFileImport({ group, size: body.size });
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
       const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
       const taken = await this.#requests.appendToFileImport({ group, bytes });
       if (!taken.ok) return taken;
-      if (!this.#facts.has(id)) {
+      if (!this.#metadataById.has(id)) {
         await this.#requests.discardFileImport({ group });
         return null;
       }
-      this.#put(id, { taken: at + bytes.length });
+      this.#put(id, { uploadedBytes: at + bytes.length });
     }
-    return this.#requests.sendFile({ group, ...facts, ...words, ...(reduced && { reduced }) });
+    return this.#requests.sendFile({
+      group,
+      ...fileMetadata,
+      ...words,
+      ...(reduced && { reduced }),
+    });
   }
 }

@@ -20,7 +20,7 @@ export class DraftAttachmentStorage {
   /** Files are copied one at a time. */
   #copies: Promise<unknown> = Promise.resolve();
   /** A separate queue, so that recordings, which have no other copy, don't wait for the copying of other files. */
-  #others: Promise<unknown> = Promise.resolve();
+  #priorityWrites: Promise<unknown> = Promise.resolve();
 
   constructor(requests: IpcRequests) {
     this.#requests = requests;
@@ -28,7 +28,7 @@ export class DraftAttachmentStorage {
 
   /** Resolves when all changes so far are persisted. */
   async untilStored(): Promise<void> {
-    await Promise.all([this.#copies, this.#others]);
+    await Promise.all([this.#copies, this.#priorityWrites]);
   }
 
   /** `add` restores a file to its draft; it receives null if the content is lost. */
@@ -50,13 +50,13 @@ export class DraftAttachmentStorage {
     for (const [id, { file, key }] of this.#stored) {
       if (ids.has(id)) continue;
       this.#stored.delete(id);
-      this.#await(this.#requests.dropDraftFile({ group: file.group, key }));
+      this.#trackWrite(this.#requests.dropDraftFile({ group: file.group, key }));
     }
     for (const file of files) {
       const stored = this.#stored.get(file.id);
       if (stored === undefined) this.#store(file);
       else if (stored.file.isUnchanged !== file.isUnchanged && !file.isLost)
-        this.#describe({ ...stored, file });
+        this.#saveMetadata({ ...stored, file });
     }
   }
 
@@ -65,18 +65,18 @@ export class DraftAttachmentStorage {
     const used = [...this.#stored.values()].reduce((sum, { bytes }) => sum + bytes, 0);
     const isCopied = file.isRecording || used + file.file.size <= DRAFT_BYTES_MAX;
     const stored = { key: this.#lastKey, file, bytes: isCopied ? file.file.size : 0 };
-    this.#describe(stored);
-    if (file.isRecording) this.#await(this.#copy(stored));
+    this.#saveMetadata(stored);
+    if (file.isRecording) this.#trackWrite(this.#copy(stored));
     else if (isCopied) this.#copies = this.#copies.then(() => this.#copy(stored));
   }
 
-  #describe(stored: Stored): void {
-    const { facts, file, group, id, isRecording, isUnchanged, topic } = stored.file;
+  #saveMetadata(stored: Stored): void {
+    const { fileMetadata, file, group, id, isRecording, isUnchanged, topic } = stored.file;
     this.#stored.set(id, stored);
     const { name, size, type } = file;
-    const wave = isRecording && facts !== null ? [...facts.thumbnail] : null;
+    const wave = isRecording && fileMetadata !== null ? [...fileMetadata.thumbnail] : null;
     const { key } = stored;
-    this.#await(
+    this.#trackWrite(
       this.#requests.keepDraftFile({ group, key, topic, name, type, size, isUnchanged, wave }),
     );
   }
@@ -108,7 +108,7 @@ export class DraftAttachmentStorage {
     return file.size === size ? file : null;
   }
 
-  #await(request: Promise<unknown>): void {
-    this.#others = Promise.all([this.#others, request]).then(() => null);
+  #trackWrite(request: Promise<unknown>): void {
+    this.#priorityWrites = Promise.all([this.#priorityWrites, request]).then(() => null);
   }
 }

@@ -98,7 +98,7 @@ export const conversation = {
       long: (number: number) =>
         `Nummer ${count(number)} auf diesem Computer. Der Verlauf hier weicht ab, und in der Gruppe steht dort vielleicht etwas anderes.`,
     },
-    stranded: {
+    unsendable: {
       place: 'ohne Nummer',
       short: 'hat keine Nummer',
       long: 'Hier kommt nichts mehr an, und nichts geht mehr raus. Darum bekommt sie keine Nummer.',

@@ -97,7 +97,7 @@ export const conversation = {
       long: (number: number) =>
         `Number ${count(number)} on this computer: the history here differs, and the group may have something else there`,
     },
-    stranded: {
+    unsendable: {
       place: 'no number',
       short: 'has no number',
       long: 'Nothing comes or goes here any more, so it gets no number.',

@@ -14,7 +14,7 @@ export interface Candidacy {
   /** When this peer is due to campaign; null while it has no reason to. */
   campaignAt: number | null;
   /** Number of eligible higher peers when `campaignAt` was set. */
-  above: number;
+  higherPeerCount: number;
   /** Number of this peer's latest pre-vote round. */
   round: number;
   /** This peer does not campaign before this time. */
@@ -44,12 +44,12 @@ export function isCampaignDue({ candidacy, now }: ReplicaState): boolean {
 /** Schedules a campaign, delayed by the number of higher peers, so that the highest goes first. */
 export function scheduleCampaign(s: ReplicaState, above: number): void {
   const candidacy = s.candidacy as Candidacy;
-  if (candidacy.campaignAt !== null && above >= candidacy.above) return;
+  if (candidacy.campaignAt !== null && above >= candidacy.higherPeerCount) return;
   const { rankWaitMs } = s.config;
   const jitter = above === 0 ? 0 : s.random.unit() * rankWaitMs;
   const turn = s.now + above * rankWaitMs + jitter;
   candidacy.campaignAt = Math.min(candidacy.campaignAt ?? turn, turn);
-  candidacy.above = above;
+  candidacy.higherPeerCount = above;
 }
 
 /** Schedules a non-voter's campaign for when the voters have had time to elect a leader, unless one is scheduled already. */

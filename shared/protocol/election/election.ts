@@ -91,7 +91,7 @@ const DEFERRALS_MAX = 4;
 
 /** Why this peer should campaign now; null if it should not. */
 export function campaignReason(s: ReplicaState): CampaignReason | null {
-  if (s.stopped || isStandingDown(s) || !isSelfVoter(s)) return null;
+  if (s.hasDiverged || isStandingDown(s) || !isSelfVoter(s)) return null;
   const { role } = s;
   switch (role.kind) {
     case 'leaderless':
@@ -151,7 +151,7 @@ function peersAbove(s: ReplicaState): number {
   for (const { id } of voterSet.voters) {
     if (id <= s.self.id) continue;
     const peer = s.peers.get(id);
-    if (peer?.isConnectedNow === true && !peer.leaving) above++;
+    if (peer?.isReachable === true && !peer.leaving) above++;
   }
   return above;
 }
@@ -162,7 +162,7 @@ function peersAbove(s: ReplicaState): number {
  */
 function maybeLeadAsNonVoter(s: ReplicaState): void {
   if (s.role.kind !== 'leaderless' || s.attempt !== null) return;
-  if (s.membership.leaving || s.stopped) return;
+  if (s.membership.leaving || s.hasDiverged) return;
   scheduleCampaignLast(s);
   if (isCampaignDue(s)) maybeLeadProvisionally(s);
 }
@@ -198,7 +198,7 @@ function startPreVote(s: ReplicaState): void {
   };
   beginAttempt(s, attempt);
   for (const peer of s.peers.values()) {
-    if (peer.isConnectedNow && isTrustedPeer(s, peer)) askForSupport(s, attempt, peer.id);
+    if (peer.isReachable && isTrustedPeer(s, peer)) askForSupport(s, attempt, peer.id);
   }
   if (attempt.awaited.size === 0) decide(s, attempt);
 }
@@ -221,7 +221,7 @@ function trackReportedVoters(s: ReplicaState, by: PeerState, voterSets: readonly
 
 /** ELECTION (pre-vote): refuses in favour of a leader, answers and campaigns, or supports. Persists nothing. */
 export function onElection(s: ReplicaState, from: PeerState, election: Election): void {
-  if (s.stopped) return;
+  if (s.hasDiverged) return;
   trackReportedVoters(s, from, [election.voterSet]);
   const { round } = election;
   const leader = leaderAgainst(s, from) ?? synchronisingWinner(s, from.id);
@@ -416,7 +416,7 @@ export function prepare(s: ReplicaState): void {
  * epoch, and the two would livelock.
  */
 export function onPrepare(s: ReplicaState, from: PeerState, { epoch }: Prepare): void {
-  if (epoch.leader !== from.id || s.stopped || !hasHistory(s)) return;
+  if (epoch.leader !== from.id || s.hasDiverged || !hasHistory(s)) return;
   observeEpochNumber(s, epoch.number);
   if (compareEpochs(epoch, s.promised) < 0) {
     send(s, from.id, { kind: 'reject', epoch, promised: s.promised, leader: null });
@@ -440,7 +440,7 @@ export function onOwnPromise(s: ReplicaState, epoch: Epoch): void {
   // Restart the timeout: the time spent on this peer's disk must not shorten the others' time to reply.
   attempt.deadline = s.now + replyTimeoutMs(s, s.config.prepareMs);
   for (const peer of s.peers.values()) {
-    if (peer.isConnectedNow && isTrustedPeer(s, peer)) askForPromise(s, attempt, peer.id);
+    if (peer.isReachable && isTrustedPeer(s, peer)) askForPromise(s, attempt, peer.id);
   }
   maybeWin(s, attempt);
 }

@@ -40,7 +40,7 @@ export class FailureDetector {
     this.#lastLifeAt = now;
   }
 
-  /** Records a heartbeat: samples the time since the last one, and notes the interval that the peer announces. */
+  /** Records a heartbeat: samples the time since the last one, and stores the interval that the peer announces. */
   onHeartbeat(now: number, intervalMs: number): void {
     this.onBytesReceived(now);
     if (this.#lastHeartbeatAt !== null) this.#addSample(now - this.#lastHeartbeatAt);

@@ -33,7 +33,7 @@ type Common = Omit<Heartbeat, 'knowsYou' | 'intervalMs' | 'echo'>;
 export function sendHeartbeats(s: ReplicaState): void {
   let common: Common | null = null;
   for (const peer of s.peers.values()) {
-    if (!peer.hasConnection || s.now < peer.nextHeartbeatAt) continue;
+    if (!peer.isTransportOpen || s.now < peer.nextHeartbeatAt) continue;
     common ??= describeSelf(s);
     const intervalMs = intervalTo(s, peer);
     peer.nextHeartbeatAt = nextBeat(s, intervalMs);
@@ -84,7 +84,7 @@ function describeSelf(s: ReplicaState): Common {
   const { role, log } = s;
   const hears: PeerId[] = [];
   // A stopped peer reports no connected peers, so that no other peer relies on it.
-  if (!s.stopped) for (const peer of s.peers.values()) if (!peer.suspected) hears.push(peer.id);
+  if (!s.hasDiverged) for (const peer of s.peers.values()) if (!peer.suspected) hears.push(peer.id);
   hears.sort((a, b) => a - b);
   const { epoch, seq } = log.last;
   return {
@@ -139,7 +139,7 @@ export function onHeartbeat(s: ReplicaState, peer: PeerState, told: Heartbeat): 
   if (heartbeat.echo !== null) {
     peer.rttMs = Math.max(0, s.now - heartbeat.echo.stamp - heartbeat.echo.heldMs);
   }
-  if (s.stopped || peer.diverged) return;
+  if (s.hasDiverged || peer.diverged) return;
   learnLeader(s, peer, heartbeat);
   offerRun(s, peer);
   extendWaitForWinner(s, peer.id, heartbeat);

@@ -13,7 +13,7 @@ import type { PeerId } from '../types.ts';
 
 /** Follows the provisional leader `from`, unless this peer has a better leader or outranks it. */
 export function considerProvisional(s: ReplicaState, from: PeerId, run: ProvisionalRun): void {
-  if (run.leader !== from || s.stopped || !isConnected(s, from)) return;
+  if (run.leader !== from || s.hasDiverged || !isConnected(s, from)) return;
   const goesBeforeSelf = isOutranked(s, from);
   const { role } = s;
   switch (role.kind) {

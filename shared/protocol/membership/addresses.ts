@@ -20,7 +20,7 @@ const ADDRESSES_MAX = 256;
  */
 export function roomForStrangers(s: ReplicaState, how: 'met' | 'told'): number {
   let room = ADDRESSES_MAX;
-  for (const { bound, member, nonce } of s.known.values()) {
+  for (const { bound, member, nonce } of s.knownPeers.values()) {
     if (isFinalLearner(s, member.key)) continue;
     if (!bound && (nonce === 0) === (how === 'told')) room--;
   }
@@ -45,7 +45,7 @@ export function addressesToDial(s: ReplicaState): readonly Member[] {
 
 function hasVoterConnection(s: ReplicaState): boolean {
   return [...s.peers.values()].some(
-    (peer) => peer.hasConnection && wasVoter(s, peer) && !s.learners.has(peer.key),
+    (peer) => peer.isTransportOpen && wasVoter(s, peer) && !s.learners.has(peer.key),
   );
 }
 
@@ -56,7 +56,7 @@ function hasVoterConnection(s: ReplicaState): boolean {
 export function introductions(s: ReplicaState): readonly Member[] {
   const isHere = ({ member: { id, key } }: KnownPeer): boolean => {
     const peer = s.peers.get(id);
-    return peer?.hasConnection === true && peer.key === key;
+    return peer?.isTransportOpen === true && peer.key === key;
   };
   const met = knownMembers(s, ({ nonce }) => nonce !== 0);
   return votersAnd(s, [
@@ -67,13 +67,13 @@ export function introductions(s: ReplicaState): readonly Member[] {
 }
 
 function knownMembers(s: ReplicaState, which: (peer: KnownPeer) => boolean): readonly Member[] {
-  return [...s.known.values()].filter(which).map(({ member }) => member);
+  return [...s.knownPeers.values()].filter(which).map(({ member }) => member);
 }
 
 /** The voters followed by `others`, deduplicated by id and without this peer. */
 function votersAnd(s: ReplicaState, others: readonly Member[]): readonly Member[] {
   const voters = (newestVoterSet(s)?.voters ?? []).map(
-    (one) => s.known.get(one.key)?.member ?? one,
+    (one) => s.knownPeers.get(one.key)?.member ?? one,
   );
   const all = new Map<PeerId, Member>();
   for (const member of [...voters, ...others]) if (!all.has(member.id)) all.set(member.id, member);
@@ -86,7 +86,7 @@ export function onAddresses(s: ReplicaState, members: readonly Member[]): void {
   let room = roomForStrangers(s, 'told');
   for (const member of members) {
     if (member.key === s.self.key) continue;
-    const known = s.known.get(member.key);
+    const known = s.knownPeers.get(member.key);
     const isNews = known === undefined ? room > 0 : isOnlyNamed(known) && member.address !== '';
     if (!isNews) continue;
     saveKnownPeer(s, { member, bound: false, promised: EPOCH_ZERO, nonce: 0 });

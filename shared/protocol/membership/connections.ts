@@ -32,7 +32,7 @@ export function onPeerConnected(s: ReplicaState, peer: ConnectedPeer): void {
   const reason = refusalOf(s, peer);
   if (reason !== null) {
     const known = s.peers.get(peer.id);
-    if (known !== undefined) known.hasConnection = false;
+    if (known !== undefined) known.isTransportOpen = false;
     disconnect(s, peer.id, reason);
     return;
   }
@@ -63,11 +63,11 @@ function limitNonVoterConnections(s: ReplicaState, ofLearners: boolean): void {
   if (s.log.voterSets.length === 0) return;
   const strangers = [...s.peers.values()].filter(
     (peer) =>
-      peer.hasConnection && !wasVoter(s, peer) && isFinalLearner(s, peer.key) === ofLearners,
+      peer.isTransportOpen && !wasVoter(s, peer) && isFinalLearner(s, peer.key) === ofLearners,
   );
   const [first] = strangers;
   if (first === undefined || strangers.length <= STRANGERS_MAX) return;
-  first.hasConnection = false;
+  first.isTransportOpen = false;
   disconnect(s, first.id, 'CROWDED');
 }
 
@@ -90,7 +90,7 @@ export function refusalOf(s: ReplicaState, peer: ConnectedPeer): Disconnect['rea
   if (peer.id === s.self.id) return 'ID_TAKEN';
   const met = s.peers.get(peer.id);
   if (met?.diverged === true && met.nonce === peer.nonce) return 'DIVERGED';
-  return refusalByKnownPeers(peer, s.known, learnerWithId(s, peer.id));
+  return refusalByKnownPeers(peer, s.knownPeers, learnerWithId(s, peer.id));
 }
 
 /**
@@ -133,7 +133,7 @@ export function persistReportedPromise(
 ): void {
   const { id, key, name, address, nonce } = peer;
   if (isPlausibleEpoch(s, promised, s.peers.get(id))) observeEpochNumber(s, promised.number);
-  const known = s.known.get(key);
+  const known = s.knownPeers.get(key);
   if (known === undefined && !wasVoter(s, peer) && roomForStrangers(s, 'met') <= 0) return;
   const isSameVoter = known?.member.id === id;
   const isHigher = !isSameVoter || compareEpochs(promised, known.promised) > 0;
@@ -149,7 +149,7 @@ export function persistReportedPromise(
 export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean): void {
   const peer = s.peers.get(id);
   if (peer === undefined) return;
-  peer.hasConnection = false;
+  peer.isTransportOpen = false;
   cancelWants(s, id);
   markStatusDirty(s);
   if (s.isLearner) markAddressesDirty(s);
@@ -159,7 +159,7 @@ export function onPeerDisconnected(s: ReplicaState, id: PeerId, refused: boolean
 /** Updates suspicions from the failure detectors. A false suspicion widens that peer's timeout. */
 export function updateSuspicions(s: ReplicaState): void {
   for (const peer of s.peers.values()) {
-    if (!peer.hasConnection && peer.suspected && !wasVoter(s, peer)) {
+    if (!peer.isTransportOpen && peer.suspected && !wasVoter(s, peer)) {
       forget(s, peer.id);
       continue;
     }
@@ -167,7 +167,7 @@ export function updateSuspicions(s: ReplicaState): void {
     if (silent && !peer.suspected) {
       peer.suspected = true;
       markStatusDirty(s);
-    } else if (!silent && peer.suspected && peer.hasConnection) {
+    } else if (!silent && peer.suspected && peer.isTransportOpen) {
       peer.suspected = false;
       peer.detector.widen(s.now);
       markStatusDirty(s);

@@ -31,9 +31,9 @@ export function startLeaving(s: ReplicaState): void {
 /** Advances a graceful leave or a learner's handover: completes it if possible, otherwise sends LEAVE to the leader. */
 export function maybeLeave(s: ReplicaState): void {
   const membership = s.membership as MembershipState;
-  if (!isStandingDown(s) || membership.left) return;
+  if (!isStandingDown(s) || membership.hasLeft) return;
   if (membership.leaving && mayGo(s)) {
-    membership.left = true;
+    membership.hasLeft = true;
     emit(s, { kind: 'left' });
     return;
   }

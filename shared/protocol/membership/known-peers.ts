@@ -10,7 +10,7 @@ import { decodeVoters } from '../wire/codec.ts';
 
 /** Replaces the record of a peer and queues it for the disk. */
 export function saveKnownPeer(s: ReplicaState, peer: KnownPeer): void {
-  (s.known as Map<PeerKey, KnownPeer>).set(peer.member.key, peer);
+  (s.knownPeers as Map<PeerKey, KnownPeer>).set(peer.member.key, peer);
   write(s, { kind: 'known-peer', peer }, false);
 }
 

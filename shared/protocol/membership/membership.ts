@@ -69,7 +69,7 @@ export interface MembershipState {
 
   // This peer's own join and leave.
   /** A final voter set has bound this peer's id to its key. */
-  bound: boolean;
+  isBound: boolean;
   /** When this peer last sent JOIN to the current leader; null if it has not. */
   joinAskedAt: number | null;
   /** This process has sent a JOIN: some leader may act on it, even much later. */
@@ -82,7 +82,7 @@ export interface MembershipState {
   /** The final voter set that has dropped this leaving peer; null until there is one. */
   droppedBy: VoterSet | null;
   /** The leave is complete, and the host has been notified. */
-  left: boolean;
+  hasLeft: boolean;
   /** Seq, epoch and time of the entry by which this process, as sole voter, added a second one. */
   revertible: { readonly seq: Seq; readonly epoch: Epoch; readonly at: number } | null;
 }
@@ -122,7 +122,7 @@ export function createForkEntry(
 /** True if the id is free or bound to this key. */
 export function mayUseId(s: ReplicaState, who: Pick<Member, 'id' | 'key'>): boolean {
   if (who.id === s.self.id) return who.key === s.self.key;
-  const holder = keyBoundTo(s.known, who.id);
+  const holder = keyBoundTo(s.knownPeers, who.id);
   return (holder ?? learnerWithId(s, who.id) ?? who.key) === who.key;
 }
 
@@ -212,7 +212,7 @@ export function maybeReconfigure(s: ReplicaState, role: Leading): void {
         hasLeftOrTimedOut(s, voter.id) || isFormerOrRenumbered(s, voter) || hasResigned(s, voter),
     );
   if (!mayChange && isSelfCurrent(s, voterSet.voters)) return;
-  const members = compose(s, role, voterSet.voters);
+  const members = nextVoters(s, role, voterSet.voters);
   if (members === null) return;
   appendAsLeader(s, role, {
     kind: 'voters',
@@ -241,14 +241,14 @@ export function revertibleVoterSet(s: ReplicaState): VoterSet | null {
   if (newest === undefined || before?.voters.length !== 1 || !isInVoterSet(before.voters, s.self)) {
     return null;
   }
-  return hasMoved(s, newest) || staysAway(s, newest) ? newest : null;
+  return hasVoterChangedId(s, newest) || staysAway(s, newest) ? newest : null;
 }
 
 /**
  * The second voter is connected under another id. A peer keeps its id once it has stored a voter set that includes it,
  * so this one had not stored the set, and its new id has no vote in it.
  */
-function hasMoved({ peers }: ReplicaState, { voters }: VoterSet): boolean {
+function hasVoterChangedId({ peers }: ReplicaState, { voters }: VoterSet): boolean {
   return voters.some(({ id, key }) => {
     const before = peers.get(id);
     const metBefore = before?.key === key ? before.metAt : -Infinity;
@@ -274,7 +274,11 @@ function isSelfCurrent(s: ReplicaState, members: readonly Member[]): boolean {
 }
 
 /** The voter set with the queued changes applied; null if it is unchanged. */
-function compose(s: ReplicaState, role: Leading, old: readonly Member[]): readonly Member[] | null {
+function nextVoters(
+  s: ReplicaState,
+  role: Leading,
+  old: readonly Member[],
+): readonly Member[] | null {
   const { joins, leaves } = s.membership as MembershipState;
   // A JOIN may predate the voter set that bound its id to another key.
   for (const member of joins.values()) if (!mayUseId(s, member)) joins.delete(member.id);
@@ -429,7 +433,7 @@ function sameMembers(a: readonly Member[], b: readonly Member[]): boolean {
 function isReadyToJoin(s: ReplicaState, role: Leading, member: Member): boolean {
   const peer = s.peers.get(member.id);
   const progress = role.progress.get(member.id);
-  if (peer?.isConnectedNow !== true || peer.leaving || peer.key !== member.key) return false;
+  if (peer?.isReachable !== true || peer.leaving || peer.key !== member.key) return false;
   if ((peer.heartbeat?.echo?.stamp ?? 0) < s.membership.awakeSince) return false;
   if (progress === undefined || progress.matched === 0) return false;
   return progress.matched + s.config.caughtUpEntries >= s.log.last.seq;
@@ -484,7 +488,7 @@ function isHeardBySomeone(
 ): boolean {
   const peer = s.peers.get(id);
   // Another key holds this id now, and the heartbeats of the other voters refer to that peer.
-  if (peer?.hasConnection === true && peer.key !== key) return false;
+  if (peer?.isTransportOpen === true && peer.key !== key) return false;
   if (peer !== undefined && !peer.suspected) return true;
   return members.some((member) => {
     const other = s.peers.get(member.id);
@@ -497,7 +501,7 @@ export function maybeAskToJoin(s: ReplicaState): void {
   const { role } = s;
   const membership = s.membership as MembershipState;
   if (s.isLearner) return;
-  if (role.kind !== 'following' || role.via !== null || membership.leaving || s.stopped) return;
+  if (role.kind !== 'following' || role.via !== null || membership.leaving || s.hasDiverged) return;
   const voterSet = newestVoterSet(s);
   if (voterSet !== null && isSelfVoter(s) && isSelfCurrent(s, voterSet.voters)) return;
   if (!isTimeToAsk(s, membership.joinAskedAt)) return;
@@ -534,17 +538,17 @@ export function onMoved(s: ReplicaState, address: string): void {
  * a group that it joins, because it cannot tell when they joined. A founder, alone in its set, is no new voter.
  */
 export function trackFirstVote(s: ReplicaState, key: PeerKey, voterSet: readonly Member[]): void {
-  const { bound, voterSince } = s.membership as MembershipState;
-  if (key === s.self.key ? voterSet.length > 1 : bound) voterSince.set(key, s.now);
+  const { isBound, voterSince } = s.membership as MembershipState;
+  if (key === s.self.key ? voterSet.length > 1 : isBound) voterSince.set(key, s.now);
 }
 
 /** True for a peer that has never been a voter, or first became one less than `ms` ago. */
 export function isNewerThan(
-  { known, membership, now }: ReplicaState,
+  { knownPeers, membership, now }: ReplicaState,
   key: PeerKey,
   ms: number,
 ): boolean {
-  if (known.get(key)?.bound !== true) return true;
+  if (knownPeers.get(key)?.bound !== true) return true;
   const since = membership.voterSince.get(key);
   return since !== undefined && now - since < ms;
 }
@@ -561,8 +565,8 @@ export function onNewestVoterSetFinal(s: ReplicaState): void {
   for (const peer of s.peers.values()) if (peer.leaving) peer.nextHeartbeatAt = s.now;
   if (isSelfVoter(s)) {
     if (s.isLearner) sendHeartbeatsSoon(s);
-    if (membership.bound) return;
-    membership.bound = true;
+    if (membership.isBound) return;
+    membership.isBound = true;
     emit(s, { kind: 'became-voter' });
   } else if (membership.leaving) {
     membership.droppedBy ??= newestVoterSet(s);

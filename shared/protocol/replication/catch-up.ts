@@ -59,16 +59,16 @@ export interface CatchUp {
   /** Number of batches that timed out in the current catch-up. */
   timeouts: number;
   /** The last source that failed: it did not reply, or sent nothing usable. */
-  useless: PeerId | null;
+  lastFailedSource: PeerId | null;
   /** Each peer's latest unanswered FETCH; a peer is served one at a time. */
-  readonly asked: Map<PeerId, Fetch>;
+  readonly queuedFetches: Map<PeerId, Fetch>;
   /** FETCHes waiting for the disk, by the read's request number. */
   readonly serving: Map<number, IncomingFetch>;
 }
 
 /** Starts to catch up to `target`, unless that is under way already. */
 export function startCatchUp(s: ReplicaState, target: Seq): void {
-  if (s.catchUp.fetching !== null || target <= s.commitIndex || s.stopped) return;
+  if (s.catchUp.fetching !== null || target <= s.commitIndex || s.hasDiverged) return;
   if (s.attempt?.kind === 'synchronising') return;
   const from = pickSource(s, target);
   if (from !== null) fetchFrom(s, from, target);
@@ -80,9 +80,9 @@ export function startCatchUp(s: ReplicaState, target: Seq): void {
  */
 function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   const above = [...s.peers.values()].filter(
-    (peer) => peer.isConnectedNow && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
+    (peer) => peer.isReachable && peer.commitIndex > s.commitIndex && isTrustedPeer(s, peer),
   );
-  const others = above.filter(({ id }) => id !== s.catchUp.useless);
+  const others = above.filter(({ id }) => id !== s.catchUp.lastFailedSource);
   const able = others.length > 0 ? others : above;
   const leader = s.role.kind === 'following' ? s.role.leader : null;
   const followers = able.filter(
@@ -91,7 +91,7 @@ function pickSource(s: ReplicaState, target: Seq): PeerId | null {
   if (followers.length > 0) return s.random.pick(followers).id;
   const any = able.find((peer) => peer.id === leader) ?? able[0];
   if (any !== undefined) return any.id;
-  return leader !== null && s.peers.get(leader)?.isConnectedNow === true ? leader : null;
+  return leader !== null && s.peers.get(leader)?.isReachable === true ? leader : null;
 }
 
 function fetchFrom(s: ReplicaState, from: PeerId, target: Seq): void {
@@ -112,9 +112,9 @@ export function checkCatchUp(s: ReplicaState): void {
   const { fetching } = catchUp;
   if (fetching === null) return;
   const source = s.peers.get(fetching.from);
-  if (s.now < fetching.deadline && source?.isConnectedNow === true) return;
-  if (source?.isConnectedNow === true) catchUp.timeouts++;
-  catchUp.useless = fetching.from;
+  if (s.now < fetching.deadline && source?.isReachable === true) return;
+  if (source?.isReachable === true) catchUp.timeouts++;
+  catchUp.lastFailedSource = fetching.from;
   stopCatchUp(s);
   startCatchUp(s, fetching.target);
 }
@@ -126,21 +126,21 @@ export function stopCatchUp(s: ReplicaState): void {
 
 /** FETCH: queued until the current batch of inputs is done. A newer one from the same peer replaces it. */
 export function onFetch(s: ReplicaState, from: PeerId, fetch: Fetch): void {
-  (s.catchUp as CatchUp).asked.set(from, fetch);
+  (s.catchUp as CatchUp).queuedFetches.set(from, fetch);
 }
 
 /** Serves every queued FETCH, except for peers that already have a disk read in progress. */
 export function serveFetches(s: ReplicaState): void {
-  const { asked, serving } = s.catchUp as CatchUp;
-  if (asked.size === 0) return;
-  for (const [from, fetch] of asked) {
+  const { queuedFetches, serving } = s.catchUp as CatchUp;
+  if (queuedFetches.size === 0) return;
+  for (const [from, fetch] of queuedFetches) {
     const reading = [...serving].find(([, { to }]) => to === from);
     if (reading === undefined) {
-      asked.delete(from);
+      queuedFetches.delete(from);
       serve(s, from, fetch);
     } else if (isRepeated(reading[1], fetch)) {
       // The peer retried because the first reply is slow. The read in progress answers both.
-      asked.delete(from);
+      queuedFetches.delete(from);
       serving.set(reading[0], { ...reading[1], request: fetch.request });
     }
   }
@@ -154,7 +154,7 @@ function isRepeated({ after, epoch }: IncomingFetch, fetch: Fetch): boolean {
 /** Serves final entries to any peer, and the whole log to the winner that this peer promised. */
 function serve(s: ReplicaState, from: PeerId, fetch: Fetch): void {
   // A diverged peer must not spread its history.
-  if (s.stopped) return;
+  if (s.hasDiverged) return;
   const { after, epoch } = fetch;
   const whole = epoch !== null;
   if (whole && compareEpochs(epoch, s.promised) !== 0) return refuseFetch(s, from, fetch);
@@ -244,8 +244,8 @@ function sendEntries(s: ReplicaState, serving: IncomingFetch, entries: readonly 
 
 /** Resets the requests after a reconnect: the peer may be a new process that reuses request numbers. */
 export function retryCatchUpOnReconnect(s: ReplicaState, peer: PeerId): void {
-  const { fetching, asked, serving } = s.catchUp as CatchUp;
-  asked.delete(peer);
+  const { fetching, queuedFetches, serving } = s.catchUp as CatchUp;
+  queuedFetches.delete(peer);
   for (const [request, { to }] of serving) if (to === peer) serving.delete(request);
   // The FETCH or its reply may have been lost with the old connection.
   if (fetching?.from === peer && fetching.request !== 0) fetchFrom(s, peer, fetching.target);
@@ -259,7 +259,7 @@ export function onCatchUpEntries(s: ReplicaState, from: PeerId, batch: Entries):
   stopCatchUp(s);
   const before = s.commitIndex;
   keepFinal(s, from, batch, fetching.target);
-  if (s.commitIndex === before) catchUp.useless = from;
+  if (s.commitIndex === before) catchUp.lastFailedSource = from;
 }
 
 /** Adopts the final entries of a batch, then requests the next batch or reports to the leader. */
@@ -315,7 +315,7 @@ export function giveUpOutdatedLead(s: ReplicaState, final: readonly Entry[]): vo
 export function continueCatchUp(s: ReplicaState): void {
   const { fetching } = s.catchUp;
   if (fetching === null || fetching.request !== 0) return;
-  if (s.writes.last - s.writes.stored > WRITES_IN_FLIGHT_MAX) {
+  if (s.writes.last - s.writes.lastDurable > WRITES_IN_FLIGHT_MAX) {
     (s.catchUp as CatchUp).fetching = { ...fetching, deadline: deadline(s) };
     return;
   }

@@ -30,7 +30,7 @@ export function commitTo(s: ReplicaState, seq: number): void {
 function hasLaggingFollower({ role, peers }: ReplicaState): boolean {
   if (role.kind !== 'leading') return false;
   for (const [id, { lagging }] of role.progress) {
-    if (lagging && peers.get(id)?.hasConnection === true) return true;
+    if (lagging && peers.get(id)?.isTransportOpen === true) return true;
   }
   return false;
 }
@@ -40,14 +40,14 @@ function onVoterSetFinal(s: ReplicaState, entry: Entry): void {
   const decoded = decodeVoters(entry.body);
   assert(decoded.ok, 'a voters entry was checked before it was appended');
   for (const member of decoded.value) {
-    const known = s.known.get(member.key);
+    const known = s.knownPeers.get(member.key);
     if (known?.bound !== true) trackFirstVote(s, member.key, decoded.value);
     // If the key has a new id, its promise is reset: that belonged to the old id (S11).
     const { nonce, promised } =
       known?.member.id === member.id ? known : { nonce: 0, promised: EPOCH_ZERO };
     saveKnownPeer(s, { member, bound: true, promised, nonce });
     const linked = s.peers.get(member.id);
-    if (linked?.hasConnection === true && linked.key !== member.key) {
+    if (linked?.isTransportOpen === true && linked.key !== member.key) {
       // Another key connected under this id before the binding was known here.
       disconnect(s, member.id, 'ID_TAKEN');
     }

@@ -12,21 +12,21 @@ import type { PeerId, Seq } from '../types.ts';
 /** Records that the final entry at `seq` differs from that of peer `id`, whichever of the two detected it. */
 export function onDiverged(s: ReplicaState, id: PeerId, seq: Seq): void {
   const peer = s.peers.get(id);
-  if (peer === undefined || peer.diverged || s.stopped) return;
+  if (peer === undefined || peer.diverged || s.hasDiverged) return;
   peer.diverged = true;
   const voterSets = activeVoterIds(s);
   const differs = ({ id }: { readonly id: PeerId }): boolean => s.peers.get(id)?.diverged === true;
   const outvoted =
     voterSets.length > 0 && voterSets.every((voterSet) => isQuorum(voterSet, differs));
   if (outvoted) stop(s);
-  else if (peer.hasConnection) disconnect(s, id, 'DIVERGED');
-  emit(s, { kind: 'diverged', peer: id, seq, stopped: s.stopped });
+  else if (peer.isTransportOpen) disconnect(s, id, 'DIVERGED');
+  emit(s, { kind: 'diverged', peer: id, seq, stopped: s.hasDiverged });
   markStatusDirty(s);
 }
 
 /** Stops participating in the protocol; the stored history stays readable. */
 function stop(s: ReplicaState): void {
-  (s as { stopped: boolean }).stopped = true;
+  (s as { hasDiverged: boolean }).hasDiverged = true;
   endAttempt(s);
   becomeLeaderless(s);
 }

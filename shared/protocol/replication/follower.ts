@@ -25,7 +25,7 @@ import { endStalenessAt } from './stale.ts';
  * follower role, or null if this peer does not follow.
  */
 export function followEstablished(s: ReplicaState, from: PeerId, epoch: Epoch): Following | null {
-  if (epoch.leader !== from || s.stopped) return null;
+  if (epoch.leader !== from || s.hasDiverged) return null;
   const { role } = s;
   if (compareEpochs(epoch, s.promised) < 0) {
     send(s, from, { kind: 'reject', epoch, promised: s.promised, leader: null });

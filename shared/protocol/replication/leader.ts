@@ -20,7 +20,7 @@ export function flushAccepts(s: ReplicaState, role: Leading): void {
   const last = lastSendable(s, role);
   for (const [id, progress] of role.progress) {
     const peer = s.peers.get(id);
-    if (peer === undefined || !peer.hasConnection || peer.diverged) continue;
+    if (peer === undefined || !peer.isTransportOpen || peer.diverged) continue;
     sendEntries(s, role, { id, progress, last, batches });
     if (s.commitIndex > progress.commitIndexSent && !progress.lagging)
       sendCommitIndex(s, role, id, progress);

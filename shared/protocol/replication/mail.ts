@@ -33,15 +33,15 @@ export interface ReplicaMailState {
   /** The host has not finished its first read of the mailbox (M7). */
   isAwaited: boolean;
   /** For each signer, the highest seq of a checkpoint that this log did not contain (M6). */
-  readonly ahead: Map<PeerKey, Seq>;
+  readonly checkpointsAhead: Map<PeerKey, Seq>;
   /** Signers of a checkpoint that contradicts a final entry here (M5). */
-  readonly diverged: Set<PeerKey>;
+  readonly divergedSigners: Set<PeerKey>;
   /** Checkpoints whose entry is being read from disk, by request number. */
-  readonly comparing: Map<number, Checkpoint>;
+  readonly checkpointReads: Map<number, Checkpoint>;
 }
 
 export function onMail(s: ReplicaState, mail: Mail): void {
-  if (s.stopped) return;
+  if (s.hasDiverged) return;
   const wasBlocked = needsAnotherVoter(s);
   switch (mail.kind) {
     case 'messages':
@@ -72,7 +72,7 @@ export function onMail(s: ReplicaState, mail: Mail): void {
 
 /** True if checkpoints signed by this key are believed (M3). With an empty log, that depends on their entries. */
 export function trustsCheckpointBy(s: ReplicaState, by: PeerKey): boolean {
-  if (s.membership.former.has(by) || s.mail.diverged.has(by)) return false;
+  if (s.membership.former.has(by) || s.mail.divergedSigners.has(by)) return false;
   return s.log.voterSets.length === 0 || voterIdOf(s, by) !== null;
 }
 
@@ -87,7 +87,11 @@ function onCheckpoint(s: ReplicaState, checkpoint: Checkpoint): void {
   if (s.attempt?.kind === 'synchronising') return;
   if (segment !== null && !holds(s, seq, hash)) adoptSegment(s, checkpoint, segment.entries);
   if (holds(s, seq, hash)) commitCheckpoint(s, seq);
-  else (s.mail as ReplicaMailState).ahead.set(by, Math.max(seq, s.mail.ahead.get(by) ?? 0));
+  else
+    (s.mail as ReplicaMailState).checkpointsAhead.set(
+      by,
+      Math.max(seq, s.mail.checkpointsAhead.get(by) ?? 0),
+    );
 }
 
 function hasVoter(entries: readonly Entry[], key: PeerKey): boolean {
@@ -146,7 +150,7 @@ function compareWithFinal(s: ReplicaState, checkpoint: Checkpoint): void {
     if (!holds(s, seq, hash)) onContradiction(s, checkpoint);
   } else if (seq > 0) {
     const request = nextRequest(s);
-    (s.mail as ReplicaMailState).comparing.set(request, { ...checkpoint, segment: null });
+    (s.mail as ReplicaMailState).checkpointReads.set(request, { ...checkpoint, segment: null });
     read(s, { kind: 'read-entries', request, from: seq, to: seq, bytesMax: s.config.batchBytes });
   }
 }
@@ -157,9 +161,9 @@ export function onCheckpointRead(
   request: number,
   entries: readonly Entry[],
 ): void {
-  const checkpoint = s.mail.comparing.get(request);
+  const checkpoint = s.mail.checkpointReads.get(request);
   if (checkpoint === undefined) return;
-  (s.mail as ReplicaMailState).comparing.delete(request);
+  (s.mail as ReplicaMailState).checkpointReads.delete(request);
   const [own] = entries;
   if (own?.seq !== checkpoint.seq || bytesEqual(own.hash, checkpoint.hash)) return;
   onContradiction(s, checkpoint);
@@ -167,11 +171,11 @@ export function onCheckpointRead(
 
 /** Reports the divergence once, and no longer believes the signer. Mail never halts this peer (M5). */
 function onContradiction(s: ReplicaState, { by, seq }: Checkpoint): void {
-  const { ahead, diverged } = s.mail as ReplicaMailState;
+  const { checkpointsAhead, divergedSigners } = s.mail as ReplicaMailState;
   const peer = voterIdOf(s, by);
-  if (peer === null || diverged.has(by)) return;
-  diverged.add(by);
-  ahead.delete(by);
+  if (peer === null || divergedSigners.has(by)) return;
+  divergedSigners.add(by);
+  checkpointsAhead.delete(by);
   emit(s, { kind: 'diverged', peer, seq, stopped: false });
   markStatusDirty(s);
 }

@@ -29,7 +29,7 @@ const STRANGERS_WANTED_MAX = 4_096;
 /**
  * If a peer delivers none of its offered messages within this many times `resubmitMs`, they are requested elsewhere.
  */
-const WANTED_RESUBMITS = 8;
+const WANT_TIMEOUT_FACTOR = 8;
 
 export function sendOffer(s: ReplicaState, to: PeerId, ids: readonly MessageId[]): void {
   for (let i = 0; i < ids.length; i += OFFER_IDS_MAX) {
@@ -47,21 +47,21 @@ export function offerRun(s: ReplicaState, peer: PeerState): void {
   const run = peer.heartbeat?.run ?? null;
   if (run === null || !sameRun(run, role.run)) {
     // A peer that returns to this run has discarded its positions and missed the messages since.
-    peer.offered = null;
+    peer.offeredRun = null;
     return;
   }
-  if (peer.offered === role.run) return;
-  peer.offered = role.run;
+  if (peer.offeredRun === role.run) return;
+  peer.offeredRun = role.run;
   sendOffer(s, peer.id, [...s.ordering.positions.keys()]);
 }
 
 /** OFFER: requests the messages that are neither here nor already requested. */
 export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
   const { role } = s;
-  s.wanted.expire(s.now - WANTED_RESUBMITS * s.config.resubmitMs);
+  s.missingMessages.expire(s.now - WANT_TIMEOUT_FACTOR * s.config.resubmitMs);
   // The sender has had time to answer the last WANT, and replies precede later offers. So it no longer has the
   // requested messages.
-  s.wanted.dropIfSilent(from, s.now - s.config.resubmitMs);
+  s.missingMessages.dropIfSilent(from, s.now - s.config.resubmitMs);
   if (role.kind === 'following-provisionally') {
     // The provisional leader sends messages together with their positions.
     const lacks = (id: MessageId): boolean => !s.ordering.positions.has(id) && !isFinal(s, id);
@@ -74,12 +74,12 @@ export function onOffer(s: ReplicaState, from: PeerId, offer: Offer): void {
   for (const id of offer.ids) {
     const message = s.pending.isSendable(id) ? s.pending.get(id) : undefined;
     if (message !== undefined) alreadyHere.push({ message, from: s.self.id, n: null });
-    else if (!s.log.has(id) && !s.wanted.has(id)) unknown.push(id);
+    else if (!s.log.has(id) && !s.missingMessages.has(id)) unknown.push(id);
   }
   if (alreadyHere.length > 0) orderSubmissions(s, alreadyHere);
   if (unknown.length === 0) return;
   // Registered before the lookup, so that the same offer from other peers is not looked up too.
-  const ids = s.wanted.add(from, unknown, s.now, wantLimitOf(s, from));
+  const ids = s.missingMessages.add(from, unknown, s.now, wantLimitOf(s, from));
   if (s.log.first === 1) sendWant(s, from);
   else if (ids.length > 0) lookUp(s, ids, { kind: 'offer', from, ids });
 }
@@ -97,23 +97,23 @@ export function isStranger(s: ReplicaState, peer: PeerState): boolean {
 
 /** Cancels the requests to a peer whose connection has closed or been replaced. */
 export function cancelWants(s: ReplicaState, peer: PeerId): void {
-  s.wanted.drop(peer);
+  s.missingMessages.drop(peer);
 }
 
 function ask(s: ReplicaState, from: PeerId, ids: readonly MessageId[]): void {
-  s.wanted.add(from, ids, s.now);
+  s.missingMessages.add(from, ids, s.now);
   sendWant(s, from);
 }
 
 /** After messages arrive, requests the next ones that the same peer offered. */
 export function requestNext(s: ReplicaState, from: PeerId, messages: readonly Message[]): void {
   const ids = messages.map(({ id }) => id);
-  s.wanted.received(from, ids);
+  s.missingMessages.received(from, ids);
   sendWant(s, from);
 }
 
 export function sendWant(s: ReplicaState, to: PeerId): void {
-  const ids = s.wanted.next(to, s.config.batchEntries, s.now);
+  const ids = s.missingMessages.next(to, s.config.batchEntries, s.now);
   if (ids.length > 0) send(s, to, { kind: 'want', ids });
 }
 

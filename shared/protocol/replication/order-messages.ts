@@ -121,7 +121,8 @@ export function waitForPredecessor(s: ReplicaState, sub: Submission): void {
   if (after === null || kind === 'leaderless' || kind === 'following') return;
   if (!defer(s, sub, after)) return;
   // No request is needed if the predecessor is itself deferred or already requested.
-  if (sub.from === s.self.id || s.ordering.deferredIds.has(after) || s.wanted.has(after)) return;
+  if (sub.from === s.self.id || s.ordering.deferredIds.has(after) || s.missingMessages.has(after))
+    return;
   send(s, sub.from, { kind: 'want', ids: [after] });
 }
 
@@ -154,7 +155,7 @@ function orderProvisionally(s: ReplicaState, role: LeadingProvisionally, message
   keepPending(s, message, provisionalSeq);
   // If the burst exceeds the send window, offer the whole run to all followers instead.
   if (!broadcastPosition(s, role.run, provisionalSeq, message)) {
-    for (const peer of s.peers.values()) peer.offered = null;
+    for (const peer of s.peers.values()) peer.offeredRun = null;
   }
 }
 

@@ -60,9 +60,9 @@ export interface Ordering {
   /** Outstanding disk lookups. The result does not cover entries after `since`. */
   readonly lookups: Map<number, { since: Seq; readonly question: IdLookup }>;
   /** Peers for which a final message is being read, by request number; at most one read per peer. */
-  readonly reading: Map<number, PeerId>;
+  readonly messageReads: Map<number, PeerId>;
   /** The token bucket shared by all strangers. Learners and former voters are exempt. */
-  readonly strangers: TokenBucket;
+  readonly strangerBucket: TokenBucket;
   /** When the pending messages are next resubmitted to the leader. */
   resubmitAt: number;
 }
@@ -82,9 +82,9 @@ export function takeStrangerTokens(
     (sum, { body }) => sum + Math.max(framedBytes(body), STRANGERS_MESSAGE_BYTES_MIN),
     0,
   );
-  const { strangers } = s.ordering as Ordering;
-  if (strangers.left(s.now) > 0) {
-    strangers.take(bytes);
+  const { strangerBucket } = s.ordering as Ordering;
+  if (strangerBucket.left(s.now) > 0) {
+    strangerBucket.take(bytes);
     return true;
   }
   // The shared bucket is empty. The per-peer bucket still admits messages at human typing speed.
@@ -156,19 +156,19 @@ export function forgetDeferred(s: ReplicaState): void {
 
 /** Reads a final message for a peer, if nothing else is being read for it. */
 export function readMessage(s: ReplicaState, message: MessageId, to: PeerId): void {
-  const { reading } = s.ordering as Ordering;
-  if ([...reading.values()].includes(to)) return;
+  const { messageReads } = s.ordering as Ordering;
+  if ([...messageReads.values()].includes(to)) return;
   const request = nextRequest(s);
-  reading.set(request, to);
+  messageReads.set(request, to);
   const range = { from: 1, to: s.commitIndex, bytesMax: s.config.batchBytes };
   read(s, { kind: 'read-entries', request, ...range, only: { message } });
 }
 
 /** Completes a message read and returns the peer that it was for; undefined for an unknown request. */
 export function takeReader(s: ReplicaState, request: number): PeerId | undefined {
-  const { reading } = s.ordering as Ordering;
-  const to = reading.get(request);
-  reading.delete(request);
+  const { messageReads } = s.ordering as Ordering;
+  const to = messageReads.get(request);
+  messageReads.delete(request);
   return to;
 }
 

@@ -136,7 +136,7 @@ export function onSubmit(s: ReplicaState, peer: PeerState, submit: Submit): void
 /** On a role change, drops the deferred messages and outstanding requests. Their holders will offer them again. */
 export function forgetOrder(s: ReplicaState): void {
   forgetDeferred(s);
-  s.wanted.clear();
+  s.missingMessages.clear();
 }
 
 /** TENTATIVE: records the provisional leader's order. */
@@ -158,7 +158,7 @@ export function onIdsFound(s: ReplicaState, request: number, found: readonly Mes
   const inLog = new Set(found);
   if (question.kind === 'offer') {
     const here = question.ids.filter((id) => inLog.has(id) || s.log.has(id) || s.pending.has(id));
-    s.wanted.forget(question.from, here);
+    s.missingMessages.forget(question.from, here);
     sendWant(s, question.from);
     return;
   }

@@ -9,7 +9,7 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
   },
   'events-follow-the-clock-back': {
     file: '../mailbox/machine.ts',
-    find: 'this.#state.stamp + TICK_MS',
+    find: 'this.#state.stamp + EVENT_TIME_RESOLUTION_MS',
     replace: '0',
   },
   'requests-are-never-swept': {

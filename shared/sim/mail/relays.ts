@@ -1,6 +1,6 @@
 /** Simulated Nostr relays. They filter by an event's `created_at`, expire events, paginate, rate-limit and fail. */
 import type { StoredEvent } from '../../mailbox/cursors.ts';
-import type { LetterFacts } from '../../mailbox/machine.ts';
+import type { LetterSummary } from '../../mailbox/machine.ts';
 import { RETENTION_MS } from '../../mailbox/state.ts';
 import type { PeerKey } from '../../model.ts';
 
@@ -13,7 +13,7 @@ export interface SimEvent extends StoredEvent {
   readonly postedAt: number;
   readonly sealedFor: readonly PeerKey[];
   /** Null for a join request. */
-  readonly letter: LetterFacts | null;
+  readonly letter: LetterSummary | null;
 }
 
 export class SimRelay {

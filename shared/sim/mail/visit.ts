@@ -5,11 +5,11 @@
 import { recordsIn } from '../../mailbox/letter.ts';
 import {
   type DeliveryReport,
-  type LetterFacts,
+  type LetterSummary,
   MailMachine,
   type PostedEvent,
 } from '../../mailbox/machine.ts';
-import type { Decision, Job, RelayView } from '../../mailbox/planner.ts';
+import type { Decision, Job, RelayAvailability } from '../../mailbox/planner.ts';
 import { ackRangesOf } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
 import type { Member, PeerKey, Seq } from '../../model.ts';
@@ -216,7 +216,7 @@ export class Visit {
     return inbox.length > 0;
   }
 
-  #store(letter: LetterFacts): void {
+  #store(letter: LetterSummary): void {
     const { replica } = this.device;
     replica.add(
       recordsIn(letter).map(({ after, author, body, id, sentAt }): Message => ({
@@ -290,7 +290,7 @@ export class Visit {
 
   #decide(isFlushing: boolean): Decision {
     const { detached, log, pending } = this.device.replica;
-    const viewOf = (relay: SimRelay): RelayView => {
+    const viewOf = (relay: SimRelay): RelayAvailability => {
       const isRead = this.machine.cursors.isSynced(relay.url);
       const state = this.#tokens.has(relay) ? (isRead ? 'read' : 'unread') : 'out';
       return { url: relay.url, state, tokens: this.#tokensOf(relay) };
@@ -315,7 +315,7 @@ export class Visit {
     return step.value;
   }
 
-  #compose(job: Job): LetterFacts {
+  #compose(job: Job): LetterSummary {
     const { member, replica } = this.device;
     const { sentAt, wantsRefill } = this.machine.begin(job, this.now);
     const [commit, heads] = [replica.log.length, ackRangesOf(replica.pending, [], false)];
@@ -344,7 +344,7 @@ export class Visit {
     part: Pick<SimEvent, 'letter' | 'sealedFor' | 'tag'>,
   ): PostedEvent {
     const [world, author] = [this.#world, this.device.member.key];
-    const [id, createdAt] = [world.nextId(), this.machine.stamp(this.now.wall)];
+    const [id, createdAt] = [world.nextId(), this.machine.nextEventTime(this.now.wall)];
     const event = { ...part, id, author, createdAt, postedAt: world.time };
     const first = world.random.below(Math.max(1, targets.length));
     const storedAt: string[] = [];

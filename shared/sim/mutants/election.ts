@@ -9,9 +9,9 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/election.ts',
-        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.isConnectedNow && isTrustedPeer(s, peer)) askForSupport',
+        find: '  beginAttempt(s, attempt);\n  for (const peer of s.peers.values()) {\n    if (peer.isReachable && isTrustedPeer(s, peer)) askForSupport',
         replace:
-          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.isConnectedNow && isTrustedPeer(s, peer)) askForSupport',
+          '  prepare(s);\n  if (attempt.round > 0) return;\n  for (const peer of s.peers.values()) {\n    if (peer.isReachable && isTrustedPeer(s, peer)) askForSupport',
       },
     ],
     within: null,
@@ -341,7 +341,9 @@ export const electionMutants: readonly Mutant[] = [
     name: 'waits-for-an-id-that-nobody-has',
     breaks: 'A group of one takes a list back if its second voter is here under another id (E14).',
     script: 'membership/guest-takes-another-id.txt',
-    edits: [{ file: 'membership/membership.ts', find: 'hasMoved(s, newest) || ', replace: '' }],
+    edits: [
+      { file: 'membership/membership.ts', find: 'hasVoterChangedId(s, newest) || ', replace: '' },
+    ],
     within: null,
   },
   {

@@ -23,7 +23,7 @@ export const learnerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'trust.ts',
-        find: '  if (s.membership.bound && s.learners.has(peer.key)) return false;',
+        find: '  if (s.membership.isBound && s.learners.has(peer.key)) return false;',
         replace: '',
       },
     ],

@@ -67,12 +67,12 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/catch-up.ts',
-        find: '  if (s.stopped) return;\n  const { after, epoch } = fetch;',
+        find: '  if (s.hasDiverged) return;\n  const { after, epoch } = fetch;',
         replace: '  const { after, epoch } = fetch;',
       },
       {
         file: 'election/heartbeat.ts',
-        find: 'if (!s.stopped) for (const peer',
+        find: 'if (!s.hasDiverged) for (const peer',
         replace: 'for (const peer',
       },
     ],
@@ -85,7 +85,7 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'election/heartbeat.ts',
-        find: 'if (!s.stopped) for (const peer',
+        find: 'if (!s.hasDiverged) for (const peer',
         replace: 'for (const peer',
       },
     ],
@@ -100,7 +100,7 @@ export const lifetimeMutants: readonly Mutant[] = [
       {
         file: 'replication/divergence.ts',
         find: 'if (outvoted) stop(s);',
-        replace: 'if (outvoted || peer.hasConnection) stop(s);',
+        replace: 'if (outvoted || peer.isTransportOpen) stop(s);',
       },
     ],
     within: null,
@@ -126,7 +126,8 @@ export const lifetimeMutants: readonly Mutant[] = [
       {
         file: 'membership/connections.ts',
         find: 'const met = known.get(peer.key);',
-        replace: 'const met = [...known.values()].findLast(({ member }) => member.id === peer.id);',
+        replace:
+          'const met = [...knownPeers.values()].findLast(({ member }) => member.id === peer.id);',
       },
     ],
     within: null,
@@ -138,9 +139,9 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'membership/connections.ts',
-        find: 'const known = s.known.get(key);',
+        find: 'const known = s.knownPeers.get(key);',
         replace:
-          'for (const [other, { member }] of s.known) if (member.id === id && other !== key) s.known.delete(other);\n  const known = s.known.get(key);',
+          'for (const [other, { member }] of s.knownPeers) if (member.id === id && other !== key) s.knownPeers.delete(other);\n  const known = s.knownPeers.get(key);',
       },
     ],
     within: null,
@@ -152,9 +153,9 @@ export const lifetimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/commit.ts',
-        find: 'const known = s.known.get(member.key);',
+        find: 'const known = s.knownPeers.get(member.key);',
         replace:
-          'const known = [...s.known.values()].findLast((each) => each.member.id === member.id);',
+          'const known = [...s.knownPeers.values()].findLast((each) => each.member.id === member.id);',
       },
     ],
     within: null,
@@ -169,7 +170,7 @@ export const lifetimeMutants: readonly Mutant[] = [
         file: 'membership/connections.ts',
         find: 'const holder = keyBoundTo(known, peer.id);',
         replace:
-          'const holder = [...known.values()].find(({ member }) => member.id === peer.id)?.member.key ?? null;',
+          'const holder = [...knownPeers.values()].find(({ member }) => member.id === peer.id)?.member.key ?? null;',
       },
     ],
     within: null,

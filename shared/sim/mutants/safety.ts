@@ -172,7 +172,7 @@ export const safetyMutants: readonly Mutant[] = [
         file: 'election/election.ts',
         find: "sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logSummary(s) });",
         replace:
-          "const end = s.ends.findLast((each) => each.write <= s.writes.stored);\n  sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logSummary(s), last: end ?? logSummary(s).last });",
+          "const end = s.ends.findLast((each) => each.write <= s.writes.lastDurable);\n  sendAfterWrites(s, from.id, { kind: 'promise', epoch, ...logSummary(s), last: end ?? logSummary(s).last });",
       },
     ],
     within: 5_000,
@@ -304,8 +304,9 @@ export const safetyMutants: readonly Mutant[] = [
       },
       {
         file: 'election/election.ts',
-        find: 'if (s.stopped || isStandingDown(s) || !isSelfVoter(s)) return null;',
-        replace: 'if (s.stopped || isStandingDown(s) || newestVoterSet(s) === null) return null;',
+        find: 'if (s.hasDiverged || isStandingDown(s) || !isSelfVoter(s)) return null;',
+        replace:
+          'if (s.hasDiverged || isStandingDown(s) || newestVoterSet(s) === null) return null;',
       },
       {
         file: 'election/election.ts',

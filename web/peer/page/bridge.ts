@@ -19,7 +19,7 @@ import type { WorkerPort } from './held-requests.ts';
 import { trackOutcome } from './invitation.ts';
 
 /** How long a download's URL stays valid: the browser may ask the user first. */
-const DOWNLOAD_MS = 60_000;
+const DOWNLOAD_URL_TTL_MS = 60_000;
 
 /** `onJoined`: an invitation has been used. */
 export function createBridge(worker: WorkerPort, onJoined: () => void): LockstepBridge {
@@ -82,7 +82,7 @@ function succeeds(work: Promise<void>): Promise<boolean> {
 function download(file: File): void {
   const href = URL.createObjectURL(file);
   Object.assign(document.createElement('a'), { href, download: file.name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_URL_TTL_MS);
 }
 
 async function copyText(text: string): Promise<void> {

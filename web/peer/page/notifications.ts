@@ -23,7 +23,7 @@ export type NotificationState =
   | 'only-while-open'
   | 'on';
 
-/** In `localStorage` once the user has accepted the offer. */
+/** Stored in `localStorage` once the user has enabled notifications. */
 interface Stored {
   /** The VAPID key pair. Null until it is generated, and when a new removal requires rotating it. */
   readonly vapid: { readonly privateKey: string; readonly publicKey: string } | null;

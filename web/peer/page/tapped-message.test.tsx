@@ -43,15 +43,15 @@ async function tapOn(message: string) {
 
 test.each([202, 7])('final message %i is shown, loaded or not', async (rowIndex) => {
   const { state } = await tapOn(`m${rowIndex}`);
-  await expect.poll(() => state().destination).toMatchObject({ rowIndex });
+  await expect.poll(() => state().scrollRequest).toMatchObject({ rowIndex });
 });
 
 test('a message that arrives later is shown while pending, and followed when it moves', async () => {
   const { fake, state } = await tapOn('late');
   fake.emit('message-accepted', LATE);
-  expect(state().destination).toMatchObject({ rowIndex: 204 });
+  expect(state().scrollRequest).toMatchObject({ rowIndex: 204 });
   fake.emit('rows-changed', changeTo(textRow(204)));
-  expect(state().destination).toMatchObject({ rowIndex: 205 });
+  expect(state().scrollRequest).toMatchObject({ rowIndex: 205 });
 });
 
 test('it is shown in its topic', async () => {
@@ -65,7 +65,7 @@ test('it is shown in its topic', async () => {
   const conversation = conversationOf([], { rowGeneration: 2, topic: TRIP.id });
   fake.answers.snapshot = { ...fake.answers.snapshot, conversation, pending: [late] };
   fake.emit('rows-changed', { ...changeTo(), rowGeneration: 2 });
-  await expect.poll(() => state().destination).toMatchObject({ rowIndex: 1 });
+  await expect.poll(() => state().scrollRequest).toMatchObject({ rowIndex: 1 });
 });
 
 test.each<[string, (tapped: Awaited<ReturnType<typeof tapOn>>) => unknown]>([
@@ -86,5 +86,5 @@ test.each<[string, (tapped: Awaited<ReturnType<typeof tapOn>>) => unknown]>([
   const tapped = await tapOn('late');
   await act(tapped);
   tapped.fake.emit('message-accepted', LATE);
-  expect(tapped.state()).toMatchObject({ conversation: { pending: [LATE] }, destination: null });
+  expect(tapped.state()).toMatchObject({ conversation: { pending: [LATE] }, scrollRequest: null });
 });

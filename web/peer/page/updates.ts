@@ -1,7 +1,7 @@
 /** Registers the service worker, and detects and activates its updates. */
 
 /** The delay before the files that load on demand are cached, so that their megabytes don't compete with joining. */
-const JOIN_MS = 10_000;
+const PRECACHE_DELAY_MS = 10_000;
 
 export class PageUpdates {
   #registration: ServiceWorkerRegistration | null = null;
@@ -25,7 +25,7 @@ export class PageUpdates {
     // Completes the cache after the first load, and whenever the page returns, since a download may have failed.
     const complete = (): void =>
       void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage('complete', []));
-    setTimeout(complete, isJoining ? JOIN_MS : 0);
+    setTimeout(complete, isJoining ? PRECACHE_DELAY_MS : 0);
     // The browser checks for updates on navigation, and an installed page may run for weeks without one.
     addEventListener('visibilitychange', () => {
       if (document.hidden) return;

@@ -18,7 +18,7 @@ export class WorkerClient {
   readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
   readonly #waiting = new Map<number, Waiting>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();
-  /** The messages from before {@link listen}. */
+  /** Messages received before {@link listen} was called. */
   readonly #early: ForRenderer[] = [];
   #onNews: ((news: WorkerNews) => void) | null = null;
   #hasEnded = false;

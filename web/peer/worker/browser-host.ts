@@ -44,7 +44,7 @@ import { type AssembledGroups, assembleGroups } from '../../../main/groups/assem
 /** How long the page waits for its first group before it shows the opening state. */
 const FIRST_GROUP_TIMEOUT_MS = 1_000;
 /** Maximum delay before the other groups open, milliseconds. They open sooner once the page has received its first snapshot. */
-const FIRST_SCREEN_MS = 2_000;
+const FIRST_SNAPSHOT_TIMEOUT_MS = 2_000;
 
 /** The requests that send a file. They resume suspended peers, because sending may continue or even start while the page is hidden. */
 const FILE_STEPS: ReadonlySet<RequestName> = new Set([
@@ -81,7 +81,7 @@ export class BrowserHost {
   readonly #suspender: PageSuspender;
   readonly #lastScreen: LastScreenWriter;
   /** Resolves when the first screen is decided, and its group is open. */
-  readonly #shown: Promise<void>;
+  readonly #firstScreenReady: Promise<void>;
   /** Keyed by data folder. */
   readonly #peers = new Map<string, Peer>();
   #isFocused = true;
@@ -165,7 +165,7 @@ export class BrowserHost {
     const system = createSystemHandlers({ applySettings, manager, quota, store, controller });
     this.#handlers = { groups: manager, user, controller, system };
     const shown = this.#showFirst(pageInfo, storage.retention);
-    this.#shown = shown;
+    this.#firstScreenReady = shown;
     // An empty form must not show while an accepted invite is being used.
     const hasAccepted = pageInfo.acceptedAs !== null;
     controller.deferFirstScreenUntil(
@@ -240,7 +240,7 @@ export class BrowserHost {
    * the one that was opened first.
    */
   async #openShown(ref: GroupRef): Promise<null> {
-    await this.#shown;
+    await this.#firstScreenReady;
     const session = this.#manager.get(ref);
     if (this.#window.selected !== ref) this.#window.select(ref);
     await session?.whenStarted();
@@ -339,7 +339,7 @@ export class BrowserHost {
     const { selected } = this.#window;
     if (selected === null || this.#manager.get(selected)?.phase.kind !== 'open') return;
     const asked = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
-    await withTimeout(asked, FIRST_SCREEN_MS);
+    await withTimeout(asked, FIRST_SNAPSHOT_TIMEOUT_MS);
   }
 
   /** In order: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */

@@ -17,7 +17,7 @@ export interface LongHistoriesOptions {
 export class LongHistories {
   readonly #options: LongHistoriesOptions;
   /** For each group that awaits the user's decision, the function that resumes its catch-up. */
-  readonly #asked = new Map<GroupRef, () => void>();
+  readonly #awaitingConsent = new Map<GroupRef, () => void>();
 
   constructor(options: LongHistoriesOptions) {
     this.#options = options;
@@ -32,14 +32,14 @@ export class LongHistories {
     );
     if (group === undefined) return null;
     ask(group.ref, target);
-    return new Promise((resolve) => void this.#asked.set(group.ref, resolve));
+    return new Promise((resolve) => void this.#awaitingConsent.set(group.ref, resolve));
   }
 
   /** A member cannot take part for long without the history, so declining it leaves the group. */
   async decide(ref: GroupRef, isWanted: boolean): Promise<void> {
     const { manager, store } = this.#options;
-    const [session, allow] = [manager().get(ref), this.#asked.get(ref)];
-    this.#asked.delete(ref);
+    const [session, allow] = [manager().get(ref), this.#awaitingConsent.get(ref)];
+    this.#awaitingConsent.delete(ref);
     if (session === null || allow === undefined) return;
     if (!isWanted) return manager().leavePermanently(session);
     files.documents.write(consentIn(store.folderOf(ref)), '');

@@ -13,9 +13,12 @@ export const UNFINISHED_MS_MAX = 10 * 60_000;
 /** Why a group must run in a hidden page. `unfinished` delays suspension by up to {@link UNFINISHED_MS_MAX}, `needed` without limit. */
 export type BackgroundDemand = 'none' | 'unfinished' | 'needed';
 
-type GroupFacts = Pick<GroupSession, 'hasConnectedPeer' | 'phase' | 'status' | 'undeliveredFiles'>;
+type GroupActivity = Pick<
+  GroupSession,
+  'hasConnectedPeer' | 'phase' | 'status' | 'undeliveredFiles'
+>;
 
-export function demandOf(group: GroupFacts): BackgroundDemand {
+export function demandOf(group: GroupActivity): BackgroundDemand {
   const { hasConnectedPeer, phase, status } = group;
   // The answer to the join request may arrive, and the messages that the user has written meanwhile must then be sent.
   if (phase.kind === 'joining') return 'needed';
@@ -49,7 +52,7 @@ export class PageSuspender {
     this.trackUse();
   }
 
-  /** Resumes the peers and restarts the grace: a hidden page may still add a file, or play the next voice message. */
+  /** Resumes the peers and restarts the grace period: a hidden page may still add a file, or play the next voice message. */
   trackUse(): void {
     clearTimeout(this.#timer);
     if (this.#isSuspended) void this.#options.peers.resume();

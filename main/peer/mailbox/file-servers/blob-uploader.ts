@@ -9,7 +9,7 @@ import { JobPool } from './job-pool.ts';
 import { withReadAhead } from './read-ahead.ts';
 
 /** Once two uploads of a blob have started, a further server is tried only after this long without progress. */
-const SPARE_MS = 30_000;
+const SPARE_SERVER_DELAY_MS = 30_000;
 
 export interface BlobSource {
   readonly partCount: number;
@@ -57,7 +57,8 @@ export class BlobUploader {
         (isWhole) => void (copies += Number(isWhole)),
       );
       copying.push(copy);
-      const stallMs = copying.length < COPIES ? HEDGE_MS * Math.min(3, source.partCount) : SPARE_MS;
+      const stallMs =
+        copying.length < COPIES ? HEDGE_MS * Math.min(3, source.partCount) : SPARE_SERVER_DELAY_MS;
       for (let before = -1; before < progress(); await withTimeout(Promise.all(copying), stallMs))
         before = progress();
     }

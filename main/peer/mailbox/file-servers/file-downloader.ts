@@ -17,7 +17,7 @@ import { fileKeyOf, openPart } from './sealed-blob.ts';
 /** One file may be in many messages, each with its own blob. */
 const MESSAGES_MAX = 4;
 /** A file without a blob pointer is assumed to be uploading until this age, or until the user requests it. Then it is reported missing. */
-const UPLOAD_MS = 10 * 60_000;
+const UPLOAD_GRACE_MS = 10 * 60_000;
 
 /** `stopped`: the user, the quota or the disk has ended the download. */
 type Outcome = 'whole' | 'stopped' | 'gone' | 'unreachable';
@@ -36,7 +36,7 @@ export class FileDownloader {
   readonly #deps: FileDownloaderDeps;
   /** By digest. */
   readonly #failures = new Map<string, 'gone' | 'unreachable'>();
-  /** The missing files, by `shortIdOf`, for which `announce` has been called in this run. */
+  /** The missing files, by `shortIdOf`, for which `announce` has been called since startup. */
   readonly #announced = new Set<number>();
 
   constructor(deps: FileDownloaderDeps) {
@@ -72,7 +72,8 @@ export class FileDownloader {
       const kind = this.mailOf(digest)?.kind;
       const isAskedFor = files.index.files.get(digest)?.isAskedFor === true;
       const isMissing =
-        kind === 'gone' || (kind === 'not-uploaded' && (isAskedFor || ageOf(sentAt) > UPLOAD_MS));
+        kind === 'gone' ||
+        (kind === 'not-uploaded' && (isAskedFor || ageOf(sentAt) > UPLOAD_GRACE_MS));
       if (isMissing || mailStore.data.blobs.wants.includes(id)) wants.push(file);
       if (isMissing && !this.#announced.has(id)) {
         this.#announced.add(id);
@@ -142,11 +143,11 @@ export class FileDownloader {
       let result = index === 0 ? await files.downloads.begin(digest, size, manifest) : 'stored';
       if (result === 'stored')
         result = await files.blobs.put(digest, index, content.subarray(manifest.length));
-      files.stored(digest);
+      files.onChunkStored(digest);
       if (result !== 'stored') return result === 'wrong' ? 'gone' : 'stopped';
       this.#failures.delete(digest);
     }
-    files.stored(digest);
+    files.onChunkStored(digest);
     return 'whole';
   }
 }

@@ -27,7 +27,7 @@ import { fileKeyOf, sealPart } from './sealed-blob.ts';
  * Other holders wait this long for the author's upload, then upload the file themselves: the author's app may be too
  * old to upload, or may reach no file server.
  */
-const AUTHOR_MS = 30_000;
+const AUTHOR_UPLOAD_WAIT_MS = 30_000;
 
 export interface FileUploaderDeps extends BlobContext, Pick<ServiceParts, 'history' | 'outbox'> {
   readonly files: LocalFiles;
@@ -37,7 +37,7 @@ export interface FileUploaderDeps extends BlobContext, Pick<ServiceParts, 'histo
 export class FileUploader {
   readonly jobs: JobPool;
   readonly #deps: FileUploaderDeps;
-  /** The messages whose blobs have been discarded in this run. */
+  /** The messages whose blobs have been discarded since startup. */
   readonly #discarded = new Set<MessageId>();
 
   constructor(deps: FileUploaderDeps) {
@@ -205,8 +205,10 @@ export class FileUploader {
     }
     const age = ageOf(file.sentAt);
     if (file.author === self || age >= RECHECK_MS) return true;
-    if (age < AUTHOR_MS) wakeWithin(AUTHOR_MS - age);
-    return age >= AUTHOR_MS && directory.pointersTo(file.message, file.author).length === 0;
+    if (age < AUTHOR_UPLOAD_WAIT_MS) wakeWithin(AUTHOR_UPLOAD_WAIT_MS - age);
+    return (
+      age >= AUTHOR_UPLOAD_WAIT_MS && directory.pointersTo(file.message, file.author).length === 0
+    );
   }
 
   /** Whether a pointer with the hashes of this device's upload exists. */

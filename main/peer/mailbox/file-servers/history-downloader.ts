@@ -142,7 +142,7 @@ export class HistoryDownloader {
     const { group, applier, runner } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);
-    const signed = group.known && checkpointSignedBytes(group.known.id, { seq, hash });
+    const signed = group.knownGroup && checkpointSignedBytes(group.knownGroup.id, { seq, hash });
     if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
     const checkpoints: Verified['checkpoints'][number][] = [];
     const ends: Seq[] = [];
@@ -184,7 +184,7 @@ export class HistoryDownloader {
    */
   #trusts(signer: PeerKey, sender: PeerKey): boolean {
     const { group, mailStore, runner } = this.#deps;
-    const anchors = [group.known?.roots.founder, ...mailStore.data.blobs.welcomedBy];
+    const anchors = [group.knownGroup?.roots.founder, ...mailStore.data.blobs.welcomedBy];
     const mayBegin = anchors.includes(signer) || anchors.includes(sender);
     return (
       (this.#deps.runner.commitIndex > 0 || mayBegin) &&

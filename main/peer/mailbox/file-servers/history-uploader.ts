@@ -31,9 +31,9 @@ import { BLOB_KEY_BYTES, sealPart } from './sealed-blob.ts';
 /** A device that lags by up to this many entries catches up from letters. */
 const LAG_ENTRIES_MAX = 200;
 /** The minimum interval between two histories from this peer for one device, because any member can claim to lack the whole log. */
-const PAUSE_MS = 6 * HOUR_MS;
+const HISTORY_INTERVAL_MS = 6 * HOUR_MS;
 /** The least time between two letters that are posted only for their checkpoint. */
-const CHECKPOINT_MS = 60_000;
+const CHECKPOINT_INTERVAL_MS = 60_000;
 const JOB = 'history';
 
 export interface HistoryUploaderDeps extends BlobContext, Pick<ServiceParts, 'runner' | 'store'> {
@@ -141,8 +141,8 @@ export class HistoryUploader {
       .map(({ member }) => member.key);
     const isStale = this.#deps.runner.commitIndex - seq > LAG_ENTRIES_MAX;
     if (!phones.some((key) => isStale || !to.has(key))) return;
-    if (!isFlushing && monotonicNow() < at + CHECKPOINT_MS)
-      return this.#deps.wakeWithin(CHECKPOINT_MS);
+    if (!isFlushing && monotonicNow() < at + CHECKPOINT_INTERVAL_MS)
+      return this.#deps.wakeWithin(CHECKPOINT_INTERVAL_MS);
     this.#lastCheckpointLetter = {
       seq: this.#deps.runner.commitIndex,
       at: monotonicNow(),
@@ -180,7 +180,7 @@ export class HistoryUploader {
       .filter((key) => {
         const { isAble, isBehind, offeredAt, openOffer } = deviceStateIn(blobs, key);
         const isWaiting = isBehind && isAble !== false && openOffer === null;
-        return isWaiting && ageOf(offeredAt) >= PAUSE_MS && this.#commitOf(key) < end;
+        return isWaiting && ageOf(offeredAt) >= HISTORY_INTERVAL_MS && this.#commitOf(key) < end;
       });
   }
 

@@ -11,7 +11,7 @@ const RETRY_MS_MAX = 10 * 60_000;
 
 export interface JobPoolOwner {
   readonly logger: Logger;
-  /** The owner should offer its due jobs again within this time. */
+  /** Asks the owner to submit its due jobs again within `ms`. */
   readonly wakeWithin: (ms: number) => void;
 }
 

@@ -52,8 +52,8 @@ export class FileServerTransfers implements FileMailer {
   readonly #alarm = new Alarm(() => this.#step(false));
   readonly #uploader: BlobUploader;
   readonly #spools: readonly [PartSpool, PartSpool];
-  readonly #historySender: HistoryUploader;
-  readonly #historyLoader: HistoryDownloader;
+  readonly #historyUploader: HistoryUploader;
+  readonly #historyDownloader: HistoryDownloader;
   /** Null until the group's files are indexed. */
   #files: {
     readonly local: LocalFiles;
@@ -65,12 +65,12 @@ export class FileServerTransfers implements FileMailer {
   #reportedMail = new Map<string, string>();
   #reportedStatus = '';
   /** The files that this device had at the last step; null before the first. */
-  #had: ReadonlySet<MessageId> | null = null;
+  #previousFiles: ReadonlySet<MessageId> | null = null;
   /**
    * `made` counts the calls of `announce`. `composed` and `posted` are how many of them the last composed and the last posted letter
    * cover.
    */
-  readonly #news = { made: 0, composed: 0, posted: 0 };
+  readonly #announceCounts = { made: 0, composed: 0, posted: 0 };
   #hasReadMail = false;
   #isClosed = false;
 
@@ -86,7 +86,7 @@ export class FileServerTransfers implements FileMailer {
       directory: directories.blobPointers,
       self: group.self,
       announce: () => {
-        this.#news.made++;
+        this.#announceCounts.made++;
         // The mail state stores that a receipt is due, so the announcement is posted even after a restart.
         mailStore.requireReceipt('due');
       },
@@ -99,8 +99,8 @@ export class FileServerTransfers implements FileMailer {
     const shared = { ...deps, ...this.#context, uploader: this.#uploader };
     const spoolIn = (name: string): PartSpool => new PartSpool(fileSystem.join(folder, name));
     this.#spools = [spoolIn('history-out'), spoolIn('history-in')];
-    this.#historySender = new HistoryUploader({ ...shared, spool: this.#spools[0] });
-    this.#historyLoader = new HistoryDownloader({ ...shared, spool: this.#spools[1] });
+    this.#historyUploader = new HistoryUploader({ ...shared, spool: this.#spools[0] });
+    this.#historyDownloader = new HistoryDownloader({ ...shared, spool: this.#spools[1] });
     this.#attaching = deps.files.setMailer(this).then(async (local) => {
       if (local === null) return;
       const sender = new FileUploader({ ...shared, files: local });
@@ -115,7 +115,7 @@ export class FileServerTransfers implements FileMailer {
   }
 
   #statusWith(recent: readonly SentFile[]): BlobStatus {
-    const { fraction } = this.#historyLoader;
+    const { fraction } = this.#historyDownloader;
     return {
       unposted: this.#files?.sender.unpostedAmong(recent) ?? 0,
       ...(fraction !== null && { historyFraction: fraction }),
@@ -125,7 +125,9 @@ export class FileServerTransfers implements FileMailer {
 
   /** Whether a letter should go out for its blob section alone. */
   get isSectionDue(): boolean {
-    const hasAny = this.#news.made > this.#news.posted || this.#historySender.offer !== null;
+    const hasAny =
+      this.#announceCounts.made > this.#announceCounts.posted ||
+      this.#historyUploader.offer !== null;
     return hasAny && this.#deps.topology.others.length > 0;
   }
 
@@ -143,26 +145,28 @@ export class FileServerTransfers implements FileMailer {
       has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
       wants: mailStore.data.blobs.wants,
       triedOffer: mailStore.data.blobs.triedOffer,
-      offer: isForAll ? this.#historySender.offer : null,
+      offer: isForAll ? this.#historyUploader.offer : null,
     };
-    this.#news.composed = isForAll ? this.#news.made : this.#news.posted;
+    this.#announceCounts.composed = isForAll
+      ? this.#announceCounts.made
+      : this.#announceCounts.posted;
     // Send the FILE_SERVERS record with a history offer, because a welcome from an older app does not name the servers.
     const choice = blobs.offer === null ? [] : (topology.fileServerChoice?.record ?? []);
     return { ...letter, blobs, messages: letter.messages.concat(choice) };
   }
 
   onPosted(letter: Letter): void {
-    this.#news.posted = this.#news.composed;
-    this.#historySender.onPosted(letter);
+    this.#announceCounts.posted = this.#announceCounts.composed;
+    this.#historyUploader.onPosted(letter);
     this.#wakeWithin(0);
   }
 
   /** Applies a letter's blob section. `isNewest`: the letter is another member's, and no later letter of that member has been read. */
   onLetter(letter: Letter, isNewest: boolean): void {
-    this.#historyLoader.onLetter(letter);
-    this.#historySender.onOffer(letter);
+    this.#historyDownloader.onLetter(letter);
+    this.#historyUploader.onOffer(letter);
     if (!isNewest) return;
-    this.#historySender.onReceipt(letter);
+    this.#historyUploader.onReceipt(letter);
     const device = deviceStateIn(this.#deps.mailStore.data.blobs, letter.sender.key);
     const { has = [], wants = [] } = letter.blobs ?? {};
     if (wants.some((id) => !device.wants.includes(id)) || ageOf(device.wantedAt) > HOUR_MS)
@@ -245,7 +249,7 @@ export class FileServerTransfers implements FileMailer {
   }
 
   get #sending(): readonly Promise<void>[] {
-    return [this.#uploader, this.#historySender, this.#files?.sender].flatMap(
+    return [this.#uploader, this.#historyUploader, this.#files?.sender].flatMap(
       (one) => one?.jobs.running ?? [],
     );
   }
@@ -253,7 +257,7 @@ export class FileServerTransfers implements FileMailer {
   get #running(): readonly Promise<void>[] {
     return [
       ...this.#sending,
-      ...this.#historyLoader.jobs.running,
+      ...this.#historyDownloader.jobs.running,
       ...(this.#files?.loader.jobs.running ?? []),
     ];
   }
@@ -269,12 +273,16 @@ export class FileServerTransfers implements FileMailer {
       return;
     const recent = this.#files?.sender.step() ?? [];
     this.#files?.loader.step();
-    this.#historySender.step(isFlushing);
-    this.#historyLoader.step();
+    this.#historyUploader.step(isFlushing);
+    this.#historyDownloader.step();
     this.#uploader.step();
     this.#reportFiles(recent);
     this.#alarm.within(HOUR_MS);
-    const status = JSON.stringify([this.#statusWith(recent), this.isSectionDue, this.#had?.size]);
+    const status = JSON.stringify([
+      this.#statusWith(recent),
+      this.isSectionDue,
+      this.#previousFiles?.size,
+    ]);
     if (status !== this.#reportedStatus) this.#deps.onChange();
     this.#reportedStatus = status;
   }
@@ -285,9 +293,13 @@ export class FileServerTransfers implements FileMailer {
     const { local, sender } = this.#files;
     const { self } = this.#context;
     const own = recent.filter(({ author }) => author === self);
-    if (recent.some(({ author, message }) => author !== self && this.#had?.has(message) === false))
+    if (
+      recent.some(
+        ({ author, message }) => author !== self && this.#previousFiles?.has(message) === false,
+      )
+    )
       this.#deps.mailStore.requireReceipt('due');
-    this.#had = new Set(recent.map(({ message }) => message));
+    this.#previousFiles = new Set(recent.map(({ message }) => message));
     for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);
     const before = this.#reportedMail;
     this.#reportedMail = new Map();

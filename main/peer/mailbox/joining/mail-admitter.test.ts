@@ -27,7 +27,7 @@ test('the last of 25 devices waits for its turn, except with a request that it f
   const admitter = new MailAdmitter({
     runner: { commitIndex: 1, isCaughtUp: true },
     group: {
-      known: { id },
+      knownGroup: { id },
       admissionControl: { authoriseByMail: () => ({ sentAt: 1 }) },
       roster: {
         admittedDevices: new Map(),

@@ -29,7 +29,7 @@ const ENDED_INVITES_MAX = 16;
 /** The most requests with one invite that wait for a decision. Any holder of a link can post requests. */
 const REQUESTS_MAX = 256;
 /** Other members may be reading a request younger than this at the same moment, so each member handles it after a staggered delay. */
-const LIVE_MS = 60_000;
+const LIVE_REQUEST_AGE_MS_MAX = 60_000;
 
 export interface MailAdmitterDeps extends Pick<
   GroupParts,
@@ -63,9 +63,9 @@ function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest 
 export class MailAdmitter {
   readonly #deps: MailAdmitterDeps;
   /** By tag. */
-  #watched = new Map<string, Rendezvous & { readonly invite: InviteKey }>();
+  #rendezvousByTag = new Map<string, Rendezvous & { readonly invite: InviteKey }>();
   /** The invites through which a peer can still be admitted. */
-  #open: ReadonlySet<InviteKey> = new Set();
+  #openInvites: ReadonlySet<InviteKey> = new Set();
   readonly #requests = new Map<PeerKey, ReceivedRequest>();
   #isAdmitting = false;
   /** False until the first `admit`. Requests read before then get no delay, because a join push may be why the user opened the app. */
@@ -78,7 +78,7 @@ export class MailAdmitter {
   /** Updates the watched tags, and returns them. A peer without the history admits nobody. */
   tags(): readonly string[] {
     const { group, mailStore, runner } = this.#deps;
-    const { known, roster } = group;
+    const { knownGroup, roster } = group;
     const hasHistory = runner.commitIndex >= Math.max(1, mailStore.data.seen);
     const wall = wallNow();
     // An invite's maker watches it even after the grace period, because a joining peer repeats its request until it is answered.
@@ -88,29 +88,29 @@ export class MailAdmitter {
     const open = invites.filter(
       (one) => isUsableWithinGrace(one, wall) && roster.isMakerEntitled(one),
     );
-    this.#open = new Set(open.map(({ key }) => key));
-    const ended = invites.filter(({ key }) => !this.#open.has(key));
-    const previous = new Map([...this.#watched.values()].map((one) => [one.invite, one]));
+    this.#openInvites = new Set(open.map(({ key }) => key));
+    const ended = invites.filter(({ key }) => !this.#openInvites.has(key));
+    const previous = new Map([...this.#rendezvousByTag.values()].map((one) => [one.invite, one]));
     const watched =
-      known === null || !hasHistory
+      knownGroup === null || !hasHistory
         ? []
         : [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)].map(
-            ({ key }) => previous.get(key) ?? { ...rendezvousOf(known.id, key), invite: key },
+            ({ key }) => previous.get(key) ?? { ...rendezvousOf(knownGroup.id, key), invite: key },
           );
-    this.#watched = new Map(watched.map((one) => [one.tag, one]));
-    return [...this.#watched.keys()];
+    this.#rendezvousByTag = new Map(watched.map((one) => [one.tag, one]));
+    return [...this.#rendezvousByTag.keys()];
   }
 
   /** The watched tags of the invites that are still open. */
   get openTags(): readonly string[] {
-    return [...this.#watched.values()]
-      .filter(({ invite }) => this.#open.has(invite))
+    return [...this.#rendezvousByTag.values()]
+      .filter(({ invite }) => this.#openInvites.has(invite))
       .map(({ tag }) => tag);
   }
 
   /** Returns false if the event has none of the watched tags. */
   receive({ author, content, createdAt, tag }: RelayEvent): boolean {
-    const rendezvous = this.#watched.get(tag ?? '');
+    const rendezvous = this.#rendezvousByTag.get(tag ?? '');
     if (rendezvous === undefined) return false;
     const waiting = [...this.#requests.values()].filter(
       ({ admission }) => admission.invite.key === rendezvous.invite,
@@ -120,7 +120,8 @@ export class MailAdmitter {
     const { admission, keys } = request;
     const isValid = isAuthenticRequest(request, rendezvous.invite, author);
     if (!isValid || isLowOrderKey(keys.box)) return true;
-    const isLive = this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_MS;
+    const isLive =
+      this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_REQUEST_AGE_MS_MAX;
     const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.view) : 0);
     const received = { ...request, createdAt, dueAt };
     this.#requests.set(
@@ -152,7 +153,7 @@ export class MailAdmitter {
         onBanned();
         continue;
       }
-      const verdict = this.#open.has(admission.invite.key)
+      const verdict = this.#openInvites.has(admission.invite.key)
         ? (group.admissionControl?.authoriseByMail(admission) ?? 'later')
         : 'refused';
       if (verdict === 'later') break;

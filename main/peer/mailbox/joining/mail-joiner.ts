@@ -52,7 +52,7 @@ export class MailJoiner {
   readonly #invite: ParsedInviteLink | null;
   readonly #previewReader: InvitePreviewReader | null;
   readonly #pushAlarm = new Alarm(() => void this.#sendJoinPush());
-  /** No earlier run has posted a request, so no welcome can be waiting on the relays. */
+  /** No request was posted before this startup, so no welcome can be waiting on the relays. */
   readonly #isFirstRequest: boolean;
   #pushing: Promise<void> | null = null;
   #hasRefusalNotice = false;
@@ -61,7 +61,7 @@ export class MailJoiner {
   #isClosed = false;
   #otherGuests: WaitingGuests | null = null;
   /** The newest posted greeting, until the other guests are known and can be rung for it. */
-  #unrung: Greeting | undefined;
+  #greetingToPush: Greeting | undefined;
   #ringingGuests: Promise<unknown> = Promise.resolve();
 
   constructor(deps: MailJoinerDeps) {
@@ -78,7 +78,7 @@ export class MailJoiner {
     if (!this.#isFirstRequest && wallNow() - requestedAt > REPOST_MS)
       mailStore.updateJoin({ notified: undefined });
     const onPosted = (fresh: readonly Greeting[]): void => {
-      this.#unrung = fresh.at(-1) ?? this.#unrung;
+      this.#greetingToPush = fresh.at(-1) ?? this.#greetingToPush;
       onChange();
     };
     this.requester = new JoinRequester({ ...deps, ...requestTermsOf(deps), onPosted });
@@ -176,9 +176,9 @@ export class MailJoiner {
 
   #ringGuests(): void {
     const { joinPushes, network } = this.#deps;
-    const [greeting, guests] = [this.#unrung, this.#otherGuests?.subscriptions ?? null];
+    const [greeting, guests] = [this.#greetingToPush, this.#otherGuests?.subscriptions ?? null];
     if (greeting === undefined || guests === null || this.#isClosed) return;
-    this.#unrung = undefined;
+    this.#greetingToPush = undefined;
     const message = {
       groupName: this.#invite?.name ?? '',
       author: network.member.name,
@@ -190,7 +190,7 @@ export class MailJoiner {
     ]);
   }
 
-  /** Sends the join pushes once. If all fail, the next run tries again. */
+  /** Sends the join pushes once. If all fail, they are retried after the next startup. */
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.#previewReader?.whenRead();
     const { joinPushes, mailStore } = this.#deps;

@@ -20,7 +20,7 @@ import {
   mayMove,
   type MessageChange,
 } from '../../../../shared/view/changes.ts';
-import { foldEntries, viewAfter } from '../../../../shared/view/fold.ts';
+import { foldEntries, emptyViewAfter } from '../../../../shared/view/fold.ts';
 import { leaverIn } from '../../../../shared/view/row.ts';
 import { listAfter, type MemberGoneStep } from '../../../../shared/view/seats.ts';
 import type { GroupParts } from '../../group/parts.ts';
@@ -41,7 +41,7 @@ type Content = Pick<Text, 'file' | 'list' | 'text'>;
 /** An authorised change, with the record that makes it. */
 type Step = (MessageChange | MemberGoneStep) & { readonly record: Message };
 
-/** Records without a number go last, and compare as equal. */
+/** Records without a seq go last, and compare as equal. */
 export function byLogOrder(a: Message, b: Message): number {
   const seqOf = (one: Message): number => (isEntry(one) ? one.seq : Number.MAX_SAFE_INTEGER);
   return seqOf(a) - seqOf(b);
@@ -168,7 +168,7 @@ export class RecordIndex {
     const needed = [
       steps.findLast(({ author, kind }) => kind === 'edit' && author === owner),
       steps.findLast((step) => step.kind === 'move' && mayMove(step, owner)),
-      ...(content.list === undefined ? [] : stepsBehind(content.list, owner, steps)),
+      ...(content.list === undefined ? [] : stepsNeededFor(content.list, owner, steps)),
     ];
     return [message, ...needed.flatMap((step) => step?.record ?? [])];
   }
@@ -208,7 +208,7 @@ export class RecordIndex {
       return [...changes.values()].flat().map((change) => ({ ...change, record }));
     }
     const { changes } = foldEntries(
-      viewAfter(record.seq - 1),
+      emptyViewAfter(record.seq - 1),
       [record],
       hasValidSignature,
       this.#verdicts,
@@ -222,7 +222,7 @@ export class RecordIndex {
 }
 
 /** The steps that suffice for a list's result: its added options, the picks that still stand, and its closing. */
-function stepsBehind(result: List, owner: PersonKey, steps: readonly Step[]): readonly Step[] {
+function stepsNeededFor(result: List, owner: PersonKey, steps: readonly Step[]): readonly Step[] {
   const options = result.options.map((option) => ({ ...option, by: [] }));
   const blank: List = { ...result, options, isClosed: false };
   const shaping: Step[] = [];

@@ -26,7 +26,7 @@ export function listsRefusal(notice: Uint8Array, mark: Uint8Array): boolean {
 }
 
 export interface RefusalNoticesDeps {
-  readonly group: Pick<GroupState, 'known'>;
+  readonly group: Pick<GroupState, 'knownGroup'>;
   readonly notices: Pick<NoticePoster, 'post'>;
   readonly topology: Pick<MailTopology, 'isPoster'>;
 }
@@ -43,18 +43,22 @@ export class RefusalNotices {
 
   add({ invite, who }: Admission): void {
     const { group, topology } = this.#deps;
-    if (group.known !== null && topology.isPoster && this.#marks.size < MARKS_MAX)
-      this.#marks.add(hexOf(refusalIdOf(group.known.id, invite.key, who)));
+    if (group.knownGroup !== null && topology.isPoster && this.#marks.size < MARKS_MAX)
+      this.#marks.add(hexOf(refusalIdOf(group.knownGroup.id, invite.key, who)));
   }
 
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
   post(): void {
     const { group, notices } = this.#deps;
-    if (group.known === null || this.#marks.size === 0 || !this.#rate.tryTake(1, monotonicNow()))
+    if (
+      group.knownGroup === null ||
+      this.#marks.size === 0 ||
+      !this.#rate.tryTake(1, monotonicNow())
+    )
       return;
     const content = secureRandomBytes(MARKS_MAX * MARK_BYTES);
     content.set(bytesOfHex([...this.#marks].join('')));
     this.#marks.clear();
-    notices.post(refusalTagOf(group.known.id), content);
+    notices.post(refusalTagOf(group.knownGroup.id), content);
   }
 }

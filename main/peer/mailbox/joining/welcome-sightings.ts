@@ -16,7 +16,7 @@ import { welcomeTagOf } from './join-request.ts';
 const WAITING_MAX = 256;
 
 export interface WelcomeSightingsDeps {
-  readonly group: Pick<GroupState, 'known'>;
+  readonly group: Pick<GroupState, 'knownGroup'>;
   readonly machine: MailMachine;
   readonly topology: Pick<MailTopology, 'others'>;
 }
@@ -42,7 +42,7 @@ export class WelcomeSightings {
   /** Call after the mail is applied. `isComplete` means that all mail was read, so no further recipient will turn up. */
   report(isComplete: boolean): void {
     const { group, machine, topology } = this.#deps;
-    const id = group.known?.id;
+    const id = group.knownGroup?.id;
     if (id === undefined || this.#waiting.length === 0) return;
     const keys = new Map(
       topology.others.map(({ box, member }) => [welcomeTagOf(id, box), member.key]),

@@ -6,14 +6,14 @@ import type { Reply } from './reply.ts';
 const SILENCE_MS = 10_000;
 
 export class AwaitedReplies {
-  readonly #stalled: () => void;
+  readonly #onStalled: () => void;
   readonly #waiting = new Map<string, (reply: Reply | null) => void>();
   #silentSince = 0;
   #watchdog: Timer | undefined;
   #isClosed = false;
 
   constructor(stalled: () => void) {
-    this.#stalled = stalled;
+    this.#onStalled = stalled;
   }
 
   /** Null if no reply comes. */
@@ -55,7 +55,7 @@ export class AwaitedReplies {
 
   #watch(): void {
     const leftMs = this.#silentSince + SILENCE_MS - monotonicNow();
-    if (leftMs <= 0) this.#stalled();
+    if (leftMs <= 0) this.#onStalled();
     else this.#watchdog = setTimeout(() => this.#watch(), Math.ceil(leftMs));
   }
 }

@@ -57,7 +57,7 @@ class RelayPool implements Relays {
   readonly #relays = new Map<string, Relay>();
   /** Keyed by host and port, so that equivalent URLs share one rate limit. */
   readonly #limits = new Map<string, ServerLimits>();
-  readonly #strict: RateLimitedServers;
+  readonly #rateLimitedServers: RateLimitedServers;
   readonly #posts = new PostQueue();
   readonly #probes = new Map<
     string,
@@ -75,7 +75,7 @@ class RelayPool implements Relays {
     this.#isAllowed = (url) =>
       allowed instanceof RegExp ? allowed.test(url) : allowed.map(withoutFinalSlash).includes(url);
     this.#logger = logger;
-    this.#strict = new RateLimitedServers(folder, logger);
+    this.#rateLimitedServers = new RateLimitedServers(folder, logger);
     this.#webSockets = webSockets;
   }
 
@@ -159,7 +159,7 @@ class RelayPool implements Relays {
         : { url, isPublicOnly, webSockets: this.#webSockets, budget: new ReadBudget(), frames },
       limiter,
       logger: this.#logger,
-      changed: () => {
+      onChange: () => {
         relay.reader.refreshSoon();
         this.#posts.dispatchSoon();
       },
@@ -173,7 +173,7 @@ class RelayPool implements Relays {
   #limitsOf(url: string): ServerLimits {
     const server = serverOf(url);
     const limits = this.#limits.get(server) ?? {
-      limiter: new WriteLimiter(server, this.#strict),
+      limiter: new WriteLimiter(server, this.#rateLimitedServers),
       frames: new TokenBucket(FRAME_LIMITS, monotonicNow()),
     };
     this.#limits.set(server, limits);

@@ -22,7 +22,7 @@ export interface ConnectionParts {
   readonly limiter: WriteLimiter;
   readonly logger: Logger;
   /** The session or the status may have changed. */
-  readonly changed: () => void;
+  readonly onChange: () => void;
 }
 
 export class RelayConnection {
@@ -32,7 +32,7 @@ export class RelayConnection {
   /** The last event that was read back from the relay. */
   lastStored: string | null = null;
   readonly #logger: Logger;
-  readonly #changed: () => void;
+  readonly #onChange: () => void;
   readonly #reconnect = new Alarm(() => this.#connect());
   #state: Exclude<RelayState, WriteFault['state']>;
   #session: RelaySession | null = null;
@@ -43,12 +43,12 @@ export class RelayConnection {
   #wasAbusive = false;
   #isClosed = false;
 
-  constructor(url: string, { changed, endpoint, limiter, logger }: ConnectionParts) {
+  constructor(url: string, { onChange, endpoint, limiter, logger }: ConnectionParts) {
     this.url = url;
     this.endpoint = endpoint;
     this.limiter = limiter;
     this.#logger = logger;
-    this.#changed = changed;
+    this.#onChange = onChange;
     this.#state = endpoint === null ? 'forbidden' : 'connecting';
   }
 
@@ -101,7 +101,7 @@ export class RelayConnection {
   reportWrite(fault: WriteFault | null): void {
     if (fault !== null) this.#logger.info('relay-write-failed', { relay: this.url, ...fault });
     this.limiter.report(fault);
-    this.#changed();
+    this.#onChange();
   }
 
   close(): void {
@@ -123,11 +123,11 @@ export class RelayConnection {
     }
     this.#dialledAt = monotonicNow();
     this.#session = new RelaySession(this.endpoint, {
-      opened: () => {
+      onOpen: () => {
         this.#state = 'ok';
-        this.#changed();
+        this.#onChange();
       },
-      ended: (cause) => this.#ended(cause),
+      onEnd: (cause) => this.#ended(cause),
     });
   }
 
@@ -141,7 +141,7 @@ export class RelayConnection {
       this.#backOff(cause);
       this.#connect();
     }
-    this.#changed();
+    this.#onChange();
   }
 
   #backOff(cause: SessionEnd): void {

@@ -36,12 +36,12 @@ export class RelayReader {
   /** Maps each subscriber to the function that releases its hold on the connection. */
   readonly #subscribers = new Map<Subscriber, () => void>();
   #state: SessionState | null = null;
-  #announced: string;
+  #lastStatusJson: string;
   #isRefreshDue = false;
 
   constructor(connection: RelayConnection) {
     this.#connection = connection;
-    this.#announced = JSON.stringify(connection.status);
+    this.#lastStatusJson = JSON.stringify(connection.status);
   }
 
   /** Call again when a subscriber's keys have changed. */
@@ -70,8 +70,8 @@ export class RelayReader {
 
   #announceStatus(): void {
     const status = JSON.stringify(this.#connection.status);
-    if (status === this.#announced) return;
-    this.#announced = status;
+    if (status === this.#lastStatusJson) return;
+    this.#lastStatusJson = status;
     for (const { listener } of this.#subscribers.keys()) listener.changed();
   }
 

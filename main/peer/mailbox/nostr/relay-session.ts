@@ -17,22 +17,22 @@ import { asksForAuth, type Reply } from './reply.ts';
 import { type RequestPurpose, RequestQueue } from './request-queue.ts';
 
 /** The timeout for an OK or a lookup from a relay that is not silent. Replies may queue behind a page of stored events. */
-const ANSWER_MS = 30_000;
+const REPLY_TIMEOUT_MS = 30_000;
 /** nostream can drop a connection's first frames, so those are repeated once after this time. */
-const FIRST_ANSWER_MS = 3_000;
+const FIRST_REPLY_TIMEOUT_MS = 3_000;
 const CHALLENGE_MS = 5_000;
 /** The delay before a query is repeated. A relay may acknowledge an event before it serves it. */
-const PAUSE_MS = 1_000;
+const QUERY_RETRY_DELAY_MS = 1_000;
 const QUERY_ATTEMPTS = 3;
 /** Where the platform has no keepalive, a socket that was silent for this long is tested. */
 const IDLE_MS = 60_000;
-const TEST_MS = 5_000;
+const LIVENESS_TIMEOUT_MS = 5_000;
 
 export type SessionEnd = WebSocketEnd | 'flood' | 'forgeries' | 'stalled' | 'unreadable' | 'closed';
 
 export interface SessionListener {
-  readonly opened?: () => void;
-  readonly ended?: (cause: SessionEnd) => void;
+  readonly onOpen?: () => void;
+  readonly onEnd?: (cause: SessionEnd) => void;
 }
 
 export interface Acknowledgement {
@@ -79,13 +79,13 @@ export class RelaySession {
     this.#queue = new RequestQueue(endpoint.frames);
     this.opening = this.#replies.wait('open').then(() => this.#end === null);
     this.#socket = new RelaySocket(endpoint, {
-      opened: () => {
+      onOpen: () => {
         this.#replies.settle('open', null);
         if (!endpoint.webSockets.hasKeepalive) this.#testIfIdle();
-        listener.opened?.();
+        listener.onOpen?.();
       },
-      reply: (reply) => this.#handle(reply),
-      ended: (cause) => this.close(cause),
+      onReply: (reply) => this.#handle(reply),
+      onEnd: (cause) => this.close(cause),
     });
   }
 
@@ -107,7 +107,7 @@ export class RelaySession {
       filters,
       receive,
       purpose: 'reading',
-      timeoutMs: ANSWER_MS,
+      timeoutMs: REPLY_TIMEOUT_MS,
       isLive: true,
     });
     if (id === null) this.close('stalled');
@@ -138,7 +138,7 @@ export class RelaySession {
       filters: [{ ids: [id] }],
       receive,
       purpose,
-      timeoutMs: ANSWER_MS,
+      timeoutMs: REPLY_TIMEOUT_MS,
     });
     return isHeld || (answered === null ? null : false);
   }
@@ -153,7 +153,7 @@ export class RelaySession {
   /** Liveness probe: ends the session if no reply arrives. A browser can't ping, so this asks for an event that no relay has. */
   test(): void {
     if (this.#end !== null || this.#testDeadline.isSet) return;
-    this.#testDeadline.within(TEST_MS);
+    this.#testDeadline.within(LIVENESS_TIMEOUT_MS);
     void this.holds('0'.repeat(64), 'read-back');
   }
 
@@ -174,7 +174,7 @@ export class RelaySession {
     this.#testDeadline.clear();
     this.#replies.close();
     this.#queue.close();
-    this.#listener.ended?.(cause);
+    this.#listener.onEnd?.(cause);
   }
 
   #testIfIdle(): void {
@@ -185,13 +185,13 @@ export class RelaySession {
   }
 
   #pause(): Promise<unknown> {
-    return this.#replies.wait(`pause ${this.#serial++}`, PAUSE_MS);
+    return this.#replies.wait(`pause ${this.#serial++}`, QUERY_RETRY_DELAY_MS);
   }
 
   async #send(type: 'EVENT' | 'AUTH', event: NostrEvent): Promise<Acknowledgement | null> {
-    const answer = this.#replies.wait(`ok ${event.id}`, ANSWER_MS);
+    const answer = this.#replies.wait(`ok ${event.id}`, REPLY_TIMEOUT_MS);
     const send = (): void => this.#socket.send(type, event);
-    const repeat = this.#hasAnswered ? undefined : setTimeout(send, FIRST_ANSWER_MS);
+    const repeat = this.#hasAnswered ? undefined : setTimeout(send, FIRST_REPLY_TIMEOUT_MS);
     this.#notice = '';
     send();
     const reply = await answer;
@@ -214,7 +214,7 @@ export class RelaySession {
       this.#socket.send('REQ', id, ...request.filters);
       const end = await this.#replies.wait(
         `end ${id}`,
-        isFirst ? FIRST_ANSWER_MS : request.timeoutMs,
+        isFirst ? FIRST_REPLY_TIMEOUT_MS : request.timeoutMs,
       );
       if (end?.kind !== 'eose' || request.isLive !== true) this.unsubscribe(id);
       return end;

@@ -10,7 +10,7 @@ import { parseReply, type Reply } from './reply.ts';
 const MESSAGE_BYTES_MAX = 128 * 1024;
 /** Two pages of full envelopes. */
 const INBOX_CHARS_MAX = 48 * 1024 * 1024;
-/** Each may cost a signature check. */
+/** Limits the work per event loop iteration, since each reply may need a signature check. */
 const REPLIES_PER_TURN = 4;
 
 export interface RelayEndpoint {
@@ -23,9 +23,9 @@ export interface RelayEndpoint {
 }
 
 export interface RelaySocketListener {
-  readonly opened: () => void;
-  readonly reply: (reply: Reply) => void;
-  readonly ended: (cause: WebSocketEnd | 'flood') => void;
+  readonly onOpen: () => void;
+  readonly onReply: (reply: Reply) => void;
+  readonly onEnd: (cause: WebSocketEnd | 'flood') => void;
 }
 
 export class RelaySocket {
@@ -50,7 +50,7 @@ export class RelaySocket {
       url,
       { isPublicOnly, messageBytesMax: MESSAGE_BYTES_MAX },
       {
-        opened: listener.opened,
+        opened: listener.onOpen,
         message: (text) => this.#receive(text),
         ended: (cause) => {
           this.#end = cause;
@@ -75,7 +75,7 @@ export class RelaySocket {
     this.#inboxChars += text.length;
     if (this.#inboxChars > INBOX_CHARS_MAX || !this.#budget.allowsMessage(text.length)) {
       this.close();
-      this.#listener.ended('flood');
+      this.#listener.onEnd('flood');
       return;
     }
     this.#inbox.push(text);
@@ -93,7 +93,7 @@ export class RelaySocket {
 
   #drain(): void {
     if (this.#inbox.length === 0) {
-      if (this.#end !== null) this.#listener.ended(this.#end);
+      if (this.#end !== null) this.#listener.onEnd(this.#end);
       return;
     }
     this.#drainSoon();
@@ -102,7 +102,7 @@ export class RelaySocket {
       if (text === undefined) return;
       this.#inboxChars -= text.length;
       const reply = parseReply(text);
-      if (reply !== null) this.#listener.reply(reply);
+      if (reply !== null) this.#listener.onReply(reply);
     }
   }
 }

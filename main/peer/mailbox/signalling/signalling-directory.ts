@@ -39,19 +39,19 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
   const computers = (): readonly MailDevice[] =>
     topology.others.filter(({ member }) => !memberDescriber.isLearner(member.key));
   return {
-    relays: () => (group.known === null ? (invite?.relays ?? []) : topology.relays),
-    memberTag: () => (group.known === null ? null : memberTagOf(group.known.id)),
+    relays: () => (group.knownGroup === null ? (invite?.relays ?? []) : topology.relays),
+    memberTag: () => (group.knownGroup === null ? null : memberTagOf(group.knownGroup.id)),
     ownInvite: () =>
-      group.known === null && invite !== null
+      group.knownGroup === null && invite !== null
         ? rendezvousOf(invite.groupId, invite.ticket.invite.key)
         : null,
     openInvites: () => {
-      const { known, roster } = group;
-      if (known === null) return [];
+      const { knownGroup, roster } = group;
+      if (knownGroup === null) return [];
       return [...roster.invites.values()]
         .filter((one) => isInviteUsable(one, wallNow()) && roster.isMember(one.maker))
         .slice(-INVITES_MAX)
-        .map(({ key }) => rendezvousOf(known.id, key));
+        .map(({ key }) => rendezvousOf(knownGroup.id, key));
     },
     members: () => topology.others,
     computers,

@@ -75,7 +75,7 @@ export interface ConnectionEnd {
   readonly refusal: Refusal | null;
   readonly by: 'them' | 'us';
   /** The other side had authenticated. */
-  readonly proven: boolean;
+  readonly wasAuthenticated: boolean;
   /** The system's error or the limit that was hit, for logs. */
   readonly why: string;
 }
@@ -97,21 +97,25 @@ export interface ConnectionOwner {
    * The other side has authenticated and sent its credentials. The owner decides whether this side identifies itself
    * and sends CONFIRM.
    */
-  readonly proven: (connection: Connection) => void;
+  readonly onAuthenticated: (connection: Connection) => void;
   /** The other side has sent CONFIRM. */
   readonly onConfirm: (connection: Connection) => void;
   /** Bytes are arriving on an established connection; called at most every `ACTIVITY_REPORT_MS`. */
-  readonly bytes: (connection: Connection) => void;
-  readonly message: (connection: Connection, message: ProtocolMessage) => void;
-  readonly ephemeral: (connection: Connection, ephemeral: EphemeralFrame) => void;
+  readonly onActivity: (connection: Connection) => void;
+  readonly onMessage: (connection: Connection, message: ProtocolMessage) => void;
+  readonly onEphemeral: (connection: Connection, ephemeral: EphemeralFrame) => void;
   /** Handles a segment of a relayed stream. False if it is malformed. */
-  readonly relaySegment: (connection: Connection, payload: Uint8Array) => boolean;
+  readonly handleRelaySegment: (connection: Connection, payload: Uint8Array) => boolean;
   /** Handles a feature's frame. False if it is malformed. `content` is valid only during the call. */
-  readonly feature: (connection: Connection, feature: number, content: Uint8Array) => boolean;
+  readonly handleFeatureFrame: (
+    connection: Connection,
+    feature: number,
+    content: Uint8Array,
+  ) => boolean;
   /** Accounts for traffic. Returns how long to pause reading, milliseconds. */
-  readonly read: (connection: Connection, traffic: ReadTraffic) => number;
+  readonly throttle: (connection: Connection, traffic: ReadTraffic) => number;
   /** Called exactly once, and last. */
-  readonly ended: (connection: Connection, ending: ConnectionEnd) => void;
+  readonly onEnded: (connection: Connection, ending: ConnectionEnd) => void;
 }
 
 export interface ConnectionOptions {
@@ -158,16 +162,16 @@ export class Connection {
     this.#owner = owner;
     this.#writer = new FrameWriter(channel.stream);
     this.#reader = new FrameReader(channel.stream, {
-      frame: (payload) => {
+      handleFrame: (payload) => {
         this.#receive(payload);
         return payload[0] === FRAME.feature;
       },
-      bytes: () => owner.bytes(this),
+      onActivity: () => owner.onActivity(this),
       pause: (traffic) => {
-        return owner.read(this, { ...traffic, sentBytes: this.#writer.takeSentBytes() });
+        return owner.throttle(this, { ...traffic, sentBytes: this.#writer.takeSentBytes() });
       },
-      damaged: (why) => this.refuse(badFrame(why)),
-      flooded: () => this.destroy('flooded with small chunks'),
+      onFramingError: (why) => this.refuse(badFrame(why)),
+      onFlood: () => this.destroy('flooded with small chunks'),
     });
     this.#stream.on('error', (error) => {
       this.#finish({ why: error.code ?? error.message });
@@ -387,7 +391,7 @@ export class Connection {
 
   #receiveMessage(payload: Uint8Array): void {
     const decoded = decodeMessage(payload);
-    if (decoded.ok) this.#owner.message(this, decoded.value);
+    if (decoded.ok) this.#owner.onMessage(this, decoded.value);
     else this.refuse(badFrame(decoded.error));
   }
 
@@ -397,18 +401,18 @@ export class Connection {
     this.#ephemeralFrames.count += 1;
     const ephemeral = decodeEphemeral(payload);
     if (ephemeral === null || this.#ephemeralFrames.count > EPHEMERAL_FRAMES_A_SECOND) return;
-    this.#owner.ephemeral(this, ephemeral);
+    this.#owner.onEphemeral(this, ephemeral);
   }
 
   #receiveConnectionFrame(kind: number, payload: Uint8Array): void {
     if (kind === FRAME.ping) {
       this.#write(PONG_FRAME);
     } else if (kind === FRAME.pass || kind === FRAME.passed) {
-      if (!this.#owner.relaySegment(this, payload))
+      if (!this.#owner.handleRelaySegment(this, payload))
         this.refuse(badFrame('a relay frame for an unknown stream'));
     } else if (kind === FRAME.feature) {
       const feature = payload[1] ?? 0;
-      if (this.#owner.feature(this, feature, payload.subarray(2))) return;
+      if (this.#owner.handleFeatureFrame(this, feature, payload.subarray(2))) return;
       this.refuse(badFrame(`a damaged frame of feature ${feature}`));
     } else if (kind === FRAME.pong) {
       this.#probes.answer();
@@ -491,7 +495,7 @@ export class Connection {
     }
     this.#credentials = decoded.value;
     this.#state = 'proven';
-    this.#owner.proven(this);
+    this.#owner.onAuthenticated(this);
   }
 
   #write(frame: Uint8Array): void {
@@ -511,7 +515,7 @@ export class Connection {
       stage,
       refusal: how.refusal ?? null,
       by: how.by ?? 'us',
-      proven: this.#isAuthenticated,
+      wasAuthenticated: this.#isAuthenticated,
       why: how.why,
     };
     runtime.nextTick(() => {
@@ -519,7 +523,7 @@ export class Connection {
       this.#stream.end();
       // Drain incoming bytes: closing with unread data sends a TCP reset, which can discard the last frames.
       this.#stream.resume();
-      this.#owner.ended(this, ending);
+      this.#owner.onEnded(this, ending);
     });
     const closeTimer = runtime.unref(setTimeout(() => this.#stream.destroy(), CLOSE_MS));
     this.#stream.once('close', () => clearTimeout(closeTimer));

@@ -27,15 +27,15 @@ const pausedChunks = new BufferBudget(PAUSED_BYTES_MAX);
 
 export interface FrameReaderOwner {
   /** Handles a frame's payload. True if its memory may be reused after the call. */
-  readonly frame: (payload: Uint8Array) => boolean;
+  readonly handleFrame: (payload: Uint8Array) => boolean;
   /** Bytes are arriving on an established connection; called at most every {@link ACTIVITY_REPORT_MS}. */
-  readonly bytes: () => void;
+  readonly onActivity: () => void;
   /** Accounts for the traffic of an established connection. Returns how long to pause reading, milliseconds. */
   readonly pause: (traffic: Omit<ReadTraffic, 'sentBytes'>) => number;
   /** A framing error. */
-  readonly damaged: (why: string) => void;
+  readonly onFramingError: (why: string) => void;
   /** Too many reads during the handshake, or after the close. */
-  readonly flooded: () => void;
+  readonly onFlood: () => void;
 }
 
 export class FrameReader {
@@ -81,13 +81,13 @@ export class FrameReader {
   }
 
   #read(chunk: Uint8Array): void {
-    if (this.#state !== 'up' && ++this.#unpacedReads > UNTHROTTLED_READS_MAX) this.#owner.flooded();
+    if (this.#state !== 'up' && ++this.#unpacedReads > UNTHROTTLED_READS_MAX) this.#owner.onFlood();
     if (this.#isOver()) return;
     const now = performance.now();
     this.#lastReadAt = now;
     if (this.#state === 'up' && now - this.#activityReportedAt >= ACTIVITY_REPORT_MS) {
       this.#activityReportedAt = now;
-      this.#owner.bytes();
+      this.#owner.onActivity();
     }
     this.#decoder.push(chunk);
     this.#drain({ reads: 1, bytes: chunk.length });
@@ -104,7 +104,7 @@ export class FrameReader {
       const payload = this.#decoder.next();
       if (payload === null) break;
       partialFrames.hold(this.#stream, 0);
-      if (this.#owner.frame(payload)) this.#decoder.reuse();
+      if (this.#owner.handleFrame(payload)) this.#decoder.reuse();
       traffic.frames++;
       if (traffic.frames < FRAMES_AT_ONCE) continue;
       if (this.#pauseIfDue(traffic)) return true;
@@ -114,7 +114,7 @@ export class FrameReader {
       partialFrames.hold(this.#stream, this.#decoder.heldBytes);
       return this.#pauseIfDue(traffic);
     }
-    this.#owner.damaged(this.#decoder.error);
+    this.#owner.onFramingError(this.#decoder.error);
     return false;
   }
 

@@ -9,7 +9,7 @@ interface Probe {
 
 export class PingTracker {
   readonly #sendPing: () => void;
-  /** PINGs sent, and PONGs received. */
+  /** The nth PONG answers the nth PING. */
   #pingsSent = 0;
   #pongsReceived = 0;
   #probes: readonly Probe[] = [];

@@ -51,11 +51,11 @@ test('over the limit for incomplete frames, the connection with the oldest one i
     links.push(stream);
     stream.on('error', () => gone.push(stream));
     const reader = new FrameReader(stream, {
-      frame: () => false,
-      bytes: () => undefined,
+      handleFrame: () => false,
+      onActivity: () => undefined,
       pause: () => 0,
-      damaged: expect.unreachable,
-      flooded: expect.unreachable,
+      onFramingError: expect.unreachable,
+      onFlood: expect.unreachable,
     });
     reader.open();
     reader.begin();

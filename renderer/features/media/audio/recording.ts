@@ -8,7 +8,7 @@ import { drawWaveform } from './waveform.ts';
 
 interface Sound {
   readonly file: File;
-  readonly facts: AttachmentMetadata;
+  readonly fileMetadata: AttachmentMetadata;
 }
 
 /** Why recording failed: permission denied, no microphone, or a microphone that does not work. */
@@ -62,8 +62,8 @@ export class Recording {
       if (sound.size === 0) return ok(null);
       const m4a = t.voice.name(formatForName(Date.now()));
       const name = sound.type.startsWith('audio/ogg') ? m4a.replace(/m4a$/, 'ogg') : m4a;
-      const facts = recordingMetadata(name, await drawWaveform(this.#levels));
-      return ok({ file: new File([sound], name, { type: sound.type }), facts });
+      const fileMetadata = recordingMetadata(name, await drawWaveform(this.#levels));
+      return ok({ file: new File([sound], name, { type: sound.type }), fileMetadata });
     } catch (error) {
       this.#track?.stop();
       return err(problemOf(error));
