@@ -52,7 +52,7 @@ test('a browser writes to one member, who blocks it, thinks again, and answers',
   }
   await ada.page.getByRole('heading', { name: 'Ben', level: 1 }).waitFor();
   // Ada has just written, by mail.
-  await ben.page.getByRole('banner').getByText(t.people.lastSeen.today('')).waitFor();
+  await ben.page.getByRole('banner').getByText(t.people.lastSeen.justNow).waitFor();
   expect(await button(ada, t.header.invite).count()).toBe(0);
   await ada.saveScreenshots('direct-chat');
   await ben.saveScreenshots('direct-chat-phone');

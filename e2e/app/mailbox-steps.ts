@@ -6,7 +6,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { AppDriver, AppLauncher } from './electron-app.ts';
 
 /** The joining screen's explanation, once the join request is on the relays and no welcome is. */
-export const REQUEST_POSTED = '.joining-step[data-posted=true]';
+export const REQUEST_POSTED = '.joining-intro[data-posted=true]';
 /** The tick of a message that waits in the mailbox. */
 export const SENT_TICK = '.tick[data-tick=sent]';
 

@@ -52,7 +52,7 @@ async function greet(guest, greeting, step) {
   await guest.look(`${step}-waiting`);
   if (guest.rings) {
     await guest.tap(english.notifications.accept);
-    await guest.reads(english.notifications.on);
+    await expect.poll(() => guest.textsOf('.composer-hint')).toEqual([]);
   }
   await guest.say(greeting);
   await guest.hasTick('sent');
@@ -202,7 +202,7 @@ test.runIf(process.platform === 'linux')(
     for (const text of [POLL, PIN, t.lists.votes(2)]) await dev.reads(text);
     await hasScore(dev);
     await dev.look('4-admitted');
-    await expect.poll(() => lastSeen('Dev')).toContain(t.people.lastSeen.today('7:'));
+    await expect.poll(() => lastSeen('Dev')).toContain(t.people.lastSeen.justNow);
     await dev.close();
     await ada.look('4-evening');
     await closeUnasked(ada.app);

@@ -23,7 +23,7 @@ test('with the laptop closed she writes, closes the page, and is notified when s
   const serverKeys = await mockPushManager(page, service);
   await page.goto(url);
   await phone.accept('Mia');
-  await page.locator(REQUEST_POSTED, { hasText: t.mailbox.joining.away('Ada') }).waitFor();
+  await page.locator(REQUEST_POSTED).waitFor();
   await page.getByText('Who brings bread?').waitFor();
   await phone.app.saveScreenshots('phone-waiting');
   expect(await axeViolations(phone.app)).toEqual([]);

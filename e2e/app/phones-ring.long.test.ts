@@ -28,7 +28,7 @@ async function subscriber(service, url, name, isOpen = true) {
   await phone.accept(name);
   if (isOpen) await phone.app.untilOpen();
   await phone.tap(page.getByRole('button', { name: english.notifications.accept }));
-  await page.getByText(english.notifications.on).waitFor();
+  await page.getByText(english.notifications.offer).waitFor({ state: 'detached' });
   return {
     phone,
     rings: () => endpoints.flatMap((endpoint) => ringsAt(service, { endpoint })),

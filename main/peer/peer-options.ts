@@ -164,8 +164,8 @@ export interface FileServerOptions {
   readonly allowed: readonly string[] | RegExp;
   /** Like `MailboxOptions.choose`. They must be valid and distinct. */
   readonly choose?: readonly string[];
-  /** Whether the user pays for traffic now. */
-  readonly isMetered?: () => boolean;
+  /** Whether the user may have to pay for a download of this size now. */
+  readonly isMetered?: (bytes: number) => boolean;
 }
 
 export interface CheckedOptions {

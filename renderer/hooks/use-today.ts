@@ -1,4 +1,4 @@
-/** The current day, for components that show dates. */
+/** The current day and minute, for components that show dates and times. */
 import { useSyncExternalStore } from 'react';
 import { dayOf } from '../text/dates.ts';
 
@@ -11,6 +11,16 @@ const DAY_POLL_MS = 10_000;
 /** Start of the current local day. Re-renders when the day or the time zone changes. */
 export function useToday(): number {
   return useSyncExternalStore(subscribeClock, today);
+}
+
+/** Start of the current minute. */
+export function useMinute(): number {
+  return useSyncExternalStore(subscribeClock, minute);
+}
+
+function minute(): number {
+  const now = Date.now();
+  return now - (now % 60_000);
 }
 
 function today(): number {

@@ -134,11 +134,15 @@ export function lastSeenAt(
   return Math.max(0, ...known.map(({ at, activeAt = 0 }) => Math.max(at, activeAt)));
 }
 
+/** A member who chats through the mailbox is never connected, and is “last seen just now” for this long after each letter. */
+const JUST_NOW_MS = 2 * 60_000;
+
 /** “last seen yesterday”; empty for a person who was never seen. */
 export function describeLastSeen(state: ChatState, who: PersonKey, now: number): string {
   const at = lastSeenAt(state, who);
   if (at === 0) return '';
-  const { today, earlier } = t.people.lastSeen;
+  const { earlier, justNow, today } = t.people.lastSeen;
+  if (Math.abs(now - at) < JUST_NOW_MS) return justNow;
   return (dayOf(at) === dayOf(now) ? today : earlier)(formatSince(at, now));
 }
 

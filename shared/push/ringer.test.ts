@@ -264,6 +264,17 @@ test.each([
   expect(rings).toEqual(expected);
 });
 
+test('a greeting does not ring again a guest who was waiting at that time', () => {
+  const { ada, now, pass, rings, say } = group();
+  ada.onAdmitted(MIA, now);
+  ada.onAdmitted('cleo', now);
+  say(ada, 'greeting', { sentAt: now.wall - 1_000 });
+  pass(60);
+  say(ada, 'later');
+  pass(1);
+  expect(rings).toEqual(['60 later ×1']);
+});
+
 test('texts ring a newcomer after all if this peer posts no welcome', () => {
   const { ada, now, pass, rings, say } = group();
   ada.onAdmitted(MIA, now);

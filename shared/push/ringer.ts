@@ -150,6 +150,8 @@ export class Ringer {
   readonly #rungAt = new Map<number, number>();
   /** The devices that this peer has admitted but not welcomed, with the monotonic time until which their texts wait. */
   readonly #awaitingWelcome = new Map<PeerKey, number>();
+  /** When this peer admitted each device, on the wall clock. */
+  readonly #admittedAt = new Map<PeerKey, number>();
   /** By device and kind of alert. */
   readonly #batches = new Map<string, Batch>();
 
@@ -338,6 +340,7 @@ export class Ringer {
 
   /** Call it when this peer admits a device. Its pushes then wait for its welcome, and it gets none for messages claimed earlier. */
   onAdmitted(device: PeerKey, now: Now): void {
+    this.#admittedAt.set(device, now.wall);
     this.#awaitingWelcome.set(device, now.monotonic + WELCOME_WAIT_MS);
     for (const { served } of this.#ownClaims) served.add(device);
   }
@@ -360,12 +363,21 @@ export class Ringer {
     return Math.abs(wall - (this.#rungAt.get(recipientOf(device)) ?? -Infinity)) < THROTTLE_MS;
   }
 
+  /** Whether the alert is a greeting, and the device was still a guest when it was written. Guests ring each other themselves. */
+  #hasRungAsGuest(device: PeerKey, alert: Alert): boolean {
+    const wasGuestAt = (key: PeerKey, at: number): boolean => at < (this.#admittedAt.get(key) ?? 0);
+    return (
+      alert.kind === 'text' && [device, alert.author].every((key) => wasGuestAt(key, alert.sentAt))
+    );
+  }
+
   #enqueue(
     device: PeerKey,
-    alerts: readonly Alert[],
+    all: readonly Alert[],
     now: Now,
     { failures = 0, isThrottled = false, notBefore = 0 }: Partial<Batch>,
   ): void {
+    const alerts = all.filter((one) => !this.#hasRungAsGuest(device, one));
     if (alerts[0] === undefined) return;
     const key = `${device} ${alerts[0].kind}`;
     const before = this.#batches.get(key);

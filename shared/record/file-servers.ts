@@ -13,7 +13,7 @@ import { encodeRelayChoice } from './mailbox.ts';
 
 export const FILE_SERVERS_MAX = 4;
 /** The largest file that goes through file servers. A larger one can only be transferred over a connection between peers. */
-export const MAILED_FILE_BYTES_MAX = 25 * FILE_CHUNK_BYTES;
+export const MAILED_FILE_BYTES_MAX = 100 * FILE_CHUNK_BYTES;
 const URL_BYTES_MAX = 200;
 /** A file server's URL must be a bare origin, because the Blossom protocol's endpoints are at the root of a domain. */
 const SERVER_URL = /^https?:\/\/([a-z0-9.-]+|\[[0-9a-f:.]+\])(?::\d{1,5})?$/;

@@ -12,6 +12,7 @@ import { linkOf, until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 import { expect, test } from 'vitest';
+import { HOUR_MS } from '../../../shared/util/durations.ts';
 
 async function clubOfTwo() {
   const club = await startClub();
@@ -195,4 +196,25 @@ test('waiting guests ring each other once for a greeting, unless they want only 
   await mia.mailbox.flush();
   await mia.stop();
   expect([ben(), cleo()]).toEqual([['Mia (guest): Hello'], []]);
+});
+
+test('guests who come in the same hour ring a member once', async () => {
+  letPass(HOUR_MS - (Date.now() % HOUR_MS));
+  const { addPhone, asPhone, world } = await startClub();
+  const ben = await addPhone('Ben');
+  const arrive = async (id) => {
+    const guest = await world
+      .person(id, `Guest ${id}`)
+      .start({ ...asPhone, early: earlyStore('Hi') });
+    await until(() => expect(guest.status().mailbox?.otherGreetings ?? []).toHaveLength(id - 8));
+    await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
+    await guest.stop();
+  };
+  await arrive(8);
+  await until(() => expect(ben.rings()).toEqual(['Somebody is waiting']));
+  await arrive(9);
+  expect(ben.rings()).toEqual(['Somebody is waiting']);
+  letPass(HOUR_MS);
+  await arrive(10);
+  await until(() => expect(ben.rings()).toHaveLength(2));
 });

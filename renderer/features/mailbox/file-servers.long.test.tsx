@@ -129,7 +129,7 @@ test.each([
   [download.later, { mail: { kind: 'not-uploaded' } }],
   [download.later, { mail: { kind: 'gone' } }],
   [download.unreachable, { mail: { kind: 'unreachable' } }],
-  [download.needsConnection, { mail: { kind: 'too-large' } }],
+  [t.delivery.tooLarge, { mail: { kind: 'too-large' } }],
   [t.delivery.download.needsConnection, {}],
 ])('a page without a connection says “%s”', async (words, part) => {
   show({
@@ -149,7 +149,7 @@ test.each([FILE, PHOTO])('on a metered connection only a tap fetches a $media', 
   expect(fake.asked('fetchFile')).toMatchObject([{ isOn: true }]);
 });
 
-test.each([0, 1])('a draft’s file of 25 MB and %i bytes', async (excess) => {
+test.each([0, 1])('a draft’s file of 100 MB and %i bytes', async (excess) => {
   show({});
   await screen.findByRole('log');
   const files = [new File([new Uint8Array(MAILED_FILE_BYTES_MAX + excess)], 'all.zip')];

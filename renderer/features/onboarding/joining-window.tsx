@@ -81,7 +81,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
 function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
   const group = useChat(({ app }) => selectedGroup(app));
   return (
-    <div className="joining-intro">
+    <div className="joining-intro" data-posted={phase.mail === 'posted'}>
       {group !== undefined && <GroupAvatar group={group} size="huge" />}
       <InvitedPeople people={phase.invited?.people} />
       <NextStep phase={phase} />
@@ -102,23 +102,22 @@ function inviterIn({ invited }: JoiningPhase): string {
 }
 
 /**
- * Says what happens next to a join request that goes through the mailbox. It offers to remind the inviter, unless the guest already sees
- * the whole conversation.
+ * Says what happens next to a join request that goes through the mailbox. It offers to remind the inviter. A guest who already sees the
+ * whole conversation has nothing to wait for, and gets neither.
  */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
-  const { away, next, notified, tell, toSend } = t.mailbox.joining;
+  const { next, notified, tell, toSend } = t.mailbox.joining;
   const group = useChat(groupTitle);
   const by = inviterIn(phase);
   const isPosted = phase.mail === 'posted';
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   const isSilent = isPosted && names.length === 0 && phase.willNotify !== true;
-  const intro = phase.preview?.intro;
-  const isWhole = intro?.isWhole === true;
+  const isWhole = phase.preview?.intro?.isWhole === true;
   return (
     <>
-      <p className="joining-step" role="status" data-posted={isPosted}>
+      <p className="joining-step" role="status">
         {names.length > 0 && <strong>{notified(names)} </strong>}
-        {isWhole ? isSilent && away(sanitizeLine(intro.name)) : next(by)}
+        {!isWhole && next(by)}
       </p>
       {isSilent && !isWhole && (
         <div className="joining-buttons">

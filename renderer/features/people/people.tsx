@@ -21,7 +21,7 @@ import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { MailboxSection } from '../mailbox/mailbox-section.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import { useToday } from '../../hooks/use-today.ts';
+import { useMinute } from '../../hooks/use-today.ts';
 
 /** Health states in which the other members really are offline, and not just still connecting after startup. */
 const OTHERS_OFFLINE_KINDS: ReadonlySet<GroupHealth['kind']> = new Set(['alone', 'few']);
@@ -233,8 +233,8 @@ function PersonRow({ person }: { readonly person: Person }) {
 /** The line below a person's name. */
 function PersonHints({ person }: { readonly person: Person }) {
   const { id, isAdmin, isOnline, isUninvited, key } = person;
-  const today = useToday();
-  const lastSeen = useChat((state) => describeLastSeen(state, key, today));
+  const now = useMinute();
+  const lastSeen = useChat((state) => describeLastSeen(state, key, now));
   const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
   const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));

@@ -11,6 +11,7 @@ const waiting = [
 ];
 const state = {
   conversation: conversationFromSnapshot(conversationOf([]), waiting),
+  referencedRows: new Map(),
   status: status(),
 };
 
@@ -35,6 +36,17 @@ test('finds messages that became final since the last search, newest first', () 
   const conversation = conversationFromSnapshot(conversationOf(rows), waiting.slice(0, 1));
   const found = findNewHits({ ...state, conversation }, 'pot', 1).map(({ row }) => row.id);
   expect(found).toEqual([waiting[0]?.id, 'm4', 'm2']);
+});
+
+test('an indexed message with a pending edit is found by its new text only', () => {
+  const rows = [textRow(1, { text: 'Friday at six', author: keyOf(1) })];
+  const edit = waitingMessage('', {
+    payload: { kind: 'edit', message: 'm1', text: 'Friday at seven' },
+  });
+  const conversation = conversationFromSnapshot(conversationOf(rows), [edit]);
+  const found = (query) =>
+    findNewHits({ ...state, conversation }, query, 1).map(({ row }) => row.text);
+  expect([found('seven'), found('six')]).toEqual([['Friday at seven'], []]);
 });
 
 test('a hit disappears once its message is deleted or hidden, even by a pending record', () => {

@@ -1,10 +1,10 @@
 /**
- * Searches the messages that the last full-text search could not cover: pending ones, and those that became final
- * since. Each is scanned once for a query. The view database (main/view/) searches older messages by
+ * Searches the messages that the last full-text search could not cover: pending ones, those with a pending edit, and
+ * those that became final since. Each is scanned once for a query. The view database (main/view/) searches older messages by
  * the same rules. Pure.
  */
 import type { SearchHit } from '../../../shared/ipc/contract.ts';
-import type { Seq } from '../../../shared/model.ts';
+import type { MessageId, Seq } from '../../../shared/model.ts';
 import { rowAfter } from '../../../shared/view/changes.ts';
 import { isErasedOrHidden, type Row } from '../../../shared/view/row.ts';
 import { type AnyTextRow, searchFilterOf } from '../../../shared/view/search-filters.ts';
@@ -17,6 +17,7 @@ import {
 import type { ChatState } from '../../store/chat-state.ts';
 import { type ConversationState, finalRowAt } from '../../store/conversation/conversation.ts';
 import { authorName } from '../../store/selectors.ts';
+import { loadedRow } from '../../store/conversation/references.ts';
 
 /** A message and the ranges of its text that match. */
 interface NewHit {
@@ -33,7 +34,11 @@ const LETTERS_MAX = 256 * 1024;
 
 /** Returns the newest `limit` hits. The last full search covered final rows up to sequence number `searched`. */
 export function findNewHits(
-  { conversation, status }: Pick<ChatState, 'conversation' | 'status'>,
+  {
+    conversation,
+    referencedRows,
+    status,
+  }: Pick<ChatState, 'conversation' | 'referencedRows' | 'status'>,
   query: string,
   searched: Seq,
   limit = Infinity,
@@ -46,9 +51,18 @@ export function findNewHits(
     (day) => new Date(`${day}T00:00`).getTime(),
   );
   if (passes === null) return [];
-  const rows = [
-    ...conversation.foldedPending.rows.toReversed(),
+  const edited = withPendingEdits(conversation).flatMap((id) => {
+    const row = loadedRow(conversation, id) ?? referencedRows.get(id);
+    return row && row.seq <= searched ? row : [];
+  });
+  const { changes, rows: pending } = conversation.foldedPending;
+  const final = [
     ...finalAfter(conversation, searched),
+    ...edited.toSorted((a, b) => b.seq - a.seq),
+  ];
+  const rows = [
+    ...pending.toReversed(),
+    ...final.map((row) => rowAfter(row, changes.get(row.id) ?? [])),
   ];
   const hits: NewHit[] = [];
   for (const row of rows) {
@@ -61,6 +75,13 @@ export function findNewHits(
     if (match.hasAll) hits.push({ row, marks: match.marks });
   }
   return hits;
+}
+
+/** The messages whose newest text is not final, so that the view database knows only an earlier one. */
+export function withPendingEdits({ foldedPending }: ConversationState): readonly MessageId[] {
+  return [...foldedPending.changes].flatMap(([id, changes]) =>
+    changes.some(({ kind }) => kind === 'edit') ? id : [],
+  );
 }
 
 /** Each row's result for the latest query: the search is repeated whenever the conversation or the status changes. */

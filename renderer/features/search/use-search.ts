@@ -7,7 +7,8 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { SearchHit, SearchResult } from '../../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { type AnyHit, findNewHits, isGoneSince } from './new-hits.ts';
+import { type AnyHit, findNewHits, isGoneSince, withPendingEdits } from './new-hits.ts';
+import { messageById } from '../../store/conversation/references.ts';
 
 /** Hits per request. */
 const HITS_AT_ONCE = 50;
@@ -120,14 +121,24 @@ export type Search = ReturnType<typeof useSearch>;
 function useWithNew(result: Result | null, limit: number) {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
+  const referencedRows = useChat((state) => state.referencedRows);
+  const { ensureMessageLoaded } = useActions();
+  const isSearching = result !== null;
+  useEffect(() => {
+    for (const id of isSearching ? withPendingEdits(conversation) : [])
+      if (messageById({ conversation, referencedRows }, id) === undefined) ensureMessageLoaded(id);
+  }, [conversation, ensureMessageLoaded, isSearching, referencedRows]);
   return useMemo((): { readonly hits: readonly AnyHit[]; readonly isCut: boolean } => {
     if (result === null) return { hits: [], isCut: false };
-    const known = new Set(result.hits.map(({ row }) => row.id));
-    const found = findNewHits({ conversation, status }, result.query, result.searched, limit + 1);
+    const edited = new Set(withPendingEdits(conversation));
+    const indexed = result.hits.filter(({ row }) => !edited.has(row.id));
+    const known = new Set(indexed.map(({ row }) => row.id));
+    const state = { conversation, referencedRows, status };
+    const found = findNewHits(state, result.query, result.searched, limit + 1);
     if (found.length > limit) return { hits: found.slice(0, limit), isCut: true };
-    const hits = [...found.filter(({ row }) => !known.has(row.id)), ...result.hits];
+    const hits = [...found.filter(({ row }) => !known.has(row.id)), ...indexed];
     return { hits: hits.filter((hit) => !isGoneSince(conversation, hit)), isCut: false };
-  }, [conversation, limit, result, status]);
+  }, [conversation, limit, referencedRows, result, status]);
 }
 
 /** Loads a query's hits page by page, newest first. Previous results stay until new ones arrive. */

@@ -33,7 +33,7 @@ import { HeaderBar } from './header-bar.tsx';
 import { Notices } from './notices.tsx';
 import type { Sidebars } from '../../ui/use-sidebars.ts';
 import './chat-window.css';
-import { useToday } from '../../hooks/use-today.ts';
+import { useMinute } from '../../hooks/use-today.ts';
 
 /** A hint from the host, such as a browser's prompt to enable notifications. It is shown above the composer. */
 export const HostHint = createContext<ReactNode>(null);
@@ -55,10 +55,10 @@ export function ChatWindow(props: {
   const isClosed = useChat(isInClosedTopic);
   const topic = useChat(({ conversation }) => conversation.topic);
   const status = useChat((state) => state.status);
-  const today = useToday();
+  const minute = useMinute();
   const isRemoved = removerName(status) !== null;
   const { hidesElections, language, protocol } = useChat((state) => state.app.settings);
-  const partnerSeen = useChat((state) => describePartnerLastSeen(state, today));
+  const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
   const hostNote = use(HostHint);
   const now = useMemo(
     () => (status === null ? null : describeGroupHealth(status, partnerSeen)),

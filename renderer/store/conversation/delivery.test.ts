@@ -31,6 +31,11 @@ const onServers = (part) => ({ mail: { kind: 'stored', copies: 2, receivedBy: []
 
 test.each([
   ['is nowhere else', {}, 'Sending…'],
+  [
+    'has a file that is too large for the servers',
+    { mail: left, file: { isUndelivered: true, mail: { kind: 'too-large' } } },
+    'Waits for a connection',
+  ],
   ['waits on relays', { mail: left }, 'Sent'],
   ['has expired there, and is not posted again', { mail: { isStranded: true } }, null],
   ['has expired there, and is posted again', { mail: { hasExpired: true } }, 'Sent'],

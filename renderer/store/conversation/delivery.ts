@@ -12,8 +12,8 @@ import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
 /** A message's delivery state. Only other persons count: a copy on another of the user's devices is not a delivery. */
 export type Delivery =
-  /** No other person and no server has it. `percent` is the progress of its file's upload. */
-  | { readonly kind: 'sending'; readonly percent?: number }
+  /** No other person and no server has it. `percent` is the progress of its file's upload. A file that is too large for the servers `awaitsConnection`. */
+  | { readonly kind: 'sending'; readonly percent?: number; readonly awaitsConnection?: true }
   /** It waits in the mailbox, and so does its file. */
   | { readonly kind: 'sent' }
   /** Other people's devices hold the message, and its file if it has one. */
@@ -148,7 +148,9 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
     return { kind: 'sending', percent: Math.floor(100 * mail.fraction) };
   if (mail?.kind === 'refused') return { kind: 'refused' };
   // Without file servers, a reduced picture stands in for the file.
-  return isReduced ? DELIVERED : SENDING;
+  if (isReduced) return DELIVERED;
+  const awaitsConnection = mail?.kind === 'too-large' && !status.peers.some(isLive);
+  return awaitsConnection ? { kind: 'sending', awaitsConnection } : SENDING;
 }
 
 /** Whether the state is also shown as text. The tick is enough for sent and delivered, and for read with one recipient. */
@@ -161,6 +163,7 @@ export function needsWords(delivery: Delivery): boolean {
 export function describeDelivery(delivery: Delivery): string {
   switch (delivery.kind) {
     case 'sending':
+      if (delivery.awaitsConnection === true) return t.delivery.awaitsConnection;
       return delivery.percent === undefined
         ? t.delivery.sending
         : t.delivery.uploading(delivery.percent);

@@ -22,7 +22,9 @@ export const delivery = {
       needsConnection:
         'Lädt, wenn der Computer eines Mitglieds an ist. Ist einer an, probier es im WLAN.',
     },
-    tooLarge: 'Dateien über 25 MB brauchen eine Verbindung zu einem anderen Mitglied.',
+    tooLarge:
+      'Dateien über 100 MB brauchen eine direkte Verbindung mit dem Computer eines Mitglieds.',
+    awaitsConnection: 'Wartet auf eine Verbindung',
     holders: 'Wer die Datei hat',
     nobody: 'Niemand',
   },

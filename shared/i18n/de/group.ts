@@ -154,6 +154,7 @@ export const group = {
     },
     others: 'Die anderen',
     lastSeen: {
+      justNow: 'zuletzt online: gerade eben',
       today: (time: string) => `zuletzt online um ${time}`,
       earlier: (day: string) => `zuletzt online: ${day}`,
     },

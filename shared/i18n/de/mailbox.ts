@@ -75,7 +75,7 @@ export const mailbox = {
     },
     files: {
       title: 'Dateiserver',
-      on: 'Dateien bis 25 MB und frühere Nachrichten warten verschlüsselt auf diesen Servern.',
+      on: 'Dateien bis 100 MB und frühere Nachrichten warten verschlüsselt auf diesen Servern.',
       off: 'Aus. Dateien kommen an, wenn ihr gleichzeitig online seid.',
       offer:
         'Auch Fotos, Sprachnachrichten, Dateien und frühere Nachrichten können auf Abwesende warten: verschlüsselt, auf öffentlichen Dateiservern von Freiwilligen.',
@@ -117,7 +117,6 @@ export const mailbox = {
       welcome: 'Willkommen in der Gruppe',
       next: (by: string) =>
         `Du kannst schon schreiben. Frühere Nachrichten kommen, sobald ${admitter(by)} Lockstep öffnet.`,
-      away: (by: string) => `${by} ist offline und bekommt deine Nachrichten später.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'wurde', other: 'wurden' })} benachrichtigt.`,
       comeBack:

@@ -163,6 +163,7 @@ export const group = {
     },
     others: 'Others',
     lastSeen: {
+      justNow: 'last seen just now',
       today: (time: string) => `last seen at ${time}`,
       earlier: (day: string) => `last seen ${day}`,
     },

@@ -76,7 +76,7 @@ export const mailbox = {
     },
     files: {
       title: 'File servers',
-      on: 'Files up to 25 MB and earlier messages wait sealed on these servers.',
+      on: 'Files up to 100 MB and earlier messages wait sealed on these servers.',
       off: 'Off. Files arrive while people are online together.',
       offer:
         'Photos, voice messages, files and earlier messages can wait for people who are away, too: sealed, on volunteers’ public file servers.',
@@ -117,8 +117,6 @@ export const mailbox = {
       welcome: 'Welcome to the group',
       next: (by: string) =>
         `You can write already. Earlier messages arrive when ${admitter(by)} opens Lockstep.`,
-      /** In place of `next`, while the guest sees the whole conversation. */
-      away: (by: string) => `${by} is offline, and gets your messages later.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'has', other: 'have' })} been notified.`,
       comeBack:

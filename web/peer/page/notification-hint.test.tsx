@@ -52,11 +52,11 @@ test.each([
   );
   expect((await screen.findByText(offer)).textContent).toBe(`${offer} ${limit}`.trim());
   await userEvent.click(screen.getByRole('button', { name: accept }));
-  expect(screen.getByText(on).textContent).toBe(`${on} ${limit}`.trim());
+  expect(screen.queryByText(on)?.textContent).toBe(limit === '' ? undefined : `${on} ${limit}`);
 });
 
 test('a later visit does not confirm again that notifications are on', async () => {
-  vi.spyOn(notifications, 'FORWARDER', 'get').mockReturnValue(FORWARDER);
+  vi.spyOn(notifications, 'FORWARDER', 'get').mockReturnValue(null);
   notifications.useNotificationState.setState('on', true);
   const chat = createChatStore(createFakeBridge({ snapshot: GROUPS.phones }).bridge);
   onTestFinished(chat.close);

@@ -65,8 +65,8 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   );
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || isPremature || state === 'impossible' || state === dismissed) return null;
-  // The confirmation that notifications are on is shown once: from the tap that accepts them until the user's next message.
-  if (state === 'on' && accepted?.lastSent !== lastSent) return null;
+  // Notifications that are on are confirmed only to name a limit: from the tap that accepts them until the user's next message.
+  if (state === 'on' && (reach === 'always' || accepted?.lastSent !== lastSent)) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const texts = pageTexts().notifications;
   const text = {

@@ -18,7 +18,7 @@ function idOf(folder: string, name: string): string {
 function configure(db: SqlDatabase): void {
   db.pragma('journal_mode = WAL');
   db.pragma('synchronous = FULL');
-  // checkpointer.ts makes the checkpoints.
+  // wal-checkpointer.ts makes the checkpoints.
   db.pragma('wal_autocheckpoint = 0');
   db.pragma(`cache_size = -${CACHE_KIB}`);
   db.pragma('trusted_schema = OFF');

@@ -92,7 +92,7 @@ export class FileServerTransfers implements FileMailer {
       },
       isOwnPerson: (key) => group.isOwnPerson(key),
       isClosed: () => this.#isClosed,
-      isTooCostly: (bytes) => bytes > SMALL_FILE_BYTES_MAX && isMetered?.() === true,
+      isTooCostly: (bytes) => bytes > SMALL_FILE_BYTES_MAX && isMetered?.(bytes) === true,
       wakeWithin: (ms) => this.#wakeWithin(ms),
     };
     this.#uploader = new BlobUploader(this.#context);

@@ -7,7 +7,7 @@ import { subscriptionIn } from '../../../../shared/push/section.ts';
 import type { Subscription } from '../../../../shared/push/subscription.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { type GuestGreeting, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
-import { DAY_MS } from '../../../../shared/util/durations.ts';
+import { DAY_MS, HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type {
@@ -39,6 +39,7 @@ export interface WaitingGuestsDeps {
 
 /** What a guest's newest join request says. */
 interface Guest {
+  readonly who: PeerKey;
   readonly requestedAt: number;
   readonly welcomeTag: string;
   readonly greetings: readonly GuestGreeting[];
@@ -51,6 +52,8 @@ export class WaitingGuests {
   readonly #subscription: RelaySubscription;
   readonly #alarm = new Alarm(() => this.#update());
   readonly #guests = new Map<PeerKey, Guest>();
+  /** The time of each guest's oldest join request. */
+  readonly #firstRequestAt = new Map<PeerKey, number>();
   /** The tags under which a welcome was found. */
   readonly #welcomed = new Set<string | null>();
   /** The relays that have been read for all of `#filter`. */
@@ -90,6 +93,14 @@ export class WaitingGuests {
     return this.#waiting?.flatMap(({ subscription }) => subscription ?? []) ?? null;
   }
 
+  /** Whether a guest who still waits has first asked before `at`, but in the same hour. That guest has then rung the members. */
+  hasEarlierGuest(at: number): boolean {
+    return (this.#waiting ?? []).some(({ who }) => {
+      const askedAt = this.#firstRequestAt.get(who) ?? at;
+      return askedAt < at && askedAt >= at - (at % HOUR_MS);
+    });
+  }
+
   close(): void {
     this.#subscription.close();
     this.#alarm.clear();
@@ -108,8 +119,12 @@ export class WaitingGuests {
     const { who } = admission;
     const known = this.#guests.get(who);
     if (who === self || (known === undefined && this.#unwelcomed.length >= GUESTS_MAX)) return;
-    if (createdAt <= (known?.requestedAt ?? 0)) return;
+    const firstAt = this.#firstRequestAt.get(who) ?? Infinity;
+    const isNewest = createdAt > (known?.requestedAt ?? 0);
+    if (!isNewest && createdAt >= firstAt) return;
     if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
+    this.#firstRequestAt.set(who, Math.min(firstAt, createdAt));
+    if (!isNewest) return;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
       if (payload.kind !== 'text') return [];
@@ -121,6 +136,7 @@ export class WaitingGuests {
       };
     });
     this.#guests.set(who, {
+      who,
       requestedAt: createdAt,
       welcomeTag: welcomeTagOf(invite.groupId, keys.box),
       greetings,
