@@ -179,10 +179,10 @@ describe('the start card', () => {
     const fake = show(firstCard());
     await press('Join by address');
     await userEvent.type(field('Address'), 'h:1');
-    const notice = 'Nothing answers yet at h:1; still trying.';
-    fake.answers.snapshot = snapshot({ phase: { kind: 'joining', target: 'h:1', notice } });
+    const hint = 'Nothing answers yet at h:1; still trying.';
+    fake.answers.snapshot = snapshot({ phase: { kind: 'joining', target: 'h:1', hint: hint } });
     await act(async () => fake.change(appView()));
-    expect(screen.getByText(notice)).toBeDefined();
+    expect(screen.getByText(hint)).toBeDefined();
     await press('Cancel joining');
     expect(asked(fake, 'cancelJoin')).toEqual([{ group: 'here' }]);
     await act(async () => fake.change(firstView()));
@@ -199,30 +199,30 @@ test.each([
 ] as const)('joining suggests a remedy for an unusable address: %s', async (joinFailure, words) => {
   const invited = { by: 'Ada', to: '' };
   const target = '10.0.0.2:6001';
-  const phase = { kind: 'joining', target, notice: 'words', joinFailure, invited } as const;
+  const phase = { kind: 'joining', target, hint: 'words', joinFailure, invited } as const;
   show({ snapshot: snapshot({ phase }) });
   expect(await screen.findByText(words, { selector: '.joining-card *' })).toBeDefined();
 });
 
 test('joining by address reports on the address and mentions no invite', async () => {
   const target = '10.0.0.2:6001';
-  const phase = { kind: 'joining', target, notice: 'words', joinFailure: 'others' } as const;
+  const phase = { kind: 'joining', target, hint: 'words', joinFailure: 'others' } as const;
   show({ snapshot: snapshot({ phase }) });
   await screen.findByText(/^Here this address leads to another computer/);
   expect(document.body.textContent).not.toMatch(/another invitation|new invitation/);
 });
 
 test('joining offers no reminder while this computer is offline', async () => {
-  const notice = 'This computer is offline.';
-  const phase = { kind: 'joining', target: 'a.example:1', notice, isLocalProblem: true } as const;
+  const hint = 'This computer is offline.';
+  const phase = { kind: 'joining', target: 'a.example:1', hint, isLocalProblem: true } as const;
   show({ snapshot: snapshot({ phase }) });
-  expect((await screen.findByText(notice)).closest('[role=status]')).not.toBeNull();
+  expect((await screen.findByText(hint)).closest('[role=status]')).not.toBeNull();
   expect(screen.queryByRole('button', { name: /^Copy/ })).toBeNull();
 });
 
 test('joining names the inviter, and offers a reminder to copy', async () => {
   const invited = { by: 'Ada', to: 'Lake weekend', until: Date.UTC(2099, 0, 15) };
-  const phase = { kind: 'joining', target: 'a.example:1', notice: 'words', invited } as const;
+  const phase = { kind: 'joining', target: 'a.example:1', hint: 'words', invited } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
   await screen.findByRole('heading', { name: 'Waiting to join' });
   screen.getByText(/Your invitation works until .*2099/);
@@ -236,7 +236,7 @@ test('joining names the inviter, and offers a reminder to copy', async () => {
 });
 
 test('a joining user can queue messages and delete them', async () => {
-  const phase = { kind: 'joining', target: 'a.example:1', notice: 'words' } as const;
+  const phase = { kind: 'joining', target: 'a.example:1', hint: 'words' } as const;
   const fake = show({ snapshot: snapshot({ phase, draft: 'Hel' }) });
   await screen.findByDisplayValue('Hel');
   await userEvent.keyboard('lo{Enter}{Enter}And');
@@ -252,7 +252,7 @@ test('a joining user can queue messages and delete them', async () => {
 });
 
 test('an invite link pasted while joining is opened, not queued as a message', async () => {
-  const phase = { kind: 'joining', target: '10.0.0.2:6001', notice: 'words' } as const;
+  const phase = { kind: 'joining', target: '10.0.0.2:6001', hint: 'words' } as const;
   const fake = show({ snapshot: snapshot({ phase }) });
   const url = `lockstep://join?group=${'A'.repeat(22)}&invite=${'A'.repeat(184)}&seed=a.example:1`;
   await userEvent.click(await screen.findByRole('textbox'));
@@ -269,7 +269,7 @@ test.each([
 ])(
   'joining says whether the window may be closed (tray: %s, keeps running: %s)',
   async (hasTray, keepRunning, words) => {
-    const phase = { kind: 'joining', target: 'a.example:1', notice: 'words' } as const;
+    const phase = { kind: 'joining', target: 'a.example:1', hint: 'words' } as const;
     const app = appView({ settings: settings({ keepRunning }) });
     show({ app, hasTray, snapshot: snapshot({ phase }) });
     expect(await screen.findByText(words)).toBeDefined();

@@ -396,7 +396,7 @@ describe('a clock skew warning', () => {
     fakePeer.emit({ kind: 'error', error });
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
-    expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ notice: words });
+    expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ warning: words });
   });
 });
 
@@ -420,18 +420,18 @@ describe('joining', () => {
 
   test('reports an unreachable address, keeps retrying, and opens when it answers', async () => {
     expect(await controller.startScreen.joinGroup(form)).toEqual(ok(null));
-    expect(shown()).toEqual({ kind: 'joining', target: form.seed, notice: null });
+    expect(shown()).toEqual({ kind: 'joining', target: form.seed, hint: null });
     const error = { ...noAnswer, about: 'home:6001' };
     fakePeer.emit({ kind: 'error', error });
     expect(shown()).toMatchObject({
       kind: 'joining',
-      notice: 'home:6001 does not answer; still trying.',
+      hint: 'home:6001 does not answer; still trying.',
     });
     fakePeer.emit(ready);
     await untilShown({ kind: 'open' });
     // From now on the member list shows who is offline.
     fakePeer.emit({ kind: 'error', error });
-    expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ notice: null });
+    expect(await controller.getSnapshot({ group: selected() })).toMatchObject({ warning: null });
     expect(sent.filter(({ kind }) => kind === 'error-reported')).toEqual([]);
   });
 
@@ -459,15 +459,15 @@ describe('joining', () => {
     const invite = formatInvite({ ...to, seeds: [form.seed], ticket: ticketBy(founder) });
     await controller.startScreen.joinGroup({ ...form, seed: '', invite });
     const invited = { by: 'Ben', to: 'Old friends' };
-    expect(shown()).toMatchObject({ kind: 'joining', notice: null, invited });
+    expect(shown()).toMatchObject({ kind: 'joining', hint: null, invited });
     const blocked = { code: 'BLOCKED', message: 'words', fatal: false } as const;
     fakePeer.emit({ kind: 'error', error: blocked });
     expect(shown()).toMatchObject({
-      notice: expect.stringMatching(/offline/),
+      hint: expect.stringMatching(/offline/),
       isLocalProblem: true,
     });
     fakePeer.emit({ kind: 'error', error: { ...noAnswer, about: form.seed } });
-    expect(shown()).toMatchObject({ kind: 'joining', notice: expect.any(String), invited });
+    expect(shown()).toMatchObject({ kind: 'joining', hint: expect.any(String), invited });
     expect(shown()).not.toHaveProperty('isHere');
     expect(entered).toEqual([]);
     fakePeer.emit(ready);
@@ -502,7 +502,7 @@ describe('joining', () => {
     expect(await controller.startScreen.joinGroup(form)).toEqual(ok(null));
     expect(shown()).toMatchObject({
       kind: 'joining',
-      notice: 'home:6001 does not answer; still trying.',
+      hint: 'home:6001 does not answer; still trying.',
     });
   });
 
@@ -512,13 +512,13 @@ describe('joining', () => {
       fakePeer.emit({ kind: 'error', error: { ...noAnswer, about, joinFailure } });
     lead('10.0.0.2:6001', 'itself');
     expect(shown()).toMatchObject({
-      notice: '10.0.0.2:6001 is this computer; still trying.',
+      hint: '10.0.0.2:6001 is this computer; still trying.',
       joinFailure: 'itself',
     });
     lead('10.0.0.3:6001', 'silent');
     lead('172.17.0.1:6001', 'others');
-    const notice = '10.0.0.3:6001 does not answer; still trying.';
-    expect(shown()).toMatchObject({ notice, joinFailure: 'silent' });
+    const hint = '10.0.0.3:6001 does not answer; still trying.';
+    expect(shown()).toMatchObject({ hint, joinFailure: 'silent' });
   });
 
   test('an unrelated local peer does not make an invite with a DHT address look hopeless', async () => {
@@ -527,7 +527,7 @@ describe('joining', () => {
     await controller.startScreen.joinGroup({ ...form, seed: '', invite: formatInvite(to) });
     const error = { ...noAnswer, about: '10.0.0.2:6001', joinFailure: 'itself' } as const;
     fakePeer.emit({ kind: 'error', error });
-    expect(shown()).toMatchObject({ kind: 'joining', notice: null });
+    expect(shown()).toMatchObject({ kind: 'joining', hint: null });
   });
 
   test('the first error of a starting peer is shown in the form', async () => {

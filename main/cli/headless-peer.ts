@@ -97,8 +97,8 @@ export class HeadlessPeer {
   }
 
   /** Opens the peer and resolves with the exit code once it has closed. */
-  async run(shown: HeadlessInterface): Promise<number> {
-    this.#interface = shown;
+  async run(ui: HeadlessInterface): Promise<number> {
+    this.#interface = ui;
     const error = await this.#open();
     if (error !== null) return this.#flushOutput(exitCodeOf(error));
     if (this.#isQuitting) void this.#peer?.stop();

@@ -4,7 +4,7 @@
  */
 import type { FormError, GroupRef, NewIdentity } from '../../shared/ipc/contract.ts';
 import type { Result } from '../../shared/util/result.ts';
-import { type JoinRoute, joinRouteOf, storedRouteOf } from './attempt/join-route.ts';
+import { isByMail, type JoinRoute, joinRouteOf, storedRouteOf } from './attempt/join-route.ts';
 import { joinParams } from './attempt/open-params.ts';
 import type { GroupManager } from './group-manager.ts';
 import type { StoredJoin } from './settings/settings-schema.ts';
@@ -30,7 +30,7 @@ export function joinsTo(store: SettingsStore, { groupId }: JoinRoute): readonly 
 }
 
 function isOwnMailJoin(join: StoredJoin): boolean {
-  return join.isDevice !== true && joinRouteOf(join).link?.relays !== undefined;
+  return join.isDevice !== true && isByMail(joinRouteOf(join));
 }
 
 /** The unfinished join whose request with this very invite may be in the mailbox; null if there is none. */
@@ -70,7 +70,7 @@ export async function beginJoin(
     if (session !== null) void manager.removeAndStop(session);
   }
   // A join request in the mailbox names the id, so a resumed join must keep it.
-  const picked = route.link?.relays && { pickedId: opening.profile.id };
+  const picked = isByMail(route) && { pickedId: opening.profile.id };
   if (manager.get(ref)?.phase.kind === 'joining')
     store.rememberJoin({ ref, ...requested, ...storedRouteOf(route), ...picked });
   return opened;

@@ -27,16 +27,16 @@ export interface ChatActions
   /** Loads a referenced message that is not among the loaded rows. */
   readonly ensureMessageLoaded: (message: MessageId) => void;
   /** Jumps to a message; see {@link ChatActions.goTo}. */
-  readonly goToMessage: (message: MessageId, keepsOrigin?: boolean) => void;
+  readonly goToMessage: (message: MessageId, keepsReturnPosition?: boolean) => void;
   /** Selects a group and jumps to a message in it, final or pending. */
   readonly openMessage: (group: GroupRef, message: MessageId) => void;
   readonly setGroupListSearch: (change: Partial<GroupListSearch>) => void;
   readonly chooseSettings: (settings: Settings) => void;
   /**
-   * Jumps to the row with this sequence number and highlights it briefly. With `keepsOrigin` the jump continues a series,
+   * Jumps to the row with this sequence number and highlights it briefly. With `keepsReturnPosition` the jump continues a series,
    * and `goBack` returns to the position before the first one.
    */
-  readonly goTo: (seq: Seq, keepsOrigin?: boolean) => void;
+  readonly goTo: (seq: Seq, keepsReturnPosition?: boolean) => void;
   readonly goBack: () => void;
   /** Opens the search panel, optionally with a query. */
   readonly openSearch: (query?: string | null) => void;
@@ -54,7 +54,7 @@ export interface ChatActions
   readonly readUpTo: (rowIndex: RowIndex) => Promise<void>;
   /** Call when the user enters the conversation, or leaves it for another screen or window. Updates `cameAt` and `leftAt`. */
   readonly setPresent: (isPresent: boolean) => void;
-  readonly dismissNotice: () => void;
+  readonly dismissWarning: () => void;
   readonly dismissListNotice: () => void;
   readonly retry: () => void;
 }

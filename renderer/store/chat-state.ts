@@ -189,5 +189,5 @@ export interface ChatState {
   /** The latest list notification for this user, until it is dismissed. */
   readonly listNotice: ListNotice | null;
   /** The latest non-fatal error, until it is dismissed. */
-  readonly notice: PeerError | null;
+  readonly warning: PeerError | null;
 }

@@ -68,9 +68,9 @@ export function createChatStore(
     ...changes,
     forwardMessage: createForwarding(requests, store, changes.openDialog),
     ...createNavigation(bridge, store, apply),
-    ...createSelectionActions(store, apply, fileActions.showNotice),
+    ...createSelectionActions(store, apply, fileActions.showWarning),
     ...fileActions,
-    ...createAttachmentActions(requests, store, fileActions.showNotice),
+    ...createAttachmentActions(requests, store, fileActions.showWarning),
     pinMessage: async (args) => {
       const outcome = await requests.pinMessage(args);
       if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
@@ -150,7 +150,7 @@ function createActions(
     },
     setPresent: (isPresent) => apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
     openDialog: (dialog) => apply({ kind: 'fields-set', dialog }),
-    dismissNotice: () => apply({ kind: 'fields-set', notice: null }),
+    dismissWarning: () => apply({ kind: 'fields-set', warning: null }),
   } satisfies Partial<ChatActions>;
 }
 

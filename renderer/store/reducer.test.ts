@@ -478,8 +478,12 @@ test('simple events update their fields', () => {
     { kind: 'status-changed', payload: status({ pending: 4 }) },
     { kind: 'viewport-moved', rowIndex: 1 },
   );
-  expect(state).toMatchObject({ notice: error, app: { settings: chosen }, status: { pending: 4 } });
-  expect(applyEvent(state, { kind: 'fields-set', notice: null }).notice).toBeNull();
+  expect(state).toMatchObject({
+    warning: error,
+    app: { settings: chosen },
+    status: { pending: 4 },
+  });
+  expect(applyEvent(state, { kind: 'fields-set', warning: null }).warning).toBeNull();
   expect(after({ kind: 'snapshot-failed', message: 'x' }).phase).toEqual({
     kind: 'unreachable',
     message: 'x',

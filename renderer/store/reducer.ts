@@ -78,7 +78,7 @@ type PlainField =
   | 'groupListSearch'
   | 'highlightedQuery'
   | 'isCached'
-  | 'notice'
+  | 'warning'
   | 'draftAttachments'
   | 'searchRequest'
   | 'listNotice';
@@ -125,7 +125,7 @@ const NO_GROUP = {
   searchRequest: null,
   highlightedQuery: '',
   listNotice: null,
-  notice: null,
+  warning: null,
 } as const satisfies Partial<ChatState>;
 
 export const INITIAL_STATE: ChatState = {
@@ -175,7 +175,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'file-changed':
       return applyFile(state, event.payload);
     case 'error-reported':
-      return { ...state, notice: event.payload };
+      return { ...state, warning: event.payload };
     case 'read-elsewhere':
       return applyReadElsewhere(state, event.payload);
     case 'list-notice':
@@ -318,7 +318,7 @@ function applySnapshot(
     unsavedSettingsCount,
   };
   if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
-  const { verifiedKeys, draft, notice, phase, presence, status, pending } = snapshot;
+  const { verifiedKeys, draft, warning, phase, presence, status, pending } = snapshot;
   const conversation = conversationFromSnapshot(
     snapshot.conversation,
     pending,
@@ -351,7 +351,7 @@ function applySnapshot(
   };
   const { deliveries = [] } = snapshot;
   const bookmarks = new Set(snapshot.bookmarks);
-  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, notice, bookmarks };
+  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, warning, bookmarks };
 }
 
 function applyStatus(state: ChatState, status: PeerStatus): ChatState {

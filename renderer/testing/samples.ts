@@ -255,7 +255,7 @@ export function snapshot(part: Partial<GroupSnapshot> = {}): GroupSnapshot {
     draft: '',
     draftTarget: null,
     unread: null,
-    notice: null,
+    warning: null,
     ...part,
   };
 }

@@ -125,8 +125,8 @@ const five = {
 /** An invited user whose seed address is unreachable. */
 function joining(joinFailure: JoinFailureCause, more: Pick<JoiningPhase, 'invited'> = {}): Scene {
   const target = '192.168.1.20:6001';
-  const notice = t.errors.joinFailures[joinFailure](target);
-  const phase = { kind: 'joining', target, notice, joinFailure, ...more } as const;
+  const hint = t.errors.joinFailures[joinFailure](target);
+  const phase = { kind: 'joining', target, hint, joinFailure, ...more } as const;
   return { snapshot: snapshot({ status: null, phase }) };
 }
 
@@ -136,7 +136,7 @@ function waitingFor(by: string, card: Partial<GroupCard> = {}): Scene {
   const phase = {
     kind: 'joining',
     target: FAR,
-    notice: t.errors.nobodyElsewhere,
+    hint: t.errors.nobodyElsewhere,
     invited,
   } as const;
   const groups = [groupCard({ name: invited.to, state: 'joining', ...card })];
@@ -570,7 +570,7 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     const invited = { by: 'Ben', to: 'Lake weekend' };
     const pins = [{ author: 'Ben', text: 'The boat leaves at nine.' }];
     const preview = { description: 'Two days at the lake, in June.', pins };
-    const phase = { kind: 'joining', target: FAR, notice: null, mail: 'posted' } as const;
+    const phase = { kind: 'joining', target: FAR, hint: null, mail: 'posted' } as const;
     const hello = { text: 'Hello everybody!', sentAt: Date.now(), salt: '', isPosted: true };
     return {
       ...waitingFor('Ben', { early: [{ kind: 'greeting', ...hello }], earlyAuthor: 'Ann' }),
@@ -601,8 +601,8 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
     return { ...talk(14), app: appView({ groups: [groupCard({ turnedAway })] }) };
   },
   'wrong-clock': () => {
-    const notice = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;
-    return talk(1234, { notice });
+    const warning = { code: 'CLOCK', message: t.errors.clock, fatal: false } as const;
+    return talk(1234, { warning: warning });
   },
   ended: () => ({
     snapshot: snapshot({

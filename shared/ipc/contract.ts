@@ -319,7 +319,7 @@ export type GroupPhase =
         readonly until?: number;
         readonly people?: InvitePeople;
       };
-      readonly notice: string | null;
+      readonly hint: string | null;
       /** Why dialling that address failed; absent until a failure is known. */
       readonly joinFailure?: JoinFailureCause;
       /** `notice` is about this computer or its network, so no member can fix it. */
@@ -393,9 +393,9 @@ export interface ConversationRows {
 
 /** The other members' presence, as far as they share it. */
 export interface PresenceView {
-  readonly typing: readonly PersonKey[];
-  /** Read receipts: each member's read position. */
-  readonly readTo: Readonly<Record<PersonKey, Seq>>;
+  readonly typing: readonly PeerKey[];
+  /** Read receipts: each device's read mark. */
+  readonly readTo: Readonly<Record<PeerKey, Seq>>;
   /**
    * Read receipts for pending messages: for each device, the newest of the user's messages that it has displayed before
    * the message was final.
@@ -404,7 +404,7 @@ export interface PresenceView {
   /** Each member's last-seen state, persisted across restarts. */
   readonly lastSeen: Readonly<Record<PeerKey, LastSeen>>;
   /** The members that currently receive this peer's protocol trace. */
-  readonly traceSubscribers: readonly PersonKey[];
+  readonly traceSubscribers: readonly PeerKey[];
 }
 
 /** When a member was last connected, directly or to another peer, and how much of the log they had. */
@@ -448,7 +448,7 @@ export interface GroupSnapshot {
   /** Null if the user has never viewed this group here. */
   readonly unread: Unread | null;
   /** A warning that arrived while another group was selected; it is delivered once. */
-  readonly notice: PeerError | null;
+  readonly warning: PeerError | null;
 }
 
 /** Export formats: a self-contained web page, plain text, or verifiable JSON. */

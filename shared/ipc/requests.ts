@@ -266,7 +266,7 @@ export const MAILBOX_REQUESTS = {
   switchFileServersOff: inGroup({}, outcome<null>),
   /** Keeps this app out of the group's mailbox, or lets it in again. The choice persists. */
   stayOutOfMailbox: inGroup({ isOut: v.boolean() }, outcome<null>),
-  dismissMailboxOffer: inGroup({}, done),
+  dismissMailboxPrompt: inGroup({}, done),
   /** Tests whether the group's relays store and return an event. Also works while joining. */
   probeRelays: inGroup({}, orNone<ServerProbe>),
 };

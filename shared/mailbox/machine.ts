@@ -42,7 +42,7 @@ import {
 } from './state.ts';
 
 /** If a device's receipt is dated this long after a letter and does not acknowledge it, assume that the device never got the letter. */
-const ACK_TIMEOUT_MS = 2 * DAY_MS;
+const LETTER_MISSED_AFTER_MS = 2 * DAY_MS;
 /** A device that has posted nothing for this long asks for a refill: its mail may have expired, and is no longer reposted. */
 const SILENCE_MS = 7 * DAY_MS;
 /**
@@ -235,7 +235,9 @@ export class MailMachine {
     // A newer letter ends this device's wait for expired mail, unless it requests a refill too: its sender may have the same gap.
     if (!wantsRefill && sentAt > state.returnedAt) state.returnedAt = 0;
     if (wantsRefill) progress.refillAt = now.wall;
-    const missedUpTo = wantsRefill ? state.clock : Math.min(sentAt, state.clock) - ACK_TIMEOUT_MS;
+    const missedUpTo = wantsRefill
+      ? state.clock
+      : Math.min(sentAt, state.clock) - LETTER_MISSED_AFTER_MS;
     progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
     const own = heads.find(({ author }) => author === this.#group.self);
     this.deliveries.received(sender.key, commit, own ?? null);

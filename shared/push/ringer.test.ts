@@ -264,15 +264,18 @@ test.each([
   expect(rings).toEqual(expected);
 });
 
-test('a greeting does not ring again a guest who was waiting at that time', () => {
+test('a greeting does not ring again a guest who was waiting at that time, unless it mentions somebody', () => {
   const { ada, now, pass, rings, say } = group();
+  pass(10);
   ada.onAdmitted(MIA, now);
   ada.onAdmitted('cleo', now);
   say(ada, 'greeting', { sentAt: now.wall - 1_000 });
   pass(60);
+  say(ada, 'mention', { sentAt: now.wall - 61_000, mentioned: [MIA] });
+  pass(60);
   say(ada, 'later');
   pass(1);
-  expect(rings).toEqual(['60 later ×1']);
+  expect(rings).toEqual(['70 mention ×1', '130 later ×1']);
 });
 
 test('texts ring a newcomer after all if this peer posts no welcome', () => {

@@ -363,12 +363,11 @@ export class Ringer {
     return Math.abs(wall - (this.#rungAt.get(recipientOf(device)) ?? -Infinity)) < THROTTLE_MS;
   }
 
-  /** Whether the alert is a greeting, and the device was still a guest when it was written. Guests ring each other themselves. */
+  /** Whether the alert is a greeting, and the device was still a guest when it was written. Guests ring each other themselves, but know no mentions. */
   #hasRungAsGuest(device: PeerKey, alert: Alert): boolean {
     const wasGuestAt = (key: PeerKey, at: number): boolean => at < (this.#admittedAt.get(key) ?? 0);
-    return (
-      alert.kind === 'text' && [device, alert.author].every((key) => wasGuestAt(key, alert.sentAt))
-    );
+    if (alert.kind !== 'text' || alert.mentioned.length > 0) return false;
+    return [device, alert.author].every((key) => wasGuestAt(key, alert.sentAt));
   }
 
   #enqueue(

@@ -11,19 +11,19 @@ import { inviteSummary, type OpenParams } from './open-params.ts';
 /** Null if the join does not use the mailbox. */
 type MailRequestState = NonNullable<JoiningPhase['mail']> | null;
 
-type Obstacle = Pick<JoiningPhase, 'notice' | 'joinFailure' | 'isLocalProblem' | 'isForbidden'>;
+type Obstacle = Pick<JoiningPhase, 'hint' | 'joinFailure' | 'isLocalProblem' | 'isForbidden'>;
 
 export class JoinProgress {
   readonly #params: OpenParams;
   /** The last UNREACHABLE warning for each address. */
   readonly #unreachable = new Map<string, PeerError>();
-  #obstacle: Obstacle = { notice: null };
+  #obstacle: Obstacle = { hint: null };
   /** Set if an admin has forbidden browsers. The joining screen then shows nothing else. */
   #ban: Obstacle | null = null;
   /** The join request's state in the mailbox, or null if it is not sent by mail. It replaces `#obstacle` on screen. */
   #byMail: Pick<
     JoiningPhase,
-    'mail' | 'notice' | 'notified' | 'otherGreetings' | 'preview' | 'willNotify'
+    'mail' | 'hint' | 'notified' | 'otherGreetings' | 'preview' | 'willNotify'
   > | null = null;
 
   constructor(params: OpenParams) {
@@ -46,7 +46,7 @@ export class JoinProgress {
     const [before, mail] = [this.#byMail, mailRequestStateOf(mailbox)];
     const { notified, otherGreetings, teaser: preview, willNotify } = mailbox ?? {};
     this.#byMail = mail && {
-      notice: null,
+      hint: null,
       mail,
       ...(preview && { preview }),
       ...(notified && { notified }),
@@ -60,7 +60,7 @@ export class JoinProgress {
   applyWarning(error: PeerError): boolean {
     if (error.code === 'UNREACHABLE') return this.#applyUnreachable(error);
     if (!['BROWSERS_FORBIDDEN', 'BLOCKED', 'INCOMPLETE'].includes(error.code)) return false;
-    const obstacle: Obstacle = { notice: warningText(error), isLocalProblem: true };
+    const obstacle: Obstacle = { hint: warningText(error), isLocalProblem: true };
     if (error.code === 'BROWSERS_FORBIDDEN') this.#ban = { ...obstacle, isForbidden: true };
     else this.#obstacle = obstacle;
     return true;
@@ -73,7 +73,7 @@ export class JoinProgress {
     this.#unreachable.set(error.about ?? '', error);
     const likeliest = mostPromisingOf(this.#unreachable.values()) ?? error;
     const { joinFailure } = likeliest;
-    this.#obstacle = { notice: warningText(likeliest), ...(joinFailure && { joinFailure }) };
+    this.#obstacle = { hint: warningText(likeliest), ...(joinFailure && { joinFailure }) };
     return true;
   }
 }

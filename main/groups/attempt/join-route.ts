@@ -39,3 +39,8 @@ export function peerOptionsOf({ code, kind, seeds, text }: JoinRoute): PeerRoute
   if (kind === 'device') return { seeds, code, invite: null, deviceLink: text };
   return { seeds, code, invite: text };
 }
+
+/** Whether the join request also goes to the mailbox: the link names relays. */
+export function isByMail({ link }: JoinRoute): boolean {
+  return link?.relays !== undefined;
+}

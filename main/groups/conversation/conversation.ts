@@ -171,7 +171,7 @@ export class Conversation {
     this.#pending.set(message);
     if (known === undefined) {
       this.#applyPendingDeletions([message]);
-      if (message.isRead === true) this.unread.trackSeen(message);
+      if (message.isRead === true) this.unread.markMessageRead(message);
       else this.#incoming.report(message);
     }
     this.unread.recountSoon();

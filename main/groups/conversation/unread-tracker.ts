@@ -63,7 +63,7 @@ export class UnreadTracker {
   /** Cached result of `deps.admissionSeq`; null until it is known. */
   #admissionSeq: Seq | null = null;
   /** Messages that the user read while they were pending. They stay read when they become final. */
-  #readPending = new Set<MessageId>();
+  #readIds = new Set<MessageId>();
   #hasViewed: boolean;
   #unread: Unread = { count: 0, first: null, mentions: 0 };
   /** The unread messages of the selected topic; null in the all-topics view. */
@@ -88,7 +88,7 @@ export class UnreadTracker {
   /** Marks the pending messages that `marks` cover as read. `marks` defaults to those stored when the group was opened. */
   applyPendingMarks(pending: readonly PendingMessage[], marks = this.#deps.readPending): void {
     for (const message of pending)
-      if (wasReadWhilePending(message, marks)) this.#readPending.add(message.id);
+      if (wasReadWhilePending(message, marks)) this.#readIds.add(message.id);
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
@@ -119,8 +119,8 @@ export class UnreadTracker {
   }
 
   /** Marks a message as read. For a detached message, that lasts only until it is final. */
-  trackSeen({ id, isDetached }: PendingMessage): void {
-    (isDetached === true ? this.#alreadySeen : this.#readPending).add(id);
+  markMessageRead({ id, isDetached }: PendingMessage): void {
+    (isDetached === true ? this.#alreadySeen : this.#readIds).add(id);
   }
 
   /**
@@ -190,7 +190,7 @@ export class UnreadTracker {
         !isErasedOrHidden(row) &&
         !this.#alreadySeen.has(row.id) &&
         row.author !== selfPerson &&
-        !this.#readPending.has(row.id),
+        !this.#readIds.has(row.id),
     );
   }
 
@@ -205,7 +205,7 @@ export class UnreadTracker {
   markRead(seq: Seq): void {
     this.#hasViewed = true;
     this.#readTo = Math.max(this.#readTo, seq);
-    this.#readPending = new Set(this.#source.pending.ids);
+    this.#readIds = new Set(this.#source.pending.ids);
     this.recountSoon();
   }
 
@@ -223,9 +223,9 @@ export class UnreadTracker {
       .filter((message) => message.topic === topic)
       .map(({ id }) => id);
     // Keep the ids that were read earlier: those messages may have become final in a topic that the user has not viewed since.
-    const earlier = [...this.#readPending];
+    const earlier = [...this.#readIds];
     const final = earlier.filter((id) => !this.#source.pending.has(id)).slice(-UNREAD_MAX);
-    this.#readPending = new Set([
+    this.#readIds = new Set([
       ...final,
       ...earlier.filter((id) => this.#source.pending.has(id)),
       ...read,
@@ -243,7 +243,7 @@ export class UnreadTracker {
       sentAfter: this.#deps.readAsGuestUntil,
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
-      except: [...this.#readPending].filter(
+      except: [...this.#readIds].filter(
         (id) => !this.#source.pending.has(id) || this.#source.pending.isFinal(id),
       ),
       ...readState,

@@ -91,7 +91,7 @@ export class MailboxSetup {
     return this.#run(async ({ mailbox }) => ok(await mailbox.setOptedOut({ isOut })));
   }
 
-  dismissMailboxOffer(): null {
+  dismissMailboxPrompt(): null {
     this.#context.updateSettings({ isMailboxDecided: true });
     this.#context.onCardChanged();
     return null;

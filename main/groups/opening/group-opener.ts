@@ -15,7 +15,7 @@ import type { PeerEvent } from '../../peer/peer-event.ts';
 import type { ForkRequest, SessionHooks } from '../../peer/peer-options.ts';
 import type { Logger } from '../../util/logger.ts';
 import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
-import { joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
+import { isByMail, joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
 import type { Prefill } from '../attempt/onboarding-defaults.ts';
 import {
   type OpenParams,
@@ -196,7 +196,7 @@ export class GroupOpener {
   /** Whether a stored join awaits its welcome by mail. The data folder must then survive a quit: its keys decrypt the welcome. */
   #awaitsWelcome(): boolean {
     const joins = this.#context.store.joins();
-    return joins.some((join) => join.ref === this.#context.ref && joinRouteOf(join).link?.relays);
+    return joins.some((join) => join.ref === this.#context.ref && isByMail(joinRouteOf(join)));
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {

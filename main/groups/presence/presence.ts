@@ -105,7 +105,7 @@ export class PresenceTracker {
   }
 
   /** The read position that may be shared; 0 if read receipts are off. */
-  get readTo(): Seq {
+  get sharedReadMark(): Seq {
     return this.#context.store.settings().showReading ? (this.#context.settings?.readTo ?? 0) : 0;
   }
 
@@ -213,9 +213,9 @@ export class PresenceTracker {
   }
 
   /** Records that this peer has just heard from these members, directly or not, by this peer's clock. */
-  trackHeardNow(people: Iterable<PeerKey>): void {
+  trackHeardNow(devices: Iterable<PeerKey>): void {
     const now = wallNow();
-    for (const who of new Set(people)) {
+    for (const who of new Set(devices)) {
       const { aliveAt = 0 } = this.#lastKnownByDevice.get(who) ?? NEVER_SEEN;
       if (now - aliveAt > LAST_SEEN_STEP_MS) this.#update(who, { aliveAt: now });
     }
@@ -300,7 +300,7 @@ export class PresenceTracker {
   #sendReadReceipt(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    const receipt = readReceiptOf(this.readTo, this.pendingReads);
+    const receipt = readReceiptOf(this.sharedReadMark, this.pendingReads);
     if (JSON.stringify(receipt) === this.#sentReceipt) return;
     this.#sentReceipt = JSON.stringify(receipt);
     this.#receiptSentAt = performance.now();

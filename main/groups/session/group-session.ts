@@ -206,7 +206,7 @@ export class GroupSession {
   }
 
   /** The renderer's snapshot of the group. Later events apply on top of it. */
-  snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'notice'> {
+  snapshot(): Omit<GroupSnapshot, 'draftTarget' | 'draft' | 'warning'> {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#context.conversation : null;
     const deliveries = this.openGroup?.peer.latestInstance.mailbox.deliveries() ?? [];

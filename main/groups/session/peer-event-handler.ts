@@ -51,7 +51,7 @@ export class PeerEventHandler implements GroupOpenerListener {
   sessionHooks(): SessionHooks {
     const { clockOffsets, presence, readTracker, traceSharing } = this.#parts;
     return {
-      sharedReadMark: () => presence.readTo,
+      sharedReadMark: () => presence.sharedReadMark,
       pendingReads: () => presence.pendingReads,
       localReadMark: () => this.#context.settings?.readTo ?? 0,
       onEphemeral: (who, frame) => {

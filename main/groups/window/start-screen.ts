@@ -15,7 +15,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { FIRST_PROPOSED_PORT } from '../../util/addresses.ts';
 import { hexOf } from '../../util/bytes.ts';
-import { type JoinRoute, joinRouteOf } from '../attempt/join-route.ts';
+import { isByMail, type JoinRoute, joinRouteOf } from '../attempt/join-route.ts';
 import { ALL_INTERFACES, type Prefill, proposeIdentity } from '../attempt/onboarding-defaults.ts';
 import { joinParams, type OpenParams, startParams } from '../attempt/open-params.ts';
 import type { GroupManager } from '../group-manager.ts';
@@ -101,7 +101,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     route: JoinRoute,
   ): Promise<Result<null, FormError>> {
     if (this.#showMailJoin(route)) return ok(null);
-    if (route.link?.relays) return this.#join(requested, route);
+    if (isByMail(route)) return this.#join(requested, route);
     return this.#open(joinParams(requested, route));
   }
 

@@ -167,10 +167,10 @@ export class WindowController
     const { openGroup = null, status = null } = manager.get(ref) ?? {};
     if (status !== null && openGroup?.conversation.shown.topic === undefined)
       this.drafts.moveOrphanedDrafts(ref, status.topics);
-    const notice = this.#unseenErrors.get(ref) ?? null;
+    const warning = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);
-    return snapshot === null ? null : { ...snapshot, notice };
+    return snapshot === null ? null : { ...snapshot, warning: warning };
   }
 
   /** Returns a group's snapshot without changing any state. It omits the stored error that the user has not seen yet. */
@@ -182,7 +182,7 @@ export class WindowController
     const { topic } = view.conversation;
     const draft = isOpen || view.phase.kind === 'joining' ? this.drafts.textOf(ref, topic) : '';
     const draftTarget = isOpen ? store.draftTarget(ref, topic) : null;
-    return { ...view, draft, draftTarget, notice: null };
+    return { ...view, draft, draftTarget, warning: null };
   }
 
   /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */

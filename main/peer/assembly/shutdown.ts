@@ -52,7 +52,7 @@ export class Shutdown {
       lifecycle.failStart(error);
       return;
     }
-    runner.drain();
+    runner.runTurn();
     lifecycle.fail(error);
   }
 
@@ -92,7 +92,7 @@ export class Shutdown {
   }
 
   async #stop(): Promise<void> {
-    this.#deps.runner.drain();
+    this.#deps.runner.runTurn();
     this.#deps.outbox.rejectQueued(CLOSED_BEFORE_STORED);
     await withTimeout(Promise.all([this.#leaveVoterSet(), this.#deps.mailbox.flush()]), LEAVE_MS);
     await this.close();

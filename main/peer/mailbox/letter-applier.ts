@@ -271,7 +271,7 @@ export class LetterApplier {
 
   #step(mail: Mail): void {
     this.#deps.runner.queueAndSchedule({ kind: 'mail', mail });
-    this.#deps.runner.drain();
+    this.#deps.runner.runTurn();
   }
 
   /**

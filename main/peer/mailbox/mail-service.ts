@@ -110,7 +110,7 @@ export class MailService {
     await outbox.whenDrained();
     // After this, a sole voter's own records are final, so they are posted once as entries, and not first as pending records.
     await runner.whenDurable();
-    runner.drain();
+    runner.runTurn();
     await this.#joiner?.flush();
     await this.#refresh(true);
     // Flush the pushes in parallel with the letters, because a post may wait for the rate limit until the caller times out.

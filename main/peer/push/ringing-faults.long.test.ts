@@ -1,4 +1,5 @@
 /** A phone rings although a relay, the forwarder or the sender's leader fails, or no member is on. */
+import { HOUR_MS } from '../../../shared/util/durations.ts';
 import { parseInvite } from '../keys/invite.ts';
 import { invitePreviewTagOf } from '../mailbox/invite-preview/sealed-preview.ts';
 import {
@@ -12,7 +13,6 @@ import { linkOf, until, valueOf } from '../testing/peers.ts';
 import { startClub } from './testing/club.ts';
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 import { expect, test } from 'vitest';
-import { HOUR_MS } from '../../../shared/util/durations.ts';
 
 async function clubOfTwo() {
   const club = await startClub();
@@ -198,23 +198,25 @@ test('waiting guests ring each other once for a greeting, unless they want only 
   expect([ben(), cleo()]).toEqual([['Mia (guest): Hello'], []]);
 });
 
-test('guests who come in the same hour ring a member once', async () => {
+test('guests who come in the same hour ring a member once, also if they come back', async () => {
   letPass(HOUR_MS - (Date.now() % HOUR_MS));
   const { addPhone, asPhone, world } = await startClub();
   const ben = await addPhone('Ben');
-  const arrive = async (id) => {
-    const guest = await world
-      .person(id, `Guest ${id}`)
-      .start({ ...asPhone, early: earlyStore('Hi') });
-    await until(() => expect(guest.status().mailbox?.otherGreetings ?? []).toHaveLength(id - 8));
+  const guests = [8, 9, 10].map((id) => world.person(id, `Guest ${id}`));
+  const arrive = async (index) => {
+    const guest = await guests[index].start({ ...asPhone, early: earlyStore('Hi') });
+    await until(() => expect(guest.status().mailbox?.otherGreetings ?? []).toHaveLength(index));
     await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
     await guest.stop();
   };
-  await arrive(8);
+  await arrive(0);
   await until(() => expect(ben.rings()).toEqual(['Somebody is waiting']));
-  await arrive(9);
+  letPass(2_000);
+  await arrive(1);
   expect(ben.rings()).toEqual(['Somebody is waiting']);
   letPass(HOUR_MS);
-  await arrive(10);
+  await arrive(1);
+  expect(ben.rings()).toEqual(['Somebody is waiting']);
+  await arrive(2);
   await until(() => expect(ben.rings()).toHaveLength(2));
 });

@@ -116,7 +116,7 @@ export class CoreRunner {
 
   /** Runs the turn for a keepalive input in a microtask: `setImmediate` would wake an idle process a second time. */
   #drainUnlessScheduled(): void {
-    if (!this.#isScheduled) this.drain();
+    if (!this.#isScheduled) this.runTurn();
   }
 
   /** Queues an input for a turn that is already scheduled. */
@@ -128,11 +128,11 @@ export class CoreRunner {
   schedule(): void {
     if (this.#isScheduled || this.#replica === null) return;
     this.#isScheduled = true;
-    runtime.setImmediate(() => this.drain());
+    runtime.setImmediate(() => this.runTurn());
   }
 
   /** Runs a turn now. */
-  drain(): void {
+  runTurn(): void {
     this.#isScheduled = false;
     const replica = this.#replica;
     if (replica === null || this.#isStopped) return;

@@ -167,7 +167,7 @@ function Field(props: {
     (state) => sanitizeLine(shownTopic(state)?.name ?? '') || groupTitle(state),
   );
   const { draftTarget, send, text } = compose;
-  const { editLast, showNotice, setDraftTarget } = useActions();
+  const { editLast, showWarning, setDraftTarget } = useActions();
   useContentHeight(field, text);
   const isTouch = useIsTouch();
 
@@ -193,7 +193,7 @@ function Field(props: {
     }
     const hasOnlyImageUrl =
       clipboardData.getData('text/plain') === '' && isImageUrlOnly(clipboardData);
-    if (hasOnlyImageUrl) showNotice(t.files.onlyAddress);
+    if (hasOnlyImageUrl) showWarning(t.files.onlyAddress);
   }
 
   return (

@@ -27,7 +27,7 @@ export function DropZone() {
   const rejection = useChat((state) => rejectionIn(state, group));
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
   const acceptsFiles = rejection === null;
-  const { attachFiles, endSelection, showNotice, selectGroup } = useActions();
+  const { attachFiles, endSelection, showWarning, selectGroup } = useActions();
   const isOwn = useOwnDrag();
   useListener(window, 'dragover', (event) => {
     const transfer = event.dataTransfer;
@@ -46,7 +46,7 @@ export function DropZone() {
     const transfer = event.dataTransfer;
     setOver(null);
     if (transfer === null || isOwn.current) return;
-    if (isImageUrlOnly(transfer)) showNotice(t.files.onlyAddress);
+    if (isImageUrlOnly(transfer)) showWarning(t.files.onlyAddress);
     if (!transfer.types.includes('Files')) {
       if (!isField(event.target)) write(event, transfer.getData('text/plain'));
       return;
@@ -54,8 +54,8 @@ export function DropZone() {
     event.preventDefault();
     if (group === null || !acceptsFiles) return;
     const { files, hasFolder } = droppedFilesIn(transfer);
-    if (hasFolder) showNotice(t.files.noFolders);
-    else if (files.length === 0) showNotice(t.files.noFile);
+    if (hasFolder) showWarning(t.files.noFolders);
+    else if (files.length === 0) showWarning(t.files.noFile);
     // Attachments appear above the composer, which is hidden in selection mode.
     endSelection();
     attachFiles(files, group);
@@ -68,7 +68,7 @@ export function DropZone() {
     const { files, hasFolder } = pastedFilesIn(clipboard);
     if (files.length === 0 && !hasFolder) return;
     event.preventDefault();
-    if (hasFolder) showNotice(t.files.noFolders);
+    if (hasFolder) showWarning(t.files.noFolders);
     attachFiles(files);
   });
 

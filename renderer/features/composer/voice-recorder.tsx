@@ -104,7 +104,7 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
     recording.current = now;
     const handled = now.ended.then((ended) => {
       end.current();
-      if (!ended.ok) actions.showNotice(t.voice[ended.error]);
+      if (!ended.ok) actions.showWarning(t.voice[ended.error]);
       if (!ended.ok || ended.value === null) return;
       const recorded = { group, topic, ...ended.value };
       const chosen = outcome.current;

@@ -21,7 +21,7 @@ export function useCopying(
   list: RefObject<HTMLElement | null>,
   conversation: ConversationState,
 ): void {
-  const { copyText, loadRows, showNotice } = useActions();
+  const { copyText, loadRows, showWarning } = useActions();
   const status = useChat((state) => state.status);
 
   const inWords = (rows: readonly ShownRow[]): string => transcriptOf(rows, status, Date.now());
@@ -29,7 +29,7 @@ export function useCopying(
   async function copyLater(span: RowRange): Promise<void> {
     const rows = await load(conversation, span, loadRows);
     const isCopied = rows !== null && (await copyText({ text: inWords(rows) }));
-    if (!isCopied) showNotice(t.conversation.notCopied);
+    if (!isCopied) showWarning(t.conversation.notCopied);
   }
 
   useListener(document, 'copy', (event) => {

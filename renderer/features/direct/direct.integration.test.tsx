@@ -88,7 +88,7 @@ test('an accepted chat has faces, ticks and a composer before it opens, and lose
     { ...greeting, text: 'Yes', isPosted: true },
     { ...greeting, text: 'At nine', isPosted: false },
   ];
-  const phase = { kind: 'joining', target: '', notice: null, mail: 'posted' } as const;
+  const phase = { kind: 'joining', target: '', hint: null, mail: 'posted' } as const;
   const direct = { ...NO_CHATS, chats: [CHAT] };
   const app = appView({ groups: [{ ...card, early }], direct });
   const fake = createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) });

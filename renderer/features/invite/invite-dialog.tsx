@@ -24,7 +24,7 @@ import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
 import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
-import { PreviewOffer } from './preview-offer.tsx';
+import { PreviewPrompt } from './preview-prompt.tsx';
 import { TrustLine } from './trust-line.tsx';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
@@ -94,7 +94,7 @@ function Invitation({
   const [isCopied, setCopied] = useState(false);
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
-  const clock = useChat(({ notice }) => (notice?.code === 'CLOCK' ? notice.message : null));
+  const clock = useChat(({ warning }) => (warning?.code === 'CLOCK' ? warning.message : null));
   const works =
     own !== null &&
     (reach !== 'elsewhere' ||
@@ -109,7 +109,7 @@ function Invitation({
           {clock}
         </p>
       )}
-      {works && <PreviewOffer link={own.link} />}
+      {works && <PreviewPrompt link={own.link} />}
       {works && (
         <ShareableInvite
           reach={reach}

@@ -15,7 +15,7 @@ import { HostInviteHint } from './host-invite-hint.ts';
 import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
-import { PreviewOffer } from './preview-offer.tsx';
+import { PreviewPrompt } from './preview-prompt.tsx';
 import { TrustLine } from './trust-line.tsx';
 import { type OwnInvite, useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
@@ -100,7 +100,7 @@ function ShareButton({
         {canShare ? t.browser.invite.share : t.invite.copy}
       </Button>
       <TrustLine invite={invite} outcome={isCopied === null ? null : outcome} />
-      <PreviewOffer link={link} />
+      <PreviewPrompt link={link} />
     </div>
   );
 }

@@ -2,7 +2,7 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { isMailLink } from '../../text/invite-link.ts';
-import { previewKindOf } from './preview-offer.tsx';
+import { previewKindOf } from './preview-prompt.tsx';
 import type { OwnInvite } from './use-invites.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { personKeyOf } from '../../../shared/persons.ts';

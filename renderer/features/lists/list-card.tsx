@@ -30,7 +30,7 @@ interface ListCardProps {
 
 export function ListCard(props: ListCardProps) {
   const { list, message, selfPerson } = props;
-  const { pick, showNotice } = useActions();
+  const { pick, showWarning } = useActions();
   /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
   const option = list.options.find(({ number }) => number === clicked);
@@ -44,7 +44,7 @@ export function ListCard(props: ListCardProps) {
       isOn: !by.includes(selfPerson),
     });
     if (picked.ok) setClicked(number);
-    else showNotice(picked.error.message);
+    else showWarning(picked.error.message);
   }
 
   return (

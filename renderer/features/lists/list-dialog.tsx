@@ -19,7 +19,7 @@ export function ListDialog(props: {
   readonly onClose: () => void;
 }) {
   const { kind, message, onClose } = props;
-  const { closeList, showNotice } = useActions();
+  const { closeList, showWarning } = useActions();
   const row = useMessage(message);
   const list = row?.content.kind === 'text' ? row.content.list : undefined;
   // The list was deleted, hidden or closed meanwhile.
@@ -31,7 +31,7 @@ export function ListDialog(props: {
 
   async function close(): Promise<void> {
     const closed = await closeList({ message });
-    if (!closed.ok) showNotice(closed.error.message);
+    if (!closed.ok) showWarning(closed.error.message);
   }
 
   if (list === undefined) return null;

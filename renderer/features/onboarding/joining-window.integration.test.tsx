@@ -16,7 +16,7 @@ test.each([
   ['posted', ''],
   ['refused', t.joining.needsInvitation],
 ] as const)('while the request is %s, the header says “%s”', async (mail, words) => {
-  const phase = { kind: 'joining', target: '', notice: null, mail } as const;
+  const phase = { kind: 'joining', target: '', hint: null, mail } as const;
   const app = appView({ groups: [groupCard({ name: 'Hut', state: 'joining' })] });
   renderApp(createFakeBridge({ app, snapshot: snapshot({ status: null, phase }) }));
   const title = await screen.findByRole('heading', { level: 1, name: 'Hut' });
@@ -43,8 +43,8 @@ test.each([BROWSER_CAPABILITIES, DESKTOP_CAPABILITIES])(
 );
 
 test('a forbidden browser is told so, also after a change of language', async () => {
-  const notice = 'The notice in the earlier language.';
-  const phase = { kind: 'joining', target: '', notice, isLocalProblem: true, isForbidden: true };
+  const hint = 'The notice in the earlier language.';
+  const phase = { kind: 'joining', target: '', hint, isLocalProblem: true, isForbidden: true };
   renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
   await screen.findByRole('heading', { name: t.browser.forbiddenTitle });
   expect(screen.queryByText(t.browser.keepOpen.title)).toBeNull();
@@ -55,7 +55,7 @@ test('a waiting guest sees who is in the group, who has been notified, and other
   const phase = {
     kind: 'joining',
     target: '',
-    notice: null,
+    hint: null,
     mail: 'posted',
     invited,
     notified: ['Ada', 'Ben'],
@@ -69,7 +69,7 @@ test('a waiting guest sees who is in the group, who has been notified, and other
 });
 
 test('a guest whose request is about to ring a member is not asked to chase that member', async () => {
-  const phase = { kind: 'joining', target: '', notice: null, mail: 'posted', willNotify: true };
+  const phase = { kind: 'joining', target: '', hint: null, mail: 'posted', willNotify: true };
   renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
   await screen.findByText(t.mailbox.joining.next(''));
   expect(screen.queryByRole('button', { name: t.mailbox.joining.tell('') })).toBeNull();

@@ -130,7 +130,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
 
 /** Rarely needed information and actions. Open from the start if the user has typed the address, or the obstacle is on this device. */
 function Details({ phase }: { readonly phase: JoiningPhase }) {
-  const { invited, isLocalProblem = false, mail, notice, target } = phase;
+  const { invited, isLocalProblem = false, mail, hint, target } = phase;
   const { cancelJoin } = useActions();
   const today = useToday();
   // Cancelling deletes queued messages, but not greetings (messages sent inside the join request), which come first in the list.
@@ -142,7 +142,7 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
       open={(invited === undefined && mail === undefined) || isLocalProblem}
     >
       <summary>{t.common.details}</summary>
-      {!isLocalProblem && <p>{mail === undefined ? (notice ?? target) : t.mailbox.explained}</p>}
+      {!isLocalProblem && <p>{mail === undefined ? (hint ?? target) : t.mailbox.explained}</p>}
       {mail === 'posted' && <p>{t.mailbox.joining.comeBack}</p>}
       {until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>}
       <div className="joining-buttons">
@@ -165,7 +165,7 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
   }
   if (phase.mail === 'refused')
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.ended} />;
-  if (phase.notice === null) {
+  if (phase.hint === null) {
     return (
       <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
         {t.joining.body}
@@ -253,8 +253,8 @@ function Meanwhile() {
 
 /** Advice on how to get admitted. */
 function adviceFor(phase: JoiningPhase): string {
-  const { joinFailure, isLocalProblem, notice, target } = phase;
-  if (isLocalProblem === true) return notice ?? '';
+  const { joinFailure, isLocalProblem, hint, target } = phase;
+  if (isLocalProblem === true) return hint ?? '';
   if (leadsToWrongHost(joinFailure)) return t.joining.leads.astray;
   if (joinFailure === 'no-peer' || joinFailure === 'joining') return t.joining.leads[joinFailure];
   return t.joining.needed[addressScopeOf([target])](inviterIn(phase));

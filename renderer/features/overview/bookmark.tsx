@@ -8,12 +8,12 @@ import { MenuItem } from '../../ui/menu-item.tsx';
 import './bookmark.css';
 
 export function BookmarkItem({ message }: { readonly message: MessageId }) {
-  const { bookmarkMessage, showNotice } = useActions();
+  const { bookmarkMessage, showWarning } = useActions();
   const isBookmarked = useChat(({ bookmarks }) => bookmarks.has(message));
   const Icon = isBookmarked ? BookmarkX : Bookmark;
   async function toggle(): Promise<void> {
     if (!(await bookmarkMessage({ message, isOn: !isBookmarked })))
-      showNotice(t.bookmarks.full(BOOKMARKS_MAX));
+      showWarning(t.bookmarks.full(BOOKMARKS_MAX));
   }
   return (
     <MenuItem

@@ -46,7 +46,7 @@ test('a member who has just been active by mail was last seen then, and is not o
   const presence = { ...snapshot().presence, lastSeen };
   renderApp(createFakeBridge({ snapshot: snapshot({ status: group, presence }) }));
   const others = await screen.findByRole('list', { name: t.people.others });
-  expect(others.textContent).toContain(`id 2 · ${t.people.lastSeen.today('')}`);
+  expect(others.textContent).toContain(`id 2 · ${t.people.lastSeen.justNow}`);
   await screen.findAllByText(t.situation.members(3, 1));
 });
 

@@ -38,7 +38,7 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   }
   // A removed member receives no presence from the others.
   if (health.kind === 'removed') return <SituationBox health={health} />;
-  // In a healthy state the detail only names the leader, which touch mode omits.
+  // Touch mode hides this line while it would only name the leader.
   const repeatsHeader = health.headline === health.label && (isTouch || health.detail === '');
   return (
     <>

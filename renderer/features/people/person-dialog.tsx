@@ -48,7 +48,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
       <MemberPortrait who={who} />
       <WriteTo status={status} who={who} name={name} onClose={onClose} />
       <Facts member={member} name={name} />
-      <ReplaceOffer member={member} onReplace={setRemoving} />
+      <ReplacePrompt member={member} onReplace={setRemoving} />
       {problem !== null && <p role="alert">{problem}</p>}
       <div className="dialog-actions">
         {!isSelf(status, who) && isAdmin(status) && (
@@ -72,7 +72,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
 }
 
 /** A member who has lost their device joins again as a new person. An admin can then remove the earlier one, which frees the name. */
-function ReplaceOffer(props: {
+function ReplacePrompt(props: {
   readonly member: MemberDevice;
   readonly onReplace: (earlier: PersonKey) => void;
 }) {

@@ -56,7 +56,7 @@ function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
 }
 
 /** Offers a recovery file while the user has only this device, and the window has room beside the messages. */
-export function RecoveryOffer() {
+export function RecoveryPrompt() {
   const isTouch = useIsTouch();
   const hasRoom = useMediaQuery('(min-height: 480px)');
   const isDue = useChat((state) => isOffered(state, isTouch) && !wasPassedOver());

@@ -18,13 +18,13 @@ import { Composer } from '../composer/composer.tsx';
 import { MessageList } from '../conversation/message-list.tsx';
 import { SelectionBar } from '../conversation/selection-bar.tsx';
 import { InfoBar } from '../group-info/info-bar.tsx';
-import { FileServerOffer } from '../mailbox/file-server-offer.tsx';
-import { MailboxOffer } from '../mailbox/mailbox-offer.tsx';
+import { FileServerPrompt } from '../mailbox/file-server-prompt.tsx';
+import { MailboxPrompt } from '../mailbox/mailbox-prompt.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
-import { RecoveryOffer } from '../recovery/recovery-entries.tsx';
+import { RecoveryPrompt } from '../recovery/recovery-entries.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
 import { AlwaysOnLine } from '../status/always-on-line.tsx';
-import { DayAndNightOffer } from '../status/day-and-night-offer.tsx';
+import { DayAndNightPrompt } from '../status/day-and-night-prompt.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsHostGone } from './connection-notice.tsx';
@@ -94,10 +94,10 @@ export function ChatWindow(props: {
           {!isRemoved && (
             <>
               <AlwaysOnLine health={health} />
-              <MailboxOffer key={phase.origin} />
-              <FileServerOffer key={`files ${phase.origin}`} />
-              <DayAndNightOffer />
-              <RecoveryOffer />
+              <MailboxPrompt key={phase.origin} />
+              <FileServerPrompt key={`files ${phase.origin}`} />
+              <DayAndNightPrompt />
+              <RecoveryPrompt />
               <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>
                 {hostNote}
               </IsChatLeft>

@@ -16,7 +16,7 @@ import { Banner, NoticeBanner } from '../../ui/banner.tsx';
 import { ConnectionNotice } from './connection-notice.tsx';
 
 export function Notices({ health }: { readonly health: GroupHealth | null }) {
-  const notice = useChat((state) => state.notice);
+  const warning = useChat((state) => state.warning);
   const forkedBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.forkedBy : undefined));
   const by = useChat(({ status }) =>
     forkedBy === undefined ? null : knownAuthorName(status, forkedBy),
@@ -27,7 +27,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       status !== null && status.established && otherMembersPresence(status) === 'here',
   );
   const isStale = useChat(({ status }) => status?.stale === true && !status.established);
-  const { dismissNotice, forkGroup, joinAgain, run } = useActions();
+  const { dismissWarning, forkGroup, joinAgain, run } = useActions();
   const alarm = health?.tone === 'alarm';
   const isRemoved = health?.kind === 'removed';
   return (
@@ -52,10 +52,10 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
         </NoticeBanner>
       )}
       {isStale && <StaleNotice />}
-      {notice !== null && !(alarm && notice.code === 'DIVERGED') && (
+      {warning !== null && !(alarm && warning.code === 'DIVERGED') && (
         <NoticeBanner kind="error" role="alert">
-          <p>{notice.message}</p>
-          <DismissButton onClick={dismissNotice} />
+          <p>{warning.message}</p>
+          <DismissButton onClick={dismissWarning} />
         </NoticeBanner>
       )}
       <ConnectionNotice />

@@ -6,7 +6,7 @@ import { groupEndingText } from '../../../shared/i18n/endings.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { CopiedFolderOffer } from '../recovery/copy-offer.tsx';
+import { CopiedFolderPrompt } from '../recovery/copy-prompt.tsx';
 import './start-card.css';
 
 /** A host's own loading screen, which is then shown in place of {@link LoadingCard}. */
@@ -63,7 +63,7 @@ export function EndedCard(props: {
   };
   return (
     <PhaseCard {...groupEndingText(error)} {...(requiresRejoin(error) ? rejoining : reopening)}>
-      {error.code === 'ID_IN_USE' && <CopiedFolderOffer />}
+      {error.code === 'ID_IN_USE' && <CopiedFolderPrompt />}
       <details className="plain-card-small">
         <summary>{t.common.details}</summary>
         {/* The raw error, as in the log. */}

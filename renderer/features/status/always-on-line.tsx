@@ -11,7 +11,7 @@ import type { GroupHealth } from '../../store/group-health.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { ComposerHint } from '../composer/composer-hint.tsx';
-import { isMailboxOffered } from '../mailbox/mailbox-offer.tsx';
+import { isMailboxOffered } from '../mailbox/mailbox-prompt.tsx';
 import { Banner } from '../../ui/banner.tsx';
 
 export function AlwaysOnLine({ health }: { readonly health: GroupHealth | null }) {

@@ -43,7 +43,7 @@ export function MoveMenu({
 }: {
   readonly message: TextRow;
 }) {
-  const { moveMessage, showNotice } = useActions();
+  const { moveMessage, showWarning } = useActions();
   const topics = useChat(topicsIn).filter(({ id, isClosed }) => !isClosed || id === topic);
   const mayMove = useChat(({ status }) => mayManage(status, author));
   if (!mayMove || topics.length === 0) return null;
@@ -51,7 +51,7 @@ export function MoveMenu({
   async function move(to: TopicId): Promise<void> {
     if (to === topic) return;
     const moved = await moveMessage({ message, topic: to === '' ? null : to });
-    if (!moved.ok) showNotice(moved.error.message);
+    if (!moved.ok) showWarning(moved.error.message);
   }
 
   return (

@@ -82,7 +82,8 @@ test('an arrival behind 10,000 pending messages makes the search read none of th
     };
     return pending(i + 1, { payload: { kind: 'text', text: 'hay', list } });
   });
-  const search = (conversation, query) => findNewHits({ conversation, status: null }, query, 0, 50);
+  const search = (conversation, query) =>
+    findNewHits({ conversation, referencedRows: new Map(), status: null }, query, 0, 50);
   const before = withPendingMessages(EMPTY_CONVERSATION, many);
   expect([search(before, 'hay').length, reads]).toEqual([50, 50]);
   expect(search(before, 'text')).toEqual([]);

@@ -73,9 +73,9 @@ test('a range is refused if it exceeds the limit or has unloaded rows', async ()
   chat.actions.showRange(301, 400);
   await settled();
   await choose(301, true);
-  // The range exceeds the limit: the user gets a notice, and the selection is unchanged.
+  // The range exceeds the limit: the user gets a warning, and the selection is unchanged.
   expect(chosen()).toEqual(['m95']);
-  expect(chat.store.getState().notice?.message).toContain(String(SELECTION_MAX));
+  expect(chat.store.getState().warning?.message).toContain(String(SELECTION_MAX));
   chat.actions.showRange(101, 300);
   await settled();
   await choose(301, true);

@@ -119,7 +119,7 @@ export class DraftAttachments {
     const group = wanted ?? this.#store.getState().app.selected;
     if (group === null) return;
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
-    if (files.length < all.length) this.showNotice(t.files.tooLarge);
+    if (files.length < all.length) this.showWarning(t.files.tooLarge);
     if (files.length > MANY_ATTACHMENTS && !isConfirmed) {
       this.#apply({ kind: 'fields-set', dialog: { kind: 'many-files', files, to: group } });
       return;
@@ -269,7 +269,7 @@ export class DraftAttachments {
   }
 
   /** Shows a notice above the conversation. */
-  readonly showNotice = (message: string): void => {
+  readonly showWarning = (message: string): void => {
     this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
   };
 
@@ -316,7 +316,7 @@ export class DraftAttachments {
       });
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
-        this.showNotice(typeof sent === 'string' ? sent : sent.error.message);
+        this.showWarning(typeof sent === 'string' ? sent : sent.error.message);
         for (const { id } of files) this.#put(id, { uploadedBytes: null, caption: '' });
         return left.text;
       }
@@ -326,7 +326,7 @@ export class DraftAttachments {
     }
     if (left.text === '') return '';
     const outcome = await this.#requests.sendText({ group, ...left });
-    if (!outcome.ok) this.showNotice(outcome.error.message);
+    if (!outcome.ok) this.showWarning(outcome.error.message);
     return outcome.ok ? '' : left.text;
   }
 

@@ -31,7 +31,7 @@ test('a file over the limit is stored by name only, and restored as one to attac
   const stored = { ...(before('keepDraftFile')[0] as StoredDraftFile), isWhole: false };
   const asked = await open({ getDraftFiles: async () => [stored] });
   expect(await chat.actions.sendFiles({ text: 'Look', replyTo: null })).toBe('Look');
-  expect(chat.store.getState().notice?.message).toBe(t.files.unreadable('trip.bin'));
+  expect(chat.store.getState().warning?.message).toBe(t.files.unreadable('trip.bin'));
   expect(asked('beginFileImport')).toEqual([]);
   chat.actions.detachFile(chat.store.getState().draftAttachments[0]!.id);
   expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);

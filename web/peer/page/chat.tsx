@@ -20,7 +20,7 @@ import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
 import { holdUntilOpen, restoreHeldTexts } from './held-requests.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
-import { InstallMenuItem, InstallHint, useInstallOffer } from './install-hint.tsx';
+import { InstallMenuItem, InstallHint, useInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, groupNameIn, invitationInAddress, trackOutcome } from './invitation.ts';
 import { PageLoading } from './page-loading.tsx';
 import { NotificationHint, NotificationPermission } from './notification-hint.tsx';
@@ -167,7 +167,7 @@ function ChatPage(props: {
 
 /** The page's banners above the composer. */
 function Offers(props: { readonly worker: WorkerClient; readonly onNotify: () => void }) {
-  const step = useInstallOffer();
+  const step = useInstallPrompt();
   const isExplained = step === 'explained';
   const unasked = isIphoneTab ? 'iphone-icon' : 'install';
   return (

@@ -7,7 +7,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { DeviceLinks } from '../../../shared/ipc/devices.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { pageTexts } from '../i18n/texts.ts';
-import { closeInstallOffer, install } from './install-hint.tsx';
+import { closeInstallPrompt, install } from './install-hint.tsx';
 import type { WorkerClient } from './worker-client.ts';
 
 export function AddIconHint(props: {
@@ -20,7 +20,7 @@ export function AddIconHint(props: {
     <ComposerHint
       Icon={SquarePlus}
       action={{ label: how, run: install }}
-      onClose={closeInstallOffer}
+      onClose={closeInstallPrompt}
     >
       {hint}
     </ComposerHint>
@@ -50,7 +50,7 @@ function AddIconSteps({ worker }: { readonly worker: WorkerClient }) {
         </ol>
         <p role="status">{outcome}</p>
       </div>
-      <Button onClick={closeInstallOffer}>{t.common.close}</Button>
+      <Button onClick={closeInstallPrompt}>{t.common.close}</Button>
       <Button look="primary" onClick={() => void copy().catch(() => setOutcome(texts.notCopied))}>
         {texts.copy}
       </Button>

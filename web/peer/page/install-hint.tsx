@@ -33,7 +33,7 @@ export function watchInstallPrompt(): void {
     event.preventDefault();
     useInstall.setState({ offer: event as InstallPrompt });
   });
-  addEventListener('appinstalled', closeInstallOffer);
+  addEventListener('appinstalled', closeInstallPrompt);
 }
 
 /** Opens the browser's install prompt, or shows instructions if there is none. */
@@ -42,10 +42,10 @@ export function install(): void {
   if (offer === null) return useInstall.setState({ step: 'explained' });
   void offer.prompt();
   useInstall.setState({ offer: null });
-  closeInstallOffer();
+  closeInstallPrompt();
 }
 
-export function closeInstallOffer(): void {
+export function closeInstallPrompt(): void {
   useInstall.setState({ step: 'answered', seenIn: null });
   localStorage.setItem(ANSWERED_KEY, 'yes');
 }
@@ -61,12 +61,12 @@ function useCanInstall(): boolean {
  * Which install hint to show, if any. In a Safari tab on an iPhone it appears at once on every visit, until the user has linked
  * another phone device, such as the Home Screen app.
  */
-export function useInstallOffer(): 'unasked' | 'explained' | null {
+export function useInstallPrompt(): 'unasked' | 'explained' | null {
   const { seenIn, step } = useInstall();
   const selected = useChat(({ app }) => app.selected);
   const isLeft = use(IsChatLeft) || selected !== seenIn;
   useEffect(() => {
-    if (seenIn !== null && isLeft) closeInstallOffer();
+    if (seenIn !== null && isLeft) closeInstallPrompt();
   }, [isLeft, seenIn]);
   const isOpen = useChat(({ phase }) => phase.kind === 'open');
   const hasWritten = useChat(({ lastSent }) => lastSent !== null);
@@ -97,7 +97,7 @@ export function InstallHint({ isExplained }: { readonly isExplained: boolean }) 
   const action = isExplained ? undefined : { label: accept, run: install };
   return (
     <div ref={box}>
-      <ComposerHint Icon={SquarePlus} action={action} onClose={closeInstallOffer}>
+      <ComposerHint Icon={SquarePlus} action={action} onClose={closeInstallPrompt}>
         {isExplained ? byHand : offer}
       </ComposerHint>
     </div>

@@ -1,4 +1,4 @@
-/** Hosts the user's groups in the worker, as main/index.ts does in the app: wiring only. */
+/** Hosts the user's groups in the worker, as main/index.ts does in the app. It also decides the first screen, and follows the page's visibility. */
 import { DiskQuota, GIGABYTE } from '../../../main/peer/files/disk-quota.ts';
 import type { GroupManager } from '../../../main/groups/group-manager.ts';
 import { RelayProvider } from '../../../main/groups/mailbox/relay-provider.ts';
@@ -117,7 +117,7 @@ export class BrowserHost {
       folder: store.folder,
       logger: this.#logger,
     });
-    const { drafts, manager, peers, user } = this.#openGroups(storage, quota, pageInfo);
+    const { drafts, manager, peers, user } = this.#assembleGroups(storage, quota, pageInfo);
     this.#manager = manager;
     this.#user = user;
     manager.subscribe(this.#push);
@@ -265,7 +265,7 @@ export class BrowserHost {
     return writer;
   }
 
-  #openGroups(
+  #assembleGroups(
     { retention, tree }: MountedStorage,
     quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageInfo,

@@ -239,7 +239,7 @@ export class HistoryDownloader {
     const segment = { prev: { epoch: prev.epoch, seq: prev.seq }, entries };
     const mail = { kind: 'checkpoint', by, seq, hash, promised: null, segment } as const;
     runner.queueAndSchedule({ kind: 'mail', mail });
-    runner.drain();
+    runner.runTurn();
     return this.#deps.runner.commitIndex >= seq ? 'committed' : 'refused';
   }
 

@@ -1,5 +1,6 @@
 import { crypto } from '#platform/crypto';
 import { DIGEST_BYTES, FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
+import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { hexOf } from '../../../util/bytes.ts';
 import { sha256 } from '../../keys/identity.ts';
 import { fileKeyOf, openPart, PART_BYTES_MAX, sealPart } from './sealed-blob.ts';
@@ -40,9 +41,11 @@ describe.each([
 });
 
 test('sizes are padded to powers of two, and a chunk fits with the largest manifest', () => {
-  const sizes = [0, 17_000, 18_000, 33_000, FILE_CHUNK_BYTES + 25 * DIGEST_BYTES];
+  const firstPartOf = (chunks) => FILE_CHUNK_BYTES + chunks * DIGEST_BYTES;
+  const largest = firstPartOf(MAILED_FILE_BYTES_MAX / FILE_CHUNK_BYTES);
+  const sizes = [0, 17_000, 18_000, 33_000, firstPartOf(31), largest];
   const padded = sizes.map(
     (size) => sealPart(KEY, { ...POSITION, index: 0 }, new Uint8Array(size)).length,
   );
-  expect(padded).toEqual([17_408, 17_408, 33_792, 33_792, PART_BYTES_MAX]);
+  expect(padded).toEqual([17_408, 17_408, 33_792, 33_792, 1_049_600, PART_BYTES_MAX]);
 });

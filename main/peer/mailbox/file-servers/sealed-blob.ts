@@ -4,6 +4,8 @@
  *
  *     part = seal(length 4 · content · zeros), padded to 1 KiB more than a power of two, from 16 KiB (later parts: 512 KiB) to 1 MiB
  *
+ * Only a first part whose manifest needs the room has 4 KiB more than 1 MiB.
+ *
  * Sealing is deterministic, so every holder of a file makes the same parts. A key must therefore never seal two different contents.
  */
 import { crypto, type Aead } from '#platform/crypto';
@@ -22,10 +24,10 @@ const FILE_KEY_LABEL = 'lockstep file blob 1';
 export const BLOB_KEY_BYTES = 32;
 const LENGTH_BYTES = 4;
 const TAG_BYTES = 16;
-/** Room for the length, the tag, and a file's manifest. */
+/** Room for the length, the tag, and the manifest of up to 31 chunks. */
 const HEADROOM_BYTES = 1024;
 const SMALLEST_BYTES = 16 * 1024;
-export const PART_BYTES_MAX = FILE_CHUNK_BYTES + HEADROOM_BYTES;
+export const PART_BYTES_MAX = FILE_CHUNK_BYTES + 4 * HEADROOM_BYTES;
 
 export interface PartPosition {
   readonly index: number;
@@ -54,9 +56,10 @@ function cipherOf(key: Uint8Array, { index, isLast }: PartPosition): Aead {
 
 export function sealPart(key: Uint8Array, position: PartPosition, content: Uint8Array): Uint8Array {
   let size = position.index === 0 ? SMALLEST_BYTES : FILE_CHUNK_BYTES / 2;
-  while (size + HEADROOM_BYTES < LENGTH_BYTES + content.length + TAG_BYTES) size *= 2;
-  assert(size <= FILE_CHUNK_BYTES, 'the content fits a part');
-  const part = new Uint8Array(size + HEADROOM_BYTES);
+  const needed = LENGTH_BYTES + content.length + TAG_BYTES;
+  assert(needed <= PART_BYTES_MAX, 'the content fits a part');
+  while (size + HEADROOM_BYTES < needed) size *= 2;
+  const part = new Uint8Array(Math.min(size + HEADROOM_BYTES, PART_BYTES_MAX));
   new DataView(part.buffer).setUint32(0, content.length);
   part.set(content, LENGTH_BYTES);
   return cipherOf(key, position).encrypt(part.subarray(0, -TAG_BYTES), part);

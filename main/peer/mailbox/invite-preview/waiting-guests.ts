@@ -52,7 +52,7 @@ export class WaitingGuests {
   readonly #subscription: RelaySubscription;
   readonly #alarm = new Alarm(() => this.#update());
   readonly #guests = new Map<PeerKey, Guest>();
-  /** The time of each guest's oldest join request. */
+  /** The time of each guest's oldest join request, and of this peer's. */
   readonly #firstRequestAt = new Map<PeerKey, number>();
   /** The tags under which a welcome was found. */
   readonly #welcomed = new Set<string | null>();
@@ -93,11 +93,13 @@ export class WaitingGuests {
     return this.#waiting?.flatMap(({ subscription }) => subscription ?? []) ?? null;
   }
 
-  /** Whether a guest who still waits has first asked before `at`, but in the same hour. That guest has then rung the members. */
-  hasEarlierGuest(at: number): boolean {
+  /** Whether a guest who still waits has first asked before this peer, but in the same hour. That guest has then rung the members. */
+  get hasEarlierGuest(): boolean {
+    const { self } = this.#deps;
+    const at = this.#firstRequestAt.get(self) ?? wallNow();
     return (this.#waiting ?? []).some(({ who }) => {
       const askedAt = this.#firstRequestAt.get(who) ?? at;
-      return askedAt < at && askedAt >= at - (at % HOUR_MS);
+      return askedAt === at ? who < self : askedAt < at && askedAt >= at - (at % HOUR_MS);
     });
   }
 
@@ -118,9 +120,9 @@ export class WaitingGuests {
     const { admission, keys, signed } = request;
     const { who } = admission;
     const known = this.#guests.get(who);
-    if (who === self || (known === undefined && this.#unwelcomed.length >= GUESTS_MAX)) return;
+    if (who !== self && known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
     const firstAt = this.#firstRequestAt.get(who) ?? Infinity;
-    const isNewest = createdAt > (known?.requestedAt ?? 0);
+    const isNewest = who !== self && createdAt > (known?.requestedAt ?? 0);
     if (!isNewest && createdAt >= firstAt) return;
     if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
     this.#firstRequestAt.set(who, Math.min(firstAt, createdAt));

@@ -54,7 +54,6 @@ export class MailJoiner {
   readonly #pushAlarm = new Alarm(() => void this.#sendJoinPush());
   /** No request was posted before this startup, so no welcome can be waiting on the relays. */
   readonly #isFirstRequest: boolean;
-  readonly #startedAt = wallNow();
   #pushing: Promise<void> | null = null;
   #hasRefusalNotice = false;
   #isUnanswered = false;
@@ -150,7 +149,7 @@ export class MailJoiner {
     if (this.#hasRefusalNotice || joining.notified !== undefined || joining.isRefused === true)
       return false;
     // A wave of guests rings the members once.
-    if (this.#otherGuests?.hasEarlierGuest(this.#startedAt) === true) return false;
+    if (this.#otherGuests?.hasEarlierGuest === true) return false;
     return this.#isFirstRequest || this.#isUnanswered;
   }
 

@@ -1,6 +1,6 @@
 /** Files between members who are never online together. */
 import { files } from '#platform/files';
-import { FILE_CHUNK_BYTES, SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
+import { FILE_CHUNK_BYTES } from '../../../../shared/files/chunks.ts';
 import { MAILED_FILE_BYTES_MAX } from '../../../../shared/record/file-servers.ts';
 import { finalAt, until, valueOf } from '../../testing/peers.ts';
 import { countOf, expectFile, expectMail, postFile, sendFile } from './testing/blobs.ts';
@@ -112,7 +112,8 @@ test('a large file waits on a metered connection until it is asked for, and a la
   const [ada, ben] = await world.pairByMail();
   const huge = await postFile(ada, Buffer.alloc(MAILED_FILE_BYTES_MAX + 1));
   expect(countOf(world, 'PUT')).toBe(0);
-  const large = Buffer.alloc(SMALL_FILE_BYTES_MAX + 1);
+  // The smallest file whose manifest needs a larger first part.
+  const large = Buffer.alloc(32 * FILE_CHUNK_BYTES);
   const sender = await ada.startAndRead();
   const [unasked, message] = [await sendFile(sender, VIDEO), await sendFile(sender, large)];
   await quit(sender);

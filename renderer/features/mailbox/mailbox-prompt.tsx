@@ -17,14 +17,14 @@ export function isMailboxOffered(state: ChatState): boolean {
   return isElsewhere && isUndecided && state.dialog?.kind !== 'invite' && canSwitchMailboxOn(state);
 }
 
-export function MailboxOffer() {
-  const { chooseRelays, dismissMailboxOffer } = useActions();
+export function MailboxPrompt() {
+  const { chooseRelays, dismissMailboxPrompt } = useActions();
   const { isBusy, problem, run } = useCommand();
   const explained = useChat(explainMailbox);
   if (!useChat(isMailboxOffered)) return null;
   return (
     <Banner kind="mailbox">
-      <ComposerHint Icon={Mailbox} onClose={() => void dismissMailboxOffer()}>
+      <ComposerHint Icon={Mailbox} onClose={() => void dismissMailboxPrompt()}>
         {isBusy ? t.mailbox.probing : (problem ?? `${t.mailbox.offer} ${explained}`)}{' '}
         <Button
           look="link"

@@ -5,7 +5,7 @@ import { useCommand } from '../../hooks/use-command.ts';
 import { useActions } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 
-export function CopiedFolderOffer() {
+export function CopiedFolderPrompt() {
   const { reopenAsNewDevice } = useActions();
   const { host } = useCapabilities();
   const { problem, run } = useCommand();

@@ -21,7 +21,7 @@ export function previewKindOf(state: ChatState): 'intro' | 'info' | 'empty' {
   return description !== undefined || pins.length > 0 ? 'info' : 'empty';
 }
 
-export function PreviewOffer({ link }: { readonly link: string }) {
+export function PreviewPrompt({ link }: { readonly link: string }) {
   const group = useChat(({ app }) => selectedGroup(app)?.ref);
   const isOffered = useChat(
     (state) => mayEditInfo(state.status) && previewKindOf(state) === 'empty',

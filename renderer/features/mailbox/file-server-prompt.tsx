@@ -16,7 +16,7 @@ function isUndecided({ app, status }: ChatState): boolean {
   return app.capabilities.hasFileServers && mayChooseRelays(status) && canSendToGroup(status);
 }
 
-export function FileServerOffer() {
+export function FileServerPrompt() {
   const { chooseFileServers, switchFileServersOff } = useActions();
   const { isBusy, problem, run } = useCommand();
   // Switching the mailbox on probes and picks file servers in the background. If none works, this offer waits until the next visit.
