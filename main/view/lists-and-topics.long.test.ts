@@ -256,16 +256,20 @@ test('the shown topic reports its new rows, and that a move has shifted the old 
   );
   const [view, lens] = [viewOf(first), new TopicViewFilter(TRIP, 200)];
   const after = (entries: readonly Entry[]) => {
-    const { isFresh, isShifted, rows } = lens.changeOf(
+    const { isRenumbered, isShifted, rows } = lens.changeOf(
       view,
       view.applyEntries(entries, SEEN, VERDICTS) as number[],
     );
-    return { isFresh, isShifted, rows: textsOf(rows) };
+    return { isRenumbered, isShifted, rows: textsOf(rows) };
   };
-  expect(after([])).toEqual({ isFresh: true, isShifted: false, rows: ['1 one', '2 three'] });
-  expect(after(log.slice(6, 10))).toEqual({ isFresh: false, isShifted: false, rows: ['3 five'] });
+  expect(after([])).toEqual({ isRenumbered: true, isShifted: false, rows: ['1 one', '2 three'] });
+  expect(after(log.slice(6, 10))).toEqual({
+    isRenumbered: false,
+    isShifted: false,
+    rows: ['3 five'],
+  });
   expect(after(log.slice(10))).toEqual({
-    isFresh: false,
+    isRenumbered: false,
     isShifted: true,
     rows: ['1 one', '2 two', '3 three', '4 five'],
   });

@@ -213,7 +213,7 @@ test('a reopened view resumes where it was, and equals a rebuilt one', async () 
   const again = await readAll(folder, log);
   expect(again.wanted[0]).toBe(20);
   // The stored rows are available before any read, and changes to them are emitted.
-  expect(again.changes[0]).toMatchObject({ isFresh: true, seq: 20, rowCount: 20 });
+  expect(again.changes[0]).toMatchObject({ isRenumbered: true, seq: 20, rowCount: 20 });
   expect(again.changes.at(-1)?.rows[0]).toMatchObject({ rowIndex: 2, kind: 'erased' });
   const whole = await readAll(newFolder(), log);
   expect(again.rows()).toEqual(whole.rows());
@@ -484,10 +484,10 @@ test('the newest messages are available while an old history is still being read
   (await readAll(folder, told.slice(0, 300))).follower.close();
   const reader = await readAll(folder, told);
   const [, newest] = reader.changes;
-  expect(newest).toMatchObject({ isFresh: true, seq: 6_001, rowCount: 500 });
+  expect(newest).toMatchObject({ isRenumbered: true, seq: 6_001, rowCount: 500 });
   expect(newest?.rows.at(-1)).toMatchObject({ rowIndex: 500, text: 'message 6000' });
   const last = reader.changes.at(-1);
-  expect(last).toMatchObject({ isFresh: true, seq: 6_001, rowCount: 6_001 });
+  expect(last).toMatchObject({ isRenumbered: true, seq: 6_001, rowCount: 6_001 });
   expect(last?.rows.at(-1)).toMatchObject({ rowIndex: 6_001, text: 'message 6000' });
   reader.follower.close();
 });

@@ -249,12 +249,12 @@ export class Projector {
     listNotices: readonly ListNotice[] = [],
   ): void {
     const { trailingProtocol, rowCount, seq } = view;
-    const isFresh = view !== this.#shown;
+    const isRenumbered = view !== this.#shown;
     this.#shown = view;
-    const emitted = isFresh ? 0 : this.#emitted;
+    const emitted = isRenumbered ? 0 : this.#emitted;
     const isBehind = this.#commitIndex !== null && seq < this.#commitIndex;
     const from = isBehind ? rowCount + 1 : Math.max(emitted, rowCount - EMITTED_ROWS_MAX) + 1;
-    const skipped = isFresh ? null : this.#skippedBefore(view, from);
+    const skipped = isRenumbered ? null : this.#skippedBefore(view, from);
     this.#emitted = isBehind ? emitted : rowCount;
     this.#counted = rowCount;
     const old = changed
@@ -263,7 +263,7 @@ export class Projector {
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
     const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
     this.#deps.onChange({
-      isFresh,
+      isRenumbered,
       seq,
       rowCount,
       trailingProtocol,
@@ -271,7 +271,7 @@ export class Projector {
       skipped,
       newest,
       listNotices,
-      shown,
+      topicChange: shown,
     });
   }
 
@@ -381,6 +381,6 @@ export function emptyAnswerFor({ kind }: ViewQuery): ViewAnswers[ViewQuery['kind
     case 'search':
       return { hits: [], isComplete: false };
     default:
-      return assertNever(kind, 'question');
+      return assertNever(kind, 'query');
   }
 }

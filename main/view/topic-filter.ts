@@ -28,9 +28,9 @@ export class TopicViewFilter {
     const [topic, emitted] = [this.#topic, this.#emitted];
     const [rowCount, shifts] = [view.countIn(topic), view.shiftsIn(topic)];
     this.#emitted = { view, rowCount, shifts };
-    const isFresh = emitted?.view !== view;
-    const isShifted = !isFresh && emitted.shifts !== shifts;
-    const known = isFresh || isShifted ? 0 : emitted.rowCount;
+    const isRenumbered = emitted?.view !== view;
+    const isShifted = !isRenumbered && emitted.shifts !== shifts;
+    const known = isRenumbered || isShifted ? 0 : emitted.rowCount;
     const from = Math.max(known, rowCount - this.#rowsMax) + 1;
     const old = changed
       .filter((rowIndex) => view.rows(rowIndex, 1)[0]?.topic === topic)
@@ -38,8 +38,8 @@ export class TopicViewFilter {
       .filter((position) => position < from)
       .flatMap((position) => view.rowsIn(topic, position, 1));
     const rows = [...old, ...view.rowsIn(topic, from, this.#rowsMax)];
-    const isSkipping = !isFresh && !isShifted && from > known + 1;
+    const isSkipping = !isRenumbered && !isShifted && from > known + 1;
     const skipped = isSkipping ? { first: known + 1, count: from - known - 1 } : null;
-    return { topic, isFresh, isShifted, rowCount, rows, skipped };
+    return { topic, isRenumbered, isShifted, rowCount, rows, skipped };
   }
 }

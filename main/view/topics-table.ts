@@ -10,7 +10,7 @@ import { type MessageChange, mayMove } from '../../shared/view/changes.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { idBytes, keyBytes } from './stored-row.ts';
 
-/** Places per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
+/** Rows per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
 const BLOCK = 1_024;
 
 /**

@@ -53,7 +53,7 @@ export class ViewClient {
     return {
       commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),
-      query: (question) => this.#ask((token) => ({ kind: 'query', view, token, question })),
+      query: (query) => this.#ask((token) => ({ kind: 'query', view, token, query })),
       close: () => {
         this.#open.delete(view);
         return this.#ask((token) => ({ kind: 'close', view, token }));
@@ -67,7 +67,7 @@ export class ViewClient {
   }
 
   #post(request: ViewRequest): void {
-    const owned = request.kind === 'part' ? [request.packed.buffer as ArrayBuffer] : [];
+    const owned = request.kind === 'chunk' ? [request.packed.buffer as ArrayBuffer] : [];
     this.#port.post(request, owned);
   }
 
@@ -109,7 +109,7 @@ export class ViewClient {
 
   async #read(view: number, options: ViewOptions, from: Seq): Promise<void> {
     const part = await options.read(from);
-    if (this.#open.has(view)) this.#post({ kind: 'part', view, ...part });
+    if (this.#open.has(view)) this.#post({ kind: 'chunk', view, ...part });
   }
 }
 
@@ -120,7 +120,7 @@ export interface View {
   /** Applies signed deletions before they are final, as the log store does. */
   readonly erase: (deletions: readonly Deletion[]) => void;
   readonly query: <Kind extends ViewQuery['kind']>(
-    question: Extract<ViewQuery, { readonly kind: Kind }>,
+    query: Extract<ViewQuery, { readonly kind: Kind }>,
   ) => Promise<ViewAnswers[Kind]>;
   /** Resolves when the file is closed. Later queries return empty results. */
   readonly close: () => Promise<void>;

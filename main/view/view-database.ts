@@ -332,7 +332,14 @@ export class ViewDatabase {
 
   /** The matching messages, newest first. A seq or a date yields the one row that it jumps to. */
   search(question: ViewSearchQuery): SearchResult {
-    const { before, hiders = new Map(), limit, names = new Map(), topics = [], query } = question;
+    const {
+      before,
+      pendingHidings = new Map(),
+      limit,
+      names = new Map(),
+      topics = [],
+      query,
+    } = question;
     const point = parseJumpTarget(query);
     if (point !== null) {
       const rowIndex =
@@ -341,14 +348,14 @@ export class ViewDatabase {
           : (this.#search.rowIndexFrom(point.time) ?? this.rowCount + 1);
       const rows = before === null ? this.rows(rowIndex, 1) : [];
       return {
-        hits: rows.map((row) => ({ row: rowHiddenBy(hiders, row), marks: [] })),
+        hits: rows.map((row) => ({ row: rowHiddenBy(pendingHidings, row), marks: [] })),
         isComplete: true,
       };
     }
     const wanted = parseSearch(query);
     const known = Object.entries(this.#state.view.people);
     const people = new Map([...known.map(([key, { name }]) => [key, name] as const), ...names]);
-    const hidden = [...hiders.keys()].flatMap(
+    const hidden = [...pendingHidings.keys()].flatMap(
       (id) => this.#writer.rowIndexOfMessage(idBytes(id)) ?? [],
     );
     const found = this.#search.find(wanted, { people, topics, hidden, before, limit });

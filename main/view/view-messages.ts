@@ -54,8 +54,8 @@ export type ViewRequest = { readonly view: ViewNumber } & (
   /** Signed deletions that are not final yet. */
   | { readonly kind: 'erase'; readonly deletions: readonly Deletion[] }
   /** The chunk of the log that the view server has requested. */
-  | ({ readonly kind: 'part' } & LogChunk)
-  | { readonly kind: 'query'; readonly token: number; readonly question: ViewQuery }
+  | ({ readonly kind: 'chunk' } & LogChunk)
+  | { readonly kind: 'query'; readonly token: number; readonly query: ViewQuery }
   | { readonly kind: 'close'; readonly token: number }
 );
 
@@ -70,8 +70,8 @@ export type ViewReply =
 
 /** An incremental update of a view. */
 export interface ViewChange {
-  /** Places were renumbered: all rows read earlier are invalid. */
-  readonly isFresh: boolean;
+  /** The rows were renumbered: all rows read earlier are invalid. */
+  readonly isRenumbered: boolean;
   /** Seq of the last applied entry. */
   readonly seq: Seq;
   /** The index of the last row. */
@@ -87,11 +87,14 @@ export interface ViewChange {
   /** List notifications for the local user. */
   readonly listNotices: readonly ListNotice[];
   /** The same change in the topic that is shown; null while none is. */
-  readonly shown: TopicChange | null;
+  readonly topicChange: TopicChange | null;
 }
 
 /** An incremental update of a topic. The `rowIndex` of its rows is their position in the topic. */
-export interface TopicChange extends Pick<ViewChange, 'isFresh' | 'rowCount' | 'rows' | 'skipped'> {
+export interface TopicChange extends Pick<
+  ViewChange,
+  'isRenumbered' | 'rowCount' | 'rows' | 'skipped'
+> {
   readonly topic: TopicId;
   /** A message was moved in or out: older rows may have other row indexes now. */
   readonly isShifted: boolean;
@@ -144,7 +147,7 @@ export interface ViewSearchQuery {
   /** The topics of the group. */
   readonly topics?: readonly TopicView[];
   /** Messages to exclude. The view does not store pending hidings, because they may never take effect. */
-  readonly hiders?: PendingHidings;
+  readonly pendingHidings?: PendingHidings;
 }
 
 /** A message that the user has sent from another device. Messages that precede it in both seq and time count as read. */

@@ -33,12 +33,12 @@ export function serveViews(
       case 'erase':
         projector?.erase(request.deletions);
         return;
-      case 'part':
+      case 'chunk':
         projector?.applyChunk(request);
         return;
       case 'query': {
-        const { question, token } = request;
-        const answer = projector?.answer(question) ?? emptyAnswerFor(question);
+        const { query, token } = request;
+        const answer = projector?.answer(query) ?? emptyAnswerFor(query);
         post({ kind: 'answered', token, answer });
         return;
       }

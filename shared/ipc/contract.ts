@@ -306,7 +306,7 @@ export interface InviteLinkInfo {
 export type GroupPhase =
   | { readonly kind: 'opening' }
   | {
-      /** The peer is dialling a seed address; `notice` tells the user what does not respond. The user can cancel. */
+      /** The peer is dialling a seed address; `hint` tells the user what does not respond. The user can cancel. */
       readonly kind: 'joining';
       readonly target: string;
       /**
@@ -322,12 +322,12 @@ export type GroupPhase =
       readonly hint: string | null;
       /** Why dialling that address failed; absent until a failure is known. */
       readonly joinFailure?: JoinFailureCause;
-      /** `notice` is about this computer or its network, so no member can fix it. */
+      /** `hint` is about this computer or its network, so no member can fix it. */
       readonly isLocalProblem?: true;
       /**
        * The join request goes by mail. `posting`: no relay has it yet. `checking`: a relay has it, and the peer looks
        * for a welcome. `posted`: there is no welcome yet. `refused`: the invite is no longer valid. There is no
-       * `notice` then.
+       * `hint` then.
        */
       readonly mail?: 'posting' | 'checking' | 'posted' | 'refused';
       /** This is a browser, and an admin has forbidden browsers. */

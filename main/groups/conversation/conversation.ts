@@ -281,21 +281,21 @@ export class Conversation {
 
   #onChange({
     trailingProtocol,
-    isFresh,
+    isRenumbered,
     newest,
     rowCount,
     rows,
     seq,
-    shown,
+    topicChange,
     skipped,
     listNotices,
   }: ViewChange): void {
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
-    const isNew = isFresh || (shown === null && this.#topic !== null);
+    const isNew = isRenumbered || (topicChange === null && this.#topic !== null);
     const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
-    const known = isFresh ? rows : [...this.#receivedRows, ...rows];
+    const known = isRenumbered ? rows : [...this.#receivedRows, ...rows];
     this.#allTopics = {
       rowGeneration,
       seq,
@@ -309,9 +309,11 @@ export class Conversation {
       : this.#allTopics.rows;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
-    if (shown === null) this.#topic = null;
+    if (topicChange === null) this.#topic = null;
     const update =
-      shown === null ? { ...this.#allTopics, rows, skipped } : this.#onTopicChange(shown, seq);
+      topicChange === null
+        ? { ...this.#allTopics, rows, skipped }
+        : this.#onTopicChange(topicChange, seq);
     const marks = { missedTo: this.#missedTo, readTo: this.unread.unreadAfterSeq };
     this.#deps.listener.onRowsChanged({ ...update, finalized, ...marks });
     for (const notice of listNotices) this.#deps.listener.onListNotice(notice);
@@ -321,8 +323,8 @@ export class Conversation {
 
   /** Applies a change to the selected topic, and returns the update for the renderer. */
   #onTopicChange(change: TopicChange, seq: Seq): Omit<RowsChange, 'missedTo' | 'finalized'> {
-    const { isFresh, isShifted, rowCount, rows, skipped, topic } = change;
-    const before = isFresh ? null : this.#topic;
+    const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = change;
+    const before = isRenumbered ? null : this.#topic;
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];
     const rowGeneration = before?.rowGeneration ?? newRowGeneration();
     this.#topic = {

@@ -6,7 +6,7 @@ import { isFormerMember, isLive, type MemberDevice, type PeerKey } from '../../.
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import type { DeviceStore, SharedGroup } from './device-store.ts';
@@ -18,7 +18,7 @@ export interface OwnMember extends MemberDevice {
   readonly device: DeviceId;
 }
 
-export interface SyncedGroup extends OpenGroupSnapshot {
+export interface SyncedGroup extends ActiveGroup {
   readonly ref: GroupRef;
   readonly stored: GroupSettings;
   readonly state: SharedGroup;
@@ -65,7 +65,7 @@ export class SyncedGroups {
   #of(ref: GroupRef): SyncedGroup | null {
     const { deviceStore, manager, store } = this.#deps;
     const session = manager.get(ref);
-    const [running, stored] = [openSnapshotOf(session, session?.status), store.group(ref)];
+    const [running, stored] = [activeGroupOf(session, session?.status), store.group(ref)];
     if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);

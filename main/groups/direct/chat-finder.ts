@@ -9,16 +9,12 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import {
-  allOpenSnapshots,
-  rankedForDelivery,
-  type OpenGroupSnapshot,
-} from '../user/open-group-snapshot.ts';
+import { allActiveGroups, rankedForDelivery, type ActiveGroup } from '../user/active-group.ts';
 import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** A person in one group. */
 export interface Contact {
-  readonly via: OpenGroupSnapshot;
+  readonly carrier: ActiveGroup;
   readonly person: PersonKey;
 }
 
@@ -52,24 +48,24 @@ export interface ChatFinderDeps {
 /** A snapshot of the user's groups; make a new one after each change. */
 export class ChatFinder {
   /** The open groups, excluding direct chats. */
-  readonly groups: readonly OpenGroupSnapshot[];
-  readonly chats: readonly OpenGroupSnapshot[];
+  readonly groups: readonly ActiveGroup[];
+  readonly chats: readonly ActiveGroup[];
   /** The invitations of people who are still members. */
   readonly received: readonly Received[];
   readonly #deps: ChatFinderDeps;
 
   constructor(deps: ChatFinderDeps) {
     this.#deps = deps;
-    const running = allOpenSnapshots(deps.manager);
+    const running = allActiveGroups(deps.manager);
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
-    this.received = this.groups.flatMap((via) =>
-      (deps.store.data.inboxes[via.origin]?.invitations ?? []).flatMap((invitation) => {
-        const person = personOf(invitation.author, via.status.members);
-        const isMember = currentDevicesOf(person, via.status).some(
+    this.received = this.groups.flatMap((carrier) =>
+      (deps.store.data.inboxes[carrier.origin]?.invitations ?? []).flatMap((invitation) => {
+        const person = personOf(invitation.author, carrier.status.members);
+        const isMember = currentDevicesOf(person, carrier.status).some(
           ({ key }) => key === invitation.author,
         );
-        return isMember ? [{ via, person, invitation }] : [];
+        return isMember ? [{ carrier, person, invitation }] : [];
       }),
     );
   }
@@ -100,14 +96,14 @@ export class ChatFinder {
    * Whether the chat is with `contact`, by the partner's alias or by the addressee in the chat's first record. That record is trusted only
    * on the founder's own devices, and only if no thief of a device could have written it or used the invite.
    */
-  #isWith({ session, origin, peer, status }: OpenGroupSnapshot, contact: Contact): boolean {
+  #isWith({ session, origin, peer, status }: ActiveGroup, contact: Contact): boolean {
     const { aliases, terms } = peer.direct;
     const partner = partnerOf(status);
     if (partner !== null && isAliasOf(contact, aliases, { chat: origin, person: partner.key }))
       return true;
     return (
       terms?.person === contact.person &&
-      hexOf(terms.group) === contact.via.origin &&
+      hexOf(terms.group) === contact.carrier.origin &&
       status.direct?.founder === personKeyOf(status) &&
       !status.members.some(({ key, retired }) => key === personKeyOf(status) && retired === true) &&
       !this.#deps.devices.isUntrusted(session.ref)
@@ -139,11 +135,11 @@ export class ChatFinder {
   }
 
   /** The person to whom the user has addressed a chat; null if the other person has begun it, or its group is not open. */
-  addresseeOf({ peer, status }: OpenGroupSnapshot): Contact | null {
+  addresseeOf({ peer, status }: ActiveGroup): Contact | null {
     const { terms } = peer.direct;
     if (terms === null || status.direct?.founder !== personKeyOf(status)) return null;
-    const via = this.groups.find(({ origin }) => origin === hexOf(terms.group));
-    return via === undefined ? null : { via, person: terms.person };
+    const carrier = this.groups.find(({ origin }) => origin === hexOf(terms.group));
+    return carrier === undefined ? null : { carrier, person: terms.person };
   }
 
   /**
@@ -173,7 +169,7 @@ export class ChatFinder {
   }
 
   /** The addressee or the sender of a chat's invitation, in the group where it began. */
-  originOf(chat: OpenGroupSnapshot): Contact | null {
+  originOf(chat: ActiveGroup): Contact | null {
     return (
       this.addresseeOf(chat) ??
       this.received.find(({ invitation }) => invitation.chat === chat.origin) ??
@@ -185,32 +181,32 @@ export class ChatFinder {
    * The chat's partner as a contact in up to two groups: the group where the chat began, and the shared group most likely to deliver a
    * note. The first is included whenever it is known, because in other groups the partner may lack the alias that identifies the user.
    */
-  partnersIn(chat: OpenGroupSnapshot): readonly Contact[] {
+  partnersIn(chat: ActiveGroup): readonly Contact[] {
     const origin = this.originOf(chat);
     const best = everybodyIn(rankedForDelivery(this.groups)).find((one) => this.#isWith(chat, one));
     const partners = origin === null ? [] : [origin];
-    return best === undefined || best.via === origin?.via ? partners : [...partners, best];
+    return best === undefined || best.carrier === origin?.carrier ? partners : [...partners, best];
   }
 
   /** The stored blocks that apply to a person. */
   blocksOn(contact: Contact): readonly Contact[] {
     return this.#blocks.filter(
       (block) =>
-        (block.via.origin === contact.via.origin && block.person === contact.person) ||
+        (block.carrier.origin === contact.carrier.origin && block.person === contact.person) ||
         this.invitationsOf(block).some((one) => isFrom(one, contact)),
     );
   }
 
   get #blocks(): readonly Contact[] {
-    return this.groups.flatMap((via) => {
-      const blocks = this.#deps.store.data.inboxes[via.origin]?.blocks ?? [];
-      return blocks.filter(({ isOn }) => isOn).map(({ person }) => ({ via, person }));
+    return this.groups.flatMap((carrier) => {
+      const blocks = this.#deps.store.data.inboxes[carrier.origin]?.blocks ?? [];
+      return blocks.filter(({ isOn }) => isOn).map(({ person }) => ({ carrier, person }));
     });
   }
 }
 
 /** Null once the other person has left. */
-export function stateOf({ status }: OpenGroupSnapshot): DirectChatPhase | null {
+export function stateOf({ status }: ActiveGroup): DirectChatPhase | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === personKeyOf(status) ? 'inviting' : 'joining';
@@ -221,20 +217,20 @@ export function isUnopened({ phase }: GroupSession): boolean {
 }
 
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
-export function isOrphan(chat: OpenGroupSnapshot): boolean {
+export function isOrphan(chat: ActiveGroup): boolean {
   const { direct, members } = chat.status;
   const isHeld = members.some((one) => one.key === direct?.founder && !isFormerMember(one));
   return stateOf(chat) === 'inviting' && !isHeld;
 }
 
-function everybodyIn(groups: readonly OpenGroupSnapshot[]): readonly Contact[] {
-  return groups.flatMap((via) =>
-    personsOf(via.status.members).map(({ key }) => ({ via, person: key })),
+function everybodyIn(groups: readonly ActiveGroup[]): readonly Contact[] {
+  return groups.flatMap((carrier) =>
+    personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
   );
 }
 
-function isFrom({ invitation, person, via }: Received, contact: Contact): boolean {
-  if (via.origin === contact.via.origin) return person === contact.person;
+function isFrom({ invitation, person, carrier }: Received, contact: Contact): boolean {
+  if (carrier.origin === contact.carrier.origin) return person === contact.person;
   // The aliases name the note's author, so another member cannot pass them off as its own.
   const sender = { chat: invitation.chat, person: invitation.author };
   return isAliasOf(contact, invitation.aliases.map(bytesOfBase64Url), sender);
@@ -242,11 +238,11 @@ function isFrom({ invitation, person, via }: Received, contact: Contact): boolea
 
 /** Aliases of a retired device are ignored: otherwise the thief of that device could pose as its owner in a chat with the user. */
 function isAliasOf(
-  { person, via }: Contact,
+  { person, carrier }: Contact,
   aliases: readonly Uint8Array[],
   inChat: Pick<AliasClaim, 'chat' | 'person'>,
 ): boolean {
-  return currentDevicesOf(person, via.status).some(({ key }) =>
-    provesAlias(aliases, { ...inChat, origin: via.origin, device: key }),
+  return currentDevicesOf(person, carrier.status).some(({ key }) =>
+    provesAlias(aliases, { ...inChat, origin: carrier.origin, device: key }),
   );
 }

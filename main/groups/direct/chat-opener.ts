@@ -15,7 +15,7 @@ import { startParams } from '../attempt/open-params.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
 import type { Contact, Received } from './chat-finder.ts';
 import { beginJoin, type JoinsDeps } from '../joins.ts';
 
@@ -31,21 +31,21 @@ export function nameOf(person: PersonKey, status: PeerStatus): string {
 export async function createDirectChat(
   { manager, settingsStore }: ChatOpenerDeps,
   contact: Contact,
-): Promise<Result<OpenGroupSnapshot, PeerError>> {
-  const { via } = contact;
+): Promise<Result<ActiveGroup, PeerError>> {
+  const { carrier } = contact;
   const ref = settingsStore.newRef();
-  const opening = startParams({ ...identityIn(via, settingsStore), groupName: '' });
-  const anywhere = via.status.anywhere !== 'off';
+  const opening = startParams({ ...identityIn(carrier, settingsStore), groupName: '' });
+  const anywhere = carrier.status.anywhere !== 'off';
   const entered = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
   if (!entered.ok) return notReady(entered.error.message);
-  const chat = openSnapshotOf(manager.get(ref));
+  const chat = activeGroupOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
   const begun = await begin(chat, contact);
   if (!begun.ok) {
     await manager.leavePermanently(chat.session);
     return notReady(t.errors.notOpen);
   }
-  const inviteReach = settingsStore.group(via.session.ref)?.inviteReach;
+  const inviteReach = settingsStore.group(carrier.session.ref)?.inviteReach;
   if (inviteReach !== undefined) settingsStore.updateGroupNow(ref, { inviteReach });
   // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
   settingsStore.updateGroupLater(ref, { isMailboxDecided: true });
@@ -53,10 +53,10 @@ export async function createDirectChat(
 }
 
 async function begin(
-  { peer }: OpenGroupSnapshot,
-  { person, via }: Contact,
+  { peer }: ActiveGroup,
+  { person, carrier }: Contact,
 ): Promise<Result<unknown, PeerError>> {
-  const { mailbox } = via.status;
+  const { mailbox } = carrier.status;
   if (mailbox?.state === 'on') {
     const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
     const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
@@ -68,24 +68,24 @@ async function begin(
     if (!copied.ok) return copied;
   }
   return peer.direct.begin({
-    group: bytesOfHex(via.origin),
+    group: bytesOfHex(carrier.origin),
     person,
-    name: nameOf(person, via.status),
+    name: nameOf(person, carrier.status),
   });
 }
 
 /** Resolves once the join is stored; it continues in the background, also after a restart. */
 export async function joinChat(
   { manager, settingsStore }: ChatOpenerDeps,
-  { invitation, person, via }: Received,
+  { invitation, person, carrier }: Received,
 ): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(invitation.link);
   if (!parsed.ok) return notReady(t.invitation.damaged);
-  const staysOut = via.status.mailbox?.state === 'opted-out';
+  const staysOut = carrier.status.mailbox?.state === 'opted-out';
   // The names in a link are not authenticated.
-  const name = nameOf(person, via.status);
+  const name = nameOf(person, carrier.status);
   const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
-  const [ref, requested] = [settingsStore.newRef(), identityIn(via, settingsStore)];
+  const [ref, requested] = [settingsStore.newRef(), identityIn(carrier, settingsStore)];
   const join = { ref, requested, route: joinRouteOf({ invite }) };
   const entered = await beginJoin({ manager, store: settingsStore }, join, true);
   if (!entered.ok) return notReady(entered.error.message);
@@ -93,10 +93,7 @@ export async function joinChat(
   return ok(ref);
 }
 
-function identityIn(
-  { session, status }: OpenGroupSnapshot,
-  settingsStore: SettingsStore,
-): NewIdentity {
+function identityIn({ session, status }: ActiveGroup, settingsStore: SettingsStore): NewIdentity {
   const host = must(settingsStore.group(session.ref), 'an open group is stored').host;
   return { id: null, name: nameOf(personKeyOf(status), status), host, port: 0 };
 }

@@ -9,7 +9,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
-import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ActiveGroup } from '../user/active-group.ts';
 import { type ChatFinder, type Contact, stateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
@@ -37,25 +37,25 @@ export class DirectInbox {
         Object.assign(inbox, cursor);
         delete inbox.hasLostAnswers;
       },
-      handle: (via, note) => this.#onNote(via, note),
+      handle: (carrier, note) => this.#onNote(carrier, note),
       onNews: onChange,
       logger,
     });
   }
 
-  answer(via: OpenGroupSnapshot, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
+  answer(carrier: ActiveGroup, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
-    this.#store.inboxOf(via.origin).told = [];
+    this.#store.inboxOf(carrier.origin).told = [];
   }
 
-  setBlocked(via: OpenGroupSnapshot, person: PersonKey, isOn: boolean): void {
-    const inbox = this.#store.inboxOf(via.origin);
+  setBlocked(carrier: ActiveGroup, person: PersonKey, isOn: boolean): void {
+    const inbox = this.#store.inboxOf(carrier.origin);
     applyBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
   /** Sends the user's blocks and responses to invitations to the user's other devices that have not been sent them yet. */
-  async notifyOwnDevices({ origin, peer, status }: OpenGroupSnapshot): Promise<void> {
+  async notifyOwnDevices({ origin, peer, status }: ActiveGroup): Promise<void> {
     const inbox = this.#store.inboxOf(origin);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
@@ -72,10 +72,10 @@ export class DirectInbox {
   }
 
   #onNote(
-    via: OpenGroupSnapshot,
+    carrier: ActiveGroup,
     { author, content: note, sentAt }: ParsedNote<DirectNote>,
   ): 'done' | 'later' {
-    const { origin, status } = via;
+    const { origin, status } = carrier;
     const inbox = this.#store.inboxOf(origin);
     const person = personOf(author, status.members);
     const isOwn = person === personKeyOf(status);
@@ -89,7 +89,7 @@ export class DirectInbox {
     } else {
       applyUpdate(inbox, author, note);
       if (note.kind === 'withdrawal' && isCurrent)
-        return this.#applyDeparture(note.chat, { via, person });
+        return this.#applyDeparture(note.chat, { carrier, person });
     }
     return 'done';
   }

@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import { monotonicNow } from '../../util/clock.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
 import { type ChatFinder, isUnopened, stateOf } from './chat-finder.ts';
 
 /** Minimum interval between two notifications about one person's invitations. */
@@ -21,20 +21,20 @@ export class DirectPushes {
   }
 
   notifyInvited(
-    chat: OpenGroupSnapshot,
-    via: OpenGroupSnapshot,
+    chat: ActiveGroup,
+    carrier: ActiveGroup,
     devices: readonly PeerKey[],
     note: MessageId,
   ): void {
     const isDue = (): boolean => {
-      const now = openSnapshotOf(chat.session);
+      const now = activeGroupOf(chat.session);
       return now !== null && stateOf(now) === 'inviting';
     };
     for (const device of devices) {
       if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_INTERVAL_MS)
         continue;
       this.#invitedAt.set(device, monotonicNow());
-      via.peer.push.notifyDirect(device, {
+      carrier.peer.push.notifyDirect(device, {
         news: { kind: 'invited', chat: chat.origin },
         note,
         isDue,
@@ -47,7 +47,7 @@ export class DirectPushes {
    * device can admit the user.
    */
   notifyInviters(finder: ChatFinder): void {
-    for (const { invitation, via } of finder.received) {
+    for (const { invitation, carrier } of finder.received) {
       const { author, chat, isAccepted, pushed } = invitation;
       const session =
         isAccepted === true && pushed !== 'answered' ? finder.sessionWithId(chat) : null;
@@ -64,7 +64,7 @@ export class DirectPushes {
         text === undefined ? { kind: 'accepted' as const } : { kind: 'answered' as const, text };
       if (step.kind === pushed || !isDue()) continue;
       invitation.pushed = step.kind;
-      via.peer.push.notifyDirect(author, { news: { ...step, chat }, isDue });
+      carrier.peer.push.notifyDirect(author, { news: { ...step, chat }, isDue });
     }
   }
 }

@@ -23,7 +23,7 @@ import type { Notifier } from '../notifier.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from '../user/open-group-snapshot.ts';
+import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   ChatFinder,
@@ -106,9 +106,9 @@ export class DirectService {
 
   openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
     return this.#command(async (finder) => {
-      const via = finder.groups.find((one) => one.session.ref === group);
-      if (via === undefined) return notReady(t.errors.notOpen);
-      const contact = { via, person: who };
+      const carrier = finder.groups.find((one) => one.session.ref === group);
+      if (carrier === undefined) return notReady(t.errors.notOpen);
+      const contact = { carrier, person: who };
       const [known] = finder.chatsWith(contact);
       if (known !== undefined) return this.#show(ok(known.session.ref));
       const invited = finder.invitationsOf(contact).findLast((one) => finder.isUsable(one));
@@ -125,18 +125,18 @@ export class DirectService {
       );
       if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
-      this.#inbox.answer(received.via, received.invitation, 'ignored');
-      if (answer === 'block') this.#inbox.setBlocked(received.via, received.person, true);
+      this.#inbox.answer(received.carrier, received.invitation, 'ignored');
+      if (answer === 'block') this.#inbox.setBlocked(received.carrier, received.person, true);
       return ok(null);
     });
   }
 
   unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
     return this.#command((finder) => {
-      const via = finder.groups.find((one) => one.session.ref === group);
-      if (via === undefined) return notReady(t.errors.notOpen);
-      for (const blocked of finder.blocksOn({ via, person: who })) {
-        this.#inbox.setBlocked(blocked.via, blocked.person, false);
+      const carrier = finder.groups.find((one) => one.session.ref === group);
+      if (carrier === undefined) return notReady(t.errors.notOpen);
+      for (const blocked of finder.blocksOn({ carrier, person: who })) {
+        this.#inbox.setBlocked(blocked.carrier, blocked.person, false);
       }
       return ok(null);
     });
@@ -163,11 +163,11 @@ export class DirectService {
 
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
-    const chat = openSnapshotOf(session);
+    const chat = activeGroupOf(session);
     if (chat === null || stateOf(chat) !== 'joined') return;
-    for (const { person, via } of this.#finder().partnersIn(chat)) {
-      const to = currentDevicesOf(person, via.status).map(({ key }) => key);
-      await send(via, { kind: 'withdrawal', chat: chat.origin }, to);
+    for (const { person, carrier } of this.#finder().partnersIn(chat)) {
+      const to = currentDevicesOf(person, carrier.status).map(({ key }) => key);
+      await send(carrier, { kind: 'withdrawal', chat: chat.origin }, to);
     }
   }
 
@@ -191,11 +191,14 @@ export class DirectService {
   }
 
   async #begin(contact: Contact): Promise<Result<GroupRef, PeerError>> {
-    const { person, via } = contact;
-    const servesPage = this.#deps.pages?.isServing(via.session.ref) === true;
-    const obstacle = directObstacle(via.status, person, { ...this.#deps.capabilities, servesPage });
+    const { person, carrier } = contact;
+    const servesPage = this.#deps.pages?.isServing(carrier.session.ref) === true;
+    const obstacle = directObstacle(carrier.status, person, {
+      ...this.#deps.capabilities,
+      servesPage,
+    });
     if (obstacle !== null)
-      return notReady(t.direct.obstacles[obstacle](nameOf(person, via.status)));
+      return notReady(t.direct.obstacles[obstacle](nameOf(person, carrier.status)));
     const chat = await createDirectChat(this.#deps, contact);
     return chat.ok ? ok(chat.value.session.ref) : chat;
   }
@@ -204,7 +207,7 @@ export class DirectService {
     const joined = await joinChat(this.#deps, received);
     if (joined.ok) {
       received.invitation.isAccepted = true;
-      this.#inbox.answer(received.via, received.invitation, 'closed');
+      this.#inbox.answer(received.carrier, received.invitation, 'closed');
     }
     return joined;
   }
@@ -223,7 +226,7 @@ export class DirectService {
     await this.#withdrawAbandoned(finder);
     await this.#dropWithdrawn(finder);
     this.#pushes.notifyInviters(finder);
-    for (const via of finder.groups) await this.#inbox.notifyOwnDevices(via);
+    for (const carrier of finder.groups) await this.#inbox.notifyOwnDevices(carrier);
     this.#forgetLeftGroups();
     forgetFirstTexts(finder);
     this.#updateView();
@@ -233,7 +236,7 @@ export class DirectService {
    * Advances a chat that the user has started and the addressee has not joined. Sends the invitation, unless another chat with that person
    * wins the tie-break: then joins that chat, or merges into it.
    */
-  async #advanceInvitation(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
+  async #advanceInvitation(chat: ActiveGroup, finder: ChatFinder): Promise<void> {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
@@ -241,7 +244,7 @@ export class DirectService {
       ({ origin, state }) =>
         state === 'joined' || (state === 'inviting' && (origin < chat.origin || isOrphan(chat))),
     );
-    if (better !== undefined) return this.#merge(chat, openSnapshotOf(better.session));
+    if (better !== undefined) return this.#merge(chat, activeGroupOf(better.session));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
     const rivals = finder.invitationsOf(contact).filter((one) => finder.isUsable(one));
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
@@ -251,45 +254,45 @@ export class DirectService {
 
   /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
   async #invite(
-    chat: OpenGroupSnapshot,
-    { person, via }: Contact,
+    chat: ActiveGroup,
+    { person, carrier }: Contact,
     { finder, rivals }: { readonly finder: ChatFinder; readonly rivals: readonly Received[] },
   ): Promise<void> {
     const link = chat.peer.direct.link();
     if (link === null) return;
     const sent = (this.#store.sentInvitations[chat.origin] ??= {
-      group: via.origin,
+      group: carrier.origin,
       person,
       told: [],
       rivals: [],
     });
-    const devices = currentDevicesOf(person, via.status);
+    const devices = currentDevicesOf(person, carrier.status);
     const { pages } = this.#deps;
-    if (pages?.isServing(via.session.ref) === true && devices.some(({ learner }) => learner)) {
+    if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner)) {
       await pages.serve(chat.session.ref);
     }
     // The rival invitations will soon be withdrawn, and must not prompt the user once the addressee has joined this chat.
     for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
-      this.#inbox.answer(rival.via, rival.invitation, 'ignored');
+      this.#inbox.answer(rival.carrier, rival.invitation, 'ignored');
     }
     const rivalIds = rivals.map(({ invitation }) => invitation.chat);
     if (rivalIds.some((id) => !sent.rivals.includes(id))) sent.told = [];
     sent.rivals = rivalIds;
     const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
     if (to.length > 0) {
-      const elsewhere = finder.groups.filter(({ origin }) => origin !== via.origin);
-      const aliases = aliasesFor(chat.origin, via.status.key, elsewhere)
+      const elsewhere = finder.groups.filter(({ origin }) => origin !== carrier.origin);
+      const aliases = aliasesFor(chat.origin, carrier.status.key, elsewhere)
         .slice(0, INVITATION_ALIASES_MAX)
         .map(base64UrlOf);
-      const proof = proveInvitation(chat, via);
-      const note = await send(via, { kind: 'invitation', link, aliases, ...proof }, to);
+      const proof = proveInvitation(chat, carrier);
+      const note = await send(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
       if (note !== null) {
         sent.told.push(...to);
-        this.#pushes.notifyInvited(chat, via, to, note);
+        this.#pushes.notifyInvited(chat, carrier, to, note);
       }
     }
-    await sendFirstTexts(chat, via, sent);
-    if (sent.unsent === undefined || !isHandedOff(via, sent)) return;
+    await sendFirstTexts(chat, carrier, sent);
+    if (sent.unsent === undefined || !isHandedOff(carrier, sent)) return;
     this.#deps.settingsStore.updateGroupNow(chat.session.ref, { sentAhead: sent.unsent });
     this.#deps.manager.notifyChanged();
     delete sent.unsent;
@@ -300,14 +303,14 @@ export class DirectService {
     const { sentInvitations } = this.#store;
     const sent = sentInvitations[chat];
     if (sent?.firstTexts !== undefined) {
-      const via = finder.groups.find(({ origin }) => origin === sent.group);
-      if (via === undefined) return;
-      await deleteFirstTexts(via, sent);
+      const carrier = finder.groups.find(({ origin }) => origin === sent.group);
+      if (carrier === undefined) return;
+      await deleteFirstTexts(carrier, sent);
     }
     delete sentInvitations[chat];
   }
 
-  async #addAliases(chat: OpenGroupSnapshot, finder: ChatFinder): Promise<void> {
+  async #addAliases(chat: ActiveGroup, finder: ChatFinder): Promise<void> {
     const { direct } = chat.peer;
     // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
     if (chat.status.progress !== null) return;
@@ -318,7 +321,7 @@ export class DirectService {
   }
 
   /** Merges the unjoined chat `from` into `to`, and leaves `from`. While the user has a draft open in `from`, only moves its messages. */
-  async #merge(from: OpenGroupSnapshot, to: OpenGroupSnapshot | null): Promise<void> {
+  async #merge(from: ActiveGroup, to: ActiveGroup | null): Promise<void> {
     if (to === null) return;
     const { drafts, windows } = this.#deps;
     const { ref } = from.session;
@@ -326,7 +329,7 @@ export class DirectService {
     this.#isMerging = true;
     if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#store);
-    const now = openSnapshotOf(from.session);
+    const now = activeGroupOf(from.session);
     if (!isMoved || windows.isShown(ref) || now === null || stateOf(now) !== 'inviting') return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
@@ -335,9 +338,9 @@ export class DirectService {
   async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
     const { sentInvitations } = this.#store;
     for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
-      const via = finder.groups.find(({ origin }) => origin === group);
-      if (finder.sessionWithId(chat) !== null || via === undefined) continue;
-      if (told.length === 0 || (await send(via, { kind: 'withdrawal', chat }, told)) !== null) {
+      const carrier = finder.groups.find(({ origin }) => origin === group);
+      if (finder.sessionWithId(chat) !== null || carrier === undefined) continue;
+      if (told.length === 0 || (await send(carrier, { kind: 'withdrawal', chat }, told)) !== null) {
         await this.#forgetSent(chat, finder);
       }
     }
@@ -374,13 +377,13 @@ export class DirectService {
       if (!ids.has(group)) delete sentInvitations[id];
   }
 
-  #notifyOf({ invitation, person, via }: Received): void {
+  #notifyOf({ invitation, person, carrier }: Received): void {
     if (this.#notifiedChats.has(invitation.chat)) return;
     this.#notifiedChats.add(invitation.chat);
-    const [sender, now] = [`${via.origin} ${person}`, monotonicNow()];
+    const [sender, now] = [`${carrier.origin} ${person}`, monotonicNow()];
     if (now - (this.#notifiedAt.get(sender) ?? -Infinity) < NOTIFY_INTERVAL_MS) return;
     this.#notifiedAt.set(sender, now);
-    this.#deps.notifier.onChatInvitation(via.session.ref, nameOf(person, via.status));
+    this.#deps.notifier.onChatInvitation(carrier.session.ref, nameOf(person, carrier.status));
   }
 
   #updateView(): void {
@@ -400,7 +403,7 @@ export class DirectService {
 function aliasesFor(
   chat: string,
   selfPerson: PersonKey,
-  groups: readonly OpenGroupSnapshot[],
+  groups: readonly ActiveGroup[],
 ): readonly Uint8Array[] {
   return groups
     .filter(({ status }) => partnerOf(status) !== null)
@@ -408,7 +411,7 @@ function aliasesFor(
 }
 
 function send(
-  { peer }: OpenGroupSnapshot,
+  { peer }: ActiveGroup,
   note: DirectNote,
   devices: readonly string[],
 ): Promise<string | null> {

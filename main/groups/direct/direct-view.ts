@@ -18,7 +18,9 @@ export function directViewOf(finder: ChatFinder): DirectView {
   return {
     invitations: finder.unanswered().map(withTexts),
     chats: [...chats.values()],
-    blocked: finder.blocked().map(({ person, via }) => ({ group: via.session.ref, person })),
+    blocked: finder
+      .blocked()
+      .map(({ person, carrier }) => ({ group: carrier.session.ref, person })),
   };
 }
 
@@ -31,12 +33,12 @@ function withTexts(received: Received): DirectChatView {
 }
 
 function viewOf(chat: string, contact: Contact): DirectChatView {
-  const { via } = contact;
-  const own = faceOf({ via, person: personKeyOf(via.status) });
-  return { ...faceOf(contact), chat, group: via.session.ref, own, texts: [] };
+  const { carrier } = contact;
+  const own = faceOf({ carrier, person: personKeyOf(carrier.status) });
+  return { ...faceOf(contact), chat, group: carrier.session.ref, own, texts: [] };
 }
 
-function faceOf({ person, via: { status } }: Contact): ChatFace {
+function faceOf({ person, carrier: { status } }: Contact): ChatFace {
   const { colour = 0, picture } = devicesOf(person, status.members)[0] ?? {};
   return {
     name: nameOf(person, status),

@@ -1,7 +1,7 @@
 /** Who can open the note with a chat's first texts. */
 import { keyOf } from '../../../shared/protocol/testing/entries.ts';
 import { ok } from '../../../shared/util/result.ts';
-import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ActiveGroup } from '../user/active-group.ts';
 import type { SentChatInvitation } from './direct-store.ts';
 import { sendFirstTexts } from './first-texts.ts';
 import { expect, test, vi } from 'vitest';
@@ -20,17 +20,13 @@ test('first texts are not sealed for a device that was retired after its invitat
   };
   const write = vi.fn<(...args: unknown[]) => Promise<unknown>>(async () => ok('note'));
   const members = [{ key: ben }, { key: stolen, person: ben, removed: true, retired: true }];
-  const via = { status: { members }, peer: { notes: { write } } };
+  const carrier = { status: { members }, peer: { notes: { write } } };
   const offer: SentChatInvitation = {
     group: 'cd'.repeat(16),
     person: ben,
     told: [ben, stolen],
     rivals: [],
   };
-  await sendFirstTexts(
-    chat as unknown as OpenGroupSnapshot,
-    via as unknown as OpenGroupSnapshot,
-    offer,
-  );
+  await sendFirstTexts(chat as unknown as ActiveGroup, carrier as unknown as ActiveGroup, offer);
   expect(write.mock.calls).toEqual([['direct', expect.anything(), { to: [ben] }]]);
 });

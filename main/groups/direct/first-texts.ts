@@ -10,7 +10,7 @@ import { sha256 } from '../../peer/keys/identity.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { encodeNote } from '../user/note-format.ts';
-import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ActiveGroup } from '../user/active-group.ts';
 import type { ChatFinder } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
 import type { SentChatInvitation } from './direct-store.ts';
@@ -18,8 +18,8 @@ import { ownTextsIn } from './move-messages.ts';
 
 /** Replaces the note if the texts or the invited devices have changed. */
 export async function sendFirstTexts(
-  chat: OpenGroupSnapshot,
-  via: OpenGroupSnapshot,
+  chat: ActiveGroup,
+  carrier: ActiveGroup,
   sent: SentChatInvitation,
 ): Promise<void> {
   const { openGroup } = chat.session;
@@ -28,15 +28,15 @@ export async function sendFirstTexts(
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
   const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];
-  const current = currentDevicesOf(sent.person, via.status).map(({ key }) => key);
+  const current = currentDevicesOf(sent.person, carrier.status).map(({ key }) => key);
   const to = sent.told.filter((key) => current.includes(key));
   const note: DirectNote = { kind: 'first-texts', chat: chat.origin, texts, times };
   const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
   const isDue =
     sent.firstTexts === undefined ? texts.length > 0 : sent.firstTexts.digest !== digest;
   if (!isDue || to.length === 0) return;
-  await deleteFirstTexts(via, sent);
-  const written = await writeNote(via.peer, 'direct', note, to);
+  await deleteFirstTexts(carrier, sent);
+  const written = await writeNote(carrier.peer, 'direct', note, to);
   if (written === null) return;
   sent.firstTexts = { note: written, digest };
   // For a file or a list the note carries only the caption, so it does not count as a copy of such a message.
@@ -44,10 +44,7 @@ export async function sendFirstTexts(
 }
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
-export function isHandedOff(
-  { peer }: OpenGroupSnapshot,
-  { firstTexts }: SentChatInvitation,
-): boolean {
+export function isHandedOff({ peer }: ActiveGroup, { firstTexts }: SentChatInvitation): boolean {
   const mail = peer.mailbox.deliveries().find(({ message }) => message === firstTexts?.note);
   if (mail !== undefined && mail.leftFor.length + mail.deliveredTo.length > 0) return true;
   const status = peer.status();
@@ -73,7 +70,7 @@ export function forgetFirstTexts(finder: ChatFinder): void {
 }
 
 export async function deleteFirstTexts(
-  { peer }: OpenGroupSnapshot,
+  { peer }: ActiveGroup,
   { firstTexts }: SentChatInvitation,
 ): Promise<void> {
   if (firstTexts !== undefined) await peer.messages.deleteMessage({ message: firstTexts.note });

@@ -8,28 +8,32 @@ import { provesAlias } from '../../peer/keys/alias.ts';
 import { groupOf, isDirectChatRoots } from '../../peer/keys/group-id.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { base64UrlOf, bytesOfBase64Url, bytesOfHex, hexOf } from '../../util/bytes.ts';
-import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ActiveGroup } from '../user/active-group.ts';
 import type { DirectNote } from './direct-note.ts';
 
 type InvitationNote = Extract<DirectNote, { kind: 'invitation' }>;
 
-/** `via` is the group that carries the invitation. */
+/** `carrier` is the group that carries the invitation. */
 export function proveInvitation(
-  { peer }: Pick<OpenGroupSnapshot, 'peer'>,
-  via: Pick<OpenGroupSnapshot, 'origin' | 'status'>,
+  { peer }: Pick<ActiveGroup, 'peer'>,
+  carrier: Pick<ActiveGroup, 'origin' | 'status'>,
 ): Pick<InvitationNote, 'salt' | 'sender'> {
-  const sender = base64UrlOf(peer.direct.signAlias(via.origin, via.status.key));
+  const sender = base64UrlOf(peer.direct.signAlias(carrier.origin, carrier.status.key));
   return { salt: hexOf(peer.direct.salt), sender };
 }
 
-/** The chat's id, if the note proves that `author`, its sender in the group `via`, has founded the chat; otherwise null. */
-export function provenChatOf(note: InvitationNote, via: string, author: PeerKey): string | null {
+/** The chat's id, if the note proves that `author`, its sender in the group `carrier`, has founded the chat; otherwise null. */
+export function provenChatOf(
+  note: InvitationNote,
+  carrier: string,
+  author: PeerKey,
+): string | null {
   const link = parseInvite(note.link);
   if (!link.ok) return null;
   const founder = link.value.ticket.invite.maker;
   const roots = { founder, salt: bytesOfHex(note.salt), fork: null };
   if (!isDirectChatRoots(roots) || !bytesEqual(groupOf(roots).id, link.value.groupId)) return null;
   const chat = hexOf(link.value.groupId);
-  const claim = { origin: chat, device: founder, chat: via, person: author };
+  const claim = { origin: chat, device: founder, chat: carrier, person: author };
   return provesAlias([bytesOfBase64Url(note.sender)], claim) ? chat : null;
 }

@@ -62,8 +62,11 @@ export class ConversationQueries {
   search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {
     const { conversation, peer } = this.#deps;
     const { members, topics = [] } = peer.status();
-    const [names, hiders] = [windowNamesOf(members), pendingHidingsOf(conversation.pending)];
-    return conversation.query({ kind: 'search', ...args, names, topics, hiders });
+    const [names, pendingHidings] = [
+      windowNamesOf(members),
+      pendingHidingsOf(conversation.pending),
+    ];
+    return conversation.query({ kind: 'search', ...args, names, topics, pendingHidings });
   }
 
   findRowIndex(args: GroupArgs<'findRowIndex'>): Promise<Answer<'findRowIndex'>> {

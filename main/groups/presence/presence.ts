@@ -171,7 +171,7 @@ export class PresenceTracker {
 
   trackFinal(entries: readonly Entry[]): void {
     this.#trackAuthors(entries);
-    this.#trackLastSeen(entries.filter(({ kind }) => kind === 'message'));
+    this.#trackActivity(entries.filter(({ kind }) => kind === 'message'));
     const own = entries.findLast(({ author }) => author === this.#context.lastStatus?.key);
     if (own !== undefined) this.#trackStoredByLeader({ seq: own.seq });
   }
@@ -179,7 +179,7 @@ export class PresenceTracker {
   trackPending(message: PendingMessage): void {
     const isOrdered = message.provisionalSeq !== null;
     if (isOrdered) this.#trackAuthors([message]);
-    this.#trackLastSeen([message]);
+    this.#trackActivity([message]);
     const status = this.#context.lastStatus;
     if (isOrdered && status !== null && message.author === personKeyOf(status))
       this.#trackStoredByLeader({ ids: [message.id] });
@@ -205,7 +205,7 @@ export class PresenceTracker {
   }
 
   /** Updates each author's last-activity time from its newest record of any type, such as a message, a vote or a reaction. */
-  #trackLastSeen(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
+  #trackActivity(records: readonly Pick<PendingMessage, 'author' | 'device' | 'sentAt'>[]): void {
     const newest = new Map(records.map(({ author, device = author, sentAt }) => [device, sentAt]));
     for (const [device, sentAt] of newest)
       if (device !== this.#context.lastStatus?.key)

@@ -3,14 +3,14 @@ import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ActiveGroup } from '../user/active-group.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 
 /**
  * Why a recovery file could not restore this group, or null if it could. A restored device needs another device of the group to
  * admit it and send it the history, and all other devices must support `FEATURE.devices`.
  */
-export function obstacleToRecovery({ session, status }: OpenGroupSnapshot): UncoveredGroup | null {
+export function obstacleToRecovery({ session, status }: ActiveGroup): UncoveredGroup | null {
   const { name } = session.card();
   const others = status.members.filter(
     (member) => member.key !== status.key && isCurrentMember(member),
@@ -22,7 +22,7 @@ export function obstacleToRecovery({ session, status }: OpenGroupSnapshot): Unco
 }
 
 /** The user's recovery invites that are still valid. */
-export function recoveryInvitesIn({ peer }: OpenGroupSnapshot): readonly InviteView[] {
+export function recoveryInvitesIn({ peer }: ActiveGroup): readonly InviteView[] {
   const now = wallNow();
   return peer.devices
     .invites()
@@ -30,7 +30,7 @@ export function recoveryInvitesIn({ peer }: OpenGroupSnapshot): readonly InviteV
 }
 
 export async function revokeRecoveryInvites(
-  running: OpenGroupSnapshot,
+  running: ActiveGroup,
   isMeant: (invite: string) => boolean,
 ): Promise<void> {
   for (const { key } of recoveryInvitesIn(running)) {
@@ -43,7 +43,7 @@ export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: 
 }
 
 /** Whether another file has replaced this one in a group, or an admin has revoked it. */
-export function isRevokedIn(file: KnownRecoveryFile, { origin, peer }: OpenGroupSnapshot): boolean {
+export function isRevokedIn(file: KnownRecoveryFile, { origin, peer }: ActiveGroup): boolean {
   const newest = file.groups[origin]?.invites.at(-1);
   return peer.devices.invites().some(({ isRevoked, key }) => isRevoked && key === newest);
 }

@@ -11,7 +11,7 @@ import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
-import { allOpenSnapshots, type OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import { allActiveGroups, type ActiveGroup } from '../user/active-group.ts';
 import { Reconciler } from '../user/reconciler.ts';
 import {
   holdsInvite,
@@ -174,12 +174,12 @@ export class RecoveryService {
     });
   }
 
-  #all(): readonly OpenGroupSnapshot[] {
-    return allOpenSnapshots(this.#deps.manager);
+  #all(): readonly ActiveGroup[] {
+    return allActiveGroups(this.#deps.manager);
   }
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
-  #reach(all: readonly OpenGroupSnapshot[]): ReadonlySet<string> {
+  #reach(all: readonly ActiveGroup[]): ReadonlySet<string> {
     const { manager, settingsStore } = this.#deps;
     const { file } = this.#store.data;
     if (file === null) return new Set();
@@ -219,7 +219,7 @@ export class RecoveryService {
     const { file, isOfferDismissed, refused } = this.#store.data;
     const all = this.#all();
     const reach = this.#reach(all);
-    const namesOf = (groups: readonly OpenGroupSnapshot[]): string[] =>
+    const namesOf = (groups: readonly ActiveGroup[]): string[] =>
       groups.map(({ session }) => session.card().name).sort();
     const opens = namesOf(all.filter(({ origin }) => reach.has(origin)));
     const view: RecoveryView = {

@@ -13,7 +13,7 @@ import { wallNow } from '../../util/clock.ts';
 import { withProvenance } from '../devices/device-note.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
-import type { OpenGroupSnapshot } from '../user/open-group-snapshot.ts';
+import type { ActiveGroup } from '../user/active-group.ts';
 import { recoveryInvitesIn, revokeRecoveryInvites } from './coverage.ts';
 import type { RecoveryContent, RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
@@ -49,13 +49,13 @@ export class Restorer {
   }
 
   /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
-  isOwn({ groups }: RecoveryContent, all: readonly OpenGroupSnapshot[]): boolean {
+  isOwn({ groups }: RecoveryContent, all: readonly ActiveGroup[]): boolean {
     const held = new Set(groups.map(({ link }) => inviteIn(link)));
     return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
   }
 
   /** Takes each group one step further. */
-  async advance(all: readonly OpenGroupSnapshot[]): Promise<void> {
+  async advance(all: readonly ActiveGroup[]): Promise<void> {
     const { data } = this.#deps.store;
     const { restoring } = data;
     if (restoring === null) return;
@@ -100,7 +100,7 @@ export class Restorer {
 
   /** Resolves with whether nothing is left to do in this group. */
   async #tryFinishIn(
-    running: OpenGroupSnapshot,
+    running: ActiveGroup,
     cameWith: string,
     restoring: Restoring,
   ): Promise<boolean> {
@@ -147,7 +147,7 @@ function inviteIn(link: string): string | null {
 
 /** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */
 async function newerGroupsIn(
-  { peer, status }: OpenGroupSnapshot,
+  { peer, status }: ActiveGroup,
   secret: Uint8Array,
 ): Promise<RecoveryEntry[]> {
   const notes = await peer.notes.read('recovery', { secret });

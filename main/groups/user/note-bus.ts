@@ -4,7 +4,7 @@ import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { Logger } from '../../util/logger.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
-import { type OpenGroupSnapshot, openSnapshotOf } from './open-group-snapshot.ts';
+import { type ActiveGroup, activeGroupOf } from './active-group.ts';
 import type * as v from 'valibot';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/note.ts';
 
@@ -25,14 +25,14 @@ export interface ParsedNote<Content> extends Omit<Note, 'content'> {
 export interface NoteBusDeps<Content> {
   readonly channel: NoteChannel;
   readonly schema: v.GenericSchema<unknown, Content>;
-  readonly cursorOf: (via: OpenGroupSnapshot) => NoteCursor;
+  readonly cursorOf: (carrier: ActiveGroup) => NoteCursor;
   /** Called once the stored notes are handled. Their effects must be durable no later than the cursor. */
   readonly onRead: (
-    via: OpenGroupSnapshot,
+    carrier: ActiveGroup,
     cursor: { readonly from: Seq; readonly fork: string },
   ) => void;
   /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
-  readonly handle: (via: OpenGroupSnapshot, note: ParsedNote<Content>) => 'done' | 'later';
+  readonly handle: (carrier: ActiveGroup, note: ParsedNote<Content>) => 'done' | 'later';
   /** Called after each live note is delivered, but not for the notes that were already stored when the subscription began. */
   readonly onNews?: () => void;
   readonly logger: Logger;
@@ -54,63 +54,63 @@ export class NoteBus<Content> {
   }
 
   /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
-  async listen(groups: readonly OpenGroupSnapshot[]): Promise<void> {
+  async listen(groups: readonly ActiveGroup[]): Promise<void> {
     for (const [ref, { peer, stop }] of this.#subscriptions) {
       if (groups.some((one) => one.session.ref === ref && one.peer === peer)) continue;
       stop?.();
       this.#subscriptions.delete(ref);
     }
-    for (const via of groups) {
-      const known = this.#subscriptions.get(via.session.ref);
-      if (known?.stop === undefined) await this.#subscribe(via);
-      else for (const note of known.deferred.values()) this.#deliver(via, note);
+    for (const carrier of groups) {
+      const known = this.#subscriptions.get(carrier.session.ref);
+      if (known?.stop === undefined) await this.#subscribe(carrier);
+      else for (const note of known.deferred.values()) this.#deliver(carrier, note);
     }
   }
 
   /** Resolves once every note that the group has stored by now is handled. */
-  async catchUp(via: OpenGroupSnapshot): Promise<void> {
-    const query = { from: this.#firstUnread(via) };
-    for (const note of await via.peer.notes.read(this.#deps.channel, query))
-      this.#deliver(via, note);
+  async catchUp(carrier: ActiveGroup): Promise<void> {
+    const query = { from: this.#firstUnread(carrier) };
+    for (const note of await carrier.peer.notes.read(this.#deps.channel, query))
+      this.#deliver(carrier, note);
   }
 
-  async #subscribe(via: OpenGroupSnapshot): Promise<void> {
+  async #subscribe(carrier: ActiveGroup): Promise<void> {
     const { channel, onNews, onRead } = this.#deps;
-    const { session, peer } = via;
+    const { session, peer } = carrier;
     const subscription: Subscription = { peer, deferred: new Map() };
     this.#subscriptions.set(session.ref, subscription);
     const { commit, groupId: fork = '' } = peer.status();
-    const next = Math.max(this.#firstUnread(via), commit + 1);
-    await this.catchUp(via);
+    const next = Math.max(this.#firstUnread(carrier), commit + 1);
+    await this.catchUp(carrier);
     if (peer.notes.isClosed || this.#subscriptions.get(session.ref) !== subscription) return;
     const held = [...subscription.deferred.values()].map(({ seq }) => seq ?? next);
-    onRead(via, { from: Math.min(next, ...held), fork });
+    onRead(carrier, { from: Math.min(next, ...held), fork });
     const handle = (note: Note): void => {
-      this.#deliver(via, note);
+      this.#deliver(carrier, note);
       onNews?.();
     };
     subscription.stop = peer.notes.subscribe(channel, handle, { from: next });
   }
 
-  #firstUnread(via: OpenGroupSnapshot): Seq {
-    const { fork, from } = this.#deps.cursorOf(via);
-    return (fork ?? via.origin) === via.status.groupId ? from : 1;
+  #firstUnread(carrier: ActiveGroup): Seq {
+    const { fork, from } = this.#deps.cursorOf(carrier);
+    return (fork ?? carrier.origin) === carrier.status.groupId ? from : 1;
   }
 
-  #deliver({ session }: OpenGroupSnapshot, note: Note): void {
+  #deliver({ session }: ActiveGroup, note: Note): void {
     const held = this.#subscriptions.get(session.ref)?.deferred;
-    if (this.#handle(openSnapshotOf(session), note) === 'done') held?.delete(note.id);
+    if (this.#handle(activeGroupOf(session), note) === 'done') held?.delete(note.id);
     else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
       held.set(note.id, note);
   }
 
   /** Decodes and handles a note. A note whose handler throws is logged and dropped, so that it can't block later notes. */
-  #handle(via: OpenGroupSnapshot | null, note: Note): 'done' | 'later' {
+  #handle(carrier: ActiveGroup | null, note: Note): 'done' | 'later' {
     const { channel, handle, logger, schema } = this.#deps;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';
     try {
-      return via === null ? 'later' : handle(via, { ...note, content });
+      return carrier === null ? 'later' : handle(carrier, { ...note, content });
     } catch (error) {
       logger.warn('note-not-handled', { channel, why: String(error) });
       return 'done';

@@ -20,7 +20,7 @@ export class Windows {
     return this.#listeners.some((one) => one.isShown(ref));
   }
 
-  /** In the first window. */
+  /** Selects the group in the first window. */
   show(ref: GroupRef): void {
     this.#listeners[0]?.onShowGroup(ref);
   }

@@ -8,7 +8,7 @@ import type { GroupSession } from '../session/group-session.ts';
 import { must } from '../../../shared/util/assert.ts';
 
 /** An open group with a snapshot of its peer and status. */
-export interface OpenGroupSnapshot {
+export interface ActiveGroup {
   readonly session: GroupSession;
   /** The group's id before any fork, hex. */
   readonly origin: string;
@@ -18,28 +18,26 @@ export interface OpenGroupSnapshot {
 }
 
 /** Null unless the group is open and this device is a member. Pass the last `reported` status to avoid building a fresh one. */
-export function openSnapshotOf(
+export function activeGroupOf(
   session: GroupSession | null,
   reported?: PeerStatus | null,
-): OpenGroupSnapshot | null {
+): ActiveGroup | null {
   const handle = session?.peerHandle ?? null;
   if (session?.phase.kind !== 'open' || handle === null || session.hasMembershipEnded) return null;
   const status = reported ?? must(session.currentStatus(), 'a peer has a status');
   return { session, origin: session.phase.origin, peer: handle.latestInstance, status };
 }
 
-export function allOpenSnapshots(
-  manager: Pick<GroupManager, 'list'>,
-): readonly OpenGroupSnapshot[] {
-  return manager.list().flatMap((session) => openSnapshotOf(session) ?? []);
+export function allActiveGroups(manager: Pick<GroupManager, 'list'>): readonly ActiveGroup[] {
+  return manager.list().flatMap((session) => activeGroupOf(session) ?? []);
 }
 
-export function personCountOf({ status }: Pick<OpenGroupSnapshot, 'status'>): number {
+export function personCountOf({ status }: Pick<ActiveGroup, 'status'>): number {
   return personsOf(status.members).filter((member) => !isFormerMember(member)).length;
 }
 
 /** Sorts groups by how likely they deliver a note to an offline device: those with a mailbox first, then the largest. */
-export function rankedForDelivery<Group extends Pick<OpenGroupSnapshot, 'status'>>(
+export function rankedForDelivery<Group extends Pick<ActiveGroup, 'status'>>(
   groups: readonly Group[],
 ): readonly Group[] {
   const hasMailbox = ({ status }: Group): number => Number(status.mailbox?.state === 'on');
