@@ -1,7 +1,7 @@
 /** A draft's attachments, as the main process persists them across restarts. */
 import { THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
-import { integer, line, listOf, positiveInteger, topic } from './schemas.ts';
+import { integer, line, listOf, positiveInteger, text, topic } from './schemas.ts';
 import * as v from 'valibot';
 
 /**
@@ -19,6 +19,8 @@ export const draftFile = {
   type: line,
   size: integer(0, FILE_BYTES_MAX),
   isUnchanged: v.boolean(),
+  /** The text that was being sent with the file. */
+  caption: v.optional(text),
   /** The bytes of a recording's waveform picture; null for other files. */
   wave: v.nullable(listOf(integer(0, 255), THUMBNAIL_BYTES_MAX)),
 };

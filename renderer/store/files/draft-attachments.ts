@@ -34,7 +34,7 @@ export interface DraftAttachment extends DraftScope {
   readonly isUnchanged: boolean;
   /** Null until sending starts. */
   readonly uploadedBytes: number | null;
-  /** The caption of the batch that is being uploaded; empty once its first file is sent. */
+  /** The caption of the batch that is being uploaded, or whose upload a restart cut short; empty once its first file is sent. */
   readonly caption: string;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;
@@ -156,10 +156,8 @@ export class DraftAttachments {
     this.#apply({ kind: 'fields-set', draftAttachments: [...draftAttachments, ...attached] });
   }
 
-  #restore(
-    { group, isUnchanged, key, name, topic, wave }: StoredDraftFile,
-    file: File | null,
-  ): void {
+  #restore(stored: StoredDraftFile, file: File | null): void {
+    const { caption = '', group, isUnchanged, name, topic, wave } = stored;
     const scope = { group, topic };
     let restored: DraftAttachment;
     if (file === null) {
@@ -174,7 +172,8 @@ export class DraftAttachments {
         fileMetadata: recordingMetadata(name, Uint8Array.from(wave)),
       });
     }
-    this.#storage.adopt(restored, key);
+    restored = { ...restored, caption };
+    this.#storage.adopt(restored, stored);
     this.#add([restored]);
   }
 
@@ -219,6 +218,9 @@ export class DraftAttachments {
     );
   };
 
+  /** Takes the caption off a restored attachment, for the composer to show as text again. */
+  readonly clearCaption = (id: number): void => this.#put(id, { caption: '' });
+
   /** Removes an attachment, even during its upload. */
   readonly detachFile = (id: number): void => {
     const own = this.#store.getState().draftAttachments.find((file) => file.id === id);
@@ -259,16 +261,10 @@ export class DraftAttachments {
       this.#sendAll(group, files, { ...words, ...where }, isMailed),
     );
     this.#uploadQueue = sent;
-    if (words.text === '') return sent;
-    // Return the caption to the draft if the window unloads: until the first file is sent, the caption exists only in memory.
-    const stop = onBeforeUnload(async () => {
-      if (files.every(({ id }) => this.#metadataById.has(id)))
-        await this.#requests.returnToDraft({ group, topic, text: words.text });
-    });
-    return sent.finally(stop);
+    return sent;
   }
 
-  /** Shows a notice above the conversation. */
+  /** Shows a warning above the conversation. */
   readonly showWarning = (message: string): void => {
     this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
   };

@@ -37,12 +37,13 @@ test('a file over the limit is stored by name only, and restored as one to attac
   expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
 });
 
-test('the caption of an unfinished upload returns to the draft when the app quits', async () => {
+test('the caption of an unfinished upload is stored at once, and with the first file only', async () => {
   const asked = await open({ beginFileImport: () => new Promise(() => undefined) });
-  chat.actions.attachFiles([new File(['pegs'], 'list.txt')]);
+  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
   void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
-  window.dispatchEvent(new Event('pagehide'));
-  expect(asked('returnToDraft')).toEqual([{ group: 'here', text: 'For the tent' }]);
+  expect(asked('keepDraftFile').filter((file) => 'caption' in file)).toMatchObject([
+    { name: 'list.txt', caption: 'For the tent' },
+  ]);
 });
 
 test('a quit waits for the files that are being sent, and for no others', async () => {

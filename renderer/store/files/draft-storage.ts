@@ -8,6 +8,7 @@ interface Stored {
   readonly key: number;
   /** The state last sent to the main process. */
   readonly file: DraftAttachment;
+  readonly size: number;
   /** The bytes that count towards {@link DRAFT_BYTES_MAX}. */
   readonly bytes: number;
 }
@@ -39,9 +40,9 @@ export class DraftAttachmentStorage {
   }
 
   /** Records that this file is already persisted. */
-  adopt(file: DraftAttachment, key: number): void {
+  adopt(file: DraftAttachment, { key, size }: StoredDraftFile): void {
     this.#lastKey = Math.max(this.#lastKey, key);
-    this.#stored.set(file.id, { key, file, bytes: file.file.size });
+    this.#stored.set(file.id, { key, file, size, bytes: file.file.size });
   }
 
   /** Syncs the disk to hold exactly these files. */
@@ -52,10 +53,12 @@ export class DraftAttachmentStorage {
       this.#stored.delete(id);
       this.#trackWrite(this.#requests.dropDraftFile({ group: file.group, key }));
     }
-    for (const file of files) {
+    for (const [index, shown] of files.entries()) {
+      // A batch's caption is stored once, with its first file.
+      const file = shown.caption === files[index - 1]?.caption ? { ...shown, caption: '' } : shown;
       const stored = this.#stored.get(file.id);
       if (stored === undefined) this.#store(file);
-      else if (stored.file.isUnchanged !== file.isUnchanged && !file.isLost)
+      else if (stored.file.isUnchanged !== file.isUnchanged || stored.file.caption !== file.caption)
         this.#saveMetadata({ ...stored, file });
     }
   }
@@ -64,20 +67,22 @@ export class DraftAttachmentStorage {
     this.#lastKey = Math.max(this.#lastKey + 1, Date.now());
     const used = [...this.#stored.values()].reduce((sum, { bytes }) => sum + bytes, 0);
     const isCopied = file.isRecording || used + file.file.size <= DRAFT_BYTES_MAX;
-    const stored = { key: this.#lastKey, file, bytes: isCopied ? file.file.size : 0 };
+    const { size } = file.file;
+    const stored = { key: this.#lastKey, file, size, bytes: isCopied ? size : 0 };
     this.#saveMetadata(stored);
     if (file.isRecording) this.#trackWrite(this.#copy(stored));
     else if (isCopied) this.#copies = this.#copies.then(() => this.#copy(stored));
   }
 
   #saveMetadata(stored: Stored): void {
-    const { fileMetadata, file, group, id, isRecording, isUnchanged, topic } = stored.file;
+    const { caption, fileMetadata, file, group, id, isRecording, isUnchanged, topic } = stored.file;
     this.#stored.set(id, stored);
-    const { name, size, type } = file;
+    const { name, type } = file;
     const wave = isRecording && fileMetadata !== null ? [...fileMetadata.thumbnail] : null;
-    const { key } = stored;
+    const { key, size } = stored;
+    const metadata = { group, key, topic, name, type, size, isUnchanged, wave };
     this.#trackWrite(
-      this.#requests.keepDraftFile({ group, key, topic, name, type, size, isUnchanged, wave }),
+      this.#requests.keepDraftFile({ ...metadata, ...(caption !== '' && { caption }) }),
     );
   }
 
