@@ -47,7 +47,7 @@ async function foundChoir(ada) {
 }
 
 /** A guest joins while no member is on, and leaves a greeting. */
-async function greet(guest, greeting, step) {
+async function greet(guest, greeting, step, untilRung) {
   for (const text of [DESCRIPTION, HELLO, PIN]) await guest.reads(text);
   await guest.look(`${step}-waiting`);
   if (guest.rings) {
@@ -57,6 +57,8 @@ async function greet(guest, greeting, step) {
   await guest.say(greeting);
   await guest.hasTick('sent');
   await guest.look(`${step}-greeted`);
+  // The push to the other guests follows the tick.
+  await untilRung?.();
   await guest.close();
   return guest;
 }
@@ -105,12 +107,23 @@ test.runIf(process.platform === 'linux')(
 
     setClock(1, 21);
     const ben = await greet(await joinInChromium('Ben', url, true), 'Hello from Ben', 1);
-    const cleo = await greet(await joinInChromium('Cleo', url, true), 'Hello from Cleo', 1);
-    const mia = await greet(await joinInWebKit('Mia', url), 'Hello from Mia', 1);
+    const ringsBen =
+      (...names) =>
+      () =>
+        expect.poll(ben.rings).toEqual(names.map((name) => `${name} (guest): Hello from ${name}`));
+    const cleo = await greet(
+      await joinInChromium('Cleo', url, true),
+      'Hello from Cleo',
+      1,
+      ringsBen('Cleo'),
+    );
+    const mia = await greet(
+      await joinInWebKit('Mia', url),
+      'Hello from Mia',
+      1,
+      ringsBen('Cleo', 'Mia'),
+    );
 
-    await expect
-      .poll(ben.rings)
-      .toEqual(['Cleo (guest): Hello from Cleo', 'Mia (guest): Hello from Mia']);
     await ben.open();
     await ben.reads('Hello from Mia');
     await ben.say('Anybody here?');
