@@ -264,12 +264,12 @@ test.each([
   expect(rings).toEqual(expected);
 });
 
-test('a greeting does not ring again a guest who was waiting at that time, unless it mentions somebody', () => {
+test('a greeting does not ring again a guest who was waiting at that time, unless it mentions that guest', () => {
   const { ada, now, pass, rings, say } = group();
   pass(10);
   ada.onAdmitted(MIA, now);
   ada.onAdmitted('cleo', now);
-  say(ada, 'greeting', { sentAt: now.wall - 1_000 });
+  say(ada, 'greeting', { sentAt: now.wall - 1_000, mentioned: ['ada'] });
   pass(60);
   say(ada, 'mention', { sentAt: now.wall - 61_000, mentioned: [MIA] });
   pass(60);

@@ -366,8 +366,11 @@ export class Ringer {
   /** Whether the alert is a greeting, and the device was still a guest when it was written. Guests ring each other themselves, but know no mentions. */
   #hasRungAsGuest(device: PeerKey, alert: Alert): boolean {
     const wasGuestAt = (key: PeerKey, at: number): boolean => at < (this.#admittedAt.get(key) ?? 0);
-    if (alert.kind !== 'text' || alert.mentioned.length > 0) return false;
-    return [device, alert.author].every((key) => wasGuestAt(key, alert.sentAt));
+    if (alert.kind !== 'text') return false;
+    return (
+      [device, alert.author].every((key) => wasGuestAt(key, alert.sentAt)) &&
+      !this.#subscribers().some((one) => one.key === device && isMention(alert, one))
+    );
   }
 
   #enqueue(

@@ -70,7 +70,7 @@ test.each([
       replica,
       commitIndex: 0,
       queueAndSchedule: (input: Input) => inputs.push(input),
-      drain: nothing,
+      runTurn: nothing,
       whenDurable: nothing,
       wasEverVoter: () => false,
     },

@@ -203,9 +203,9 @@ test('guests who come in the same hour ring a member once, also if they come bac
   const { addPhone, asPhone, world } = await startClub();
   const ben = await addPhone('Ben');
   const guests = [8, 9, 10].map((id) => world.person(id, `Guest ${id}`));
-  const arrive = async (index) => {
+  const arrive = async (index, others = index) => {
     const guest = await guests[index].start({ ...asPhone, early: earlyStore('Hi') });
-    await until(() => expect(guest.status().mailbox?.otherGreetings ?? []).toHaveLength(index));
+    await until(() => expect(guest.status().mailbox?.otherGreetings ?? []).toHaveLength(others));
     await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
     await guest.stop();
   };
@@ -219,4 +219,7 @@ test('guests who come in the same hour ring a member once, also if they come bac
   expect(ben.rings()).toEqual(['Somebody is waiting']);
   await arrive(2);
   await until(() => expect(ben.rings()).toHaveLength(2));
+  letPass(12 * HOUR_MS);
+  await arrive(1, 2);
+  await until(() => expect(ben.rings()).toHaveLength(3));
 });

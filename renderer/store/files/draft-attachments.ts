@@ -34,7 +34,7 @@ export interface DraftAttachment extends DraftScope {
   readonly isUnchanged: boolean;
   /** Null until sending starts. */
   readonly uploadedBytes: number | null;
-  /** The caption of the batch that is being uploaded, or whose upload a restart cut short; empty once its first file is sent. */
+  /** The text that is being sent with this file, or was when a restart cut the upload short. Only one file of a batch has it. */
   readonly caption: string;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;
@@ -252,7 +252,8 @@ export class DraftAttachments {
     words: Caption,
   ): Promise<string> {
     const { group, topic } = scope;
-    for (const { id } of files) this.#put(id, { uploadedBytes: 0, caption: words.text });
+    for (const [index, { id }] of files.entries())
+      this.#put(id, { uploadedBytes: 0, caption: index === 0 ? words.text : '' });
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
     const where = isDraftShown(state, scope) ? topicFor(state, words.replyTo) : topic && { topic };
@@ -306,6 +307,7 @@ export class DraftAttachments {
       isMailed ? reducedPictureOf(file, files.length) : null;
     let left = words;
     for (const file of files) {
+      if (left.text !== '') this.#put(file.id, { caption: left.text });
       const sent = await this.#sendOne(file, left, reduce).catch(() => {
         this.#put(file.id, { isLost: true });
         return t.files.unreadable(sanitizeLine(file.file.name));
@@ -317,7 +319,6 @@ export class DraftAttachments {
         return left.text;
       }
       this.#detach(file.id);
-      if (left.text !== '') for (const { id } of files) this.#put(id, { caption: '' });
       left = { ...words, text: '', replyTo: null };
     }
     if (left.text === '') return '';

@@ -46,6 +46,14 @@ test('the caption of an unfinished upload is stored at once, and with the first 
   ]);
 });
 
+test('a caption that has been sent is not stored with the next file', async () => {
+  const asked = await open();
+  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
+  await chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  const captioned = asked('keepDraftFile').filter((file) => 'caption' in file);
+  expect(captioned.map(({ name }) => name)).toEqual(['list.txt']);
+});
+
 test('a quit waits for the files that are being sent, and for no others', async () => {
   const begun = Promise.withResolvers<void>();
   const asked = await open({ beginFileImport: () => begun.promise.then(() => ok(null)) });

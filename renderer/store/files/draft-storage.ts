@@ -53,9 +53,7 @@ export class DraftAttachmentStorage {
       this.#stored.delete(id);
       this.#trackWrite(this.#requests.dropDraftFile({ group: file.group, key }));
     }
-    for (const [index, shown] of files.entries()) {
-      // A batch's caption is stored once, with its first file.
-      const file = shown.caption === files[index - 1]?.caption ? { ...shown, caption: '' } : shown;
+    for (const file of files) {
       const stored = this.#stored.get(file.id);
       if (stored === undefined) this.#store(file);
       else if (stored.file.isUnchanged !== file.isUnchanged || stored.file.caption !== file.caption)

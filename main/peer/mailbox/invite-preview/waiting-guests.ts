@@ -26,6 +26,8 @@ import {
 
 /** Older requests are not read. */
 const AGE_MS_MAX = 2 * DAY_MS;
+/** A wave's push may have failed, so a guest who still waits after this long rings for itself. */
+const WAVE_SILENCE_MS = 12 * HOUR_MS;
 const GUESTS_MAX = 50;
 /** Events that arrive within this time share one update of the subscription. */
 const BATCH_MS = 50;
@@ -97,6 +99,7 @@ export class WaitingGuests {
   get hasEarlierGuest(): boolean {
     const { self } = this.#deps;
     const at = this.#firstRequestAt.get(self) ?? wallNow();
+    if (wallNow() - at > WAVE_SILENCE_MS) return false;
     return (this.#waiting ?? []).some(({ who }) => {
       const askedAt = this.#firstRequestAt.get(who) ?? at;
       return askedAt === at ? who < self : askedAt < at && askedAt >= at - (at % HOUR_MS);
