@@ -27,3 +27,14 @@ test.each([
     .filter(({ deliveredTo }) => deliveredTo.length > 0);
   expect(reported.map(({ message }) => message)).toEqual(delivered.map(idOf));
 });
+
+test('restored messages are tracked once and in the order of sending, whatever their ids', () => {
+  const [saved, lost, durable, notYet] = [4, 3, 1, 2].map((n) => messageOf(n, 1));
+  const records = [];
+  const deliveries = new Deliveries(records);
+  deliveries.accepted(saved);
+  deliveries.accepted(durable);
+  deliveries.restore([saved, lost, durable, notYet]);
+  deliveries.accepted(notYet);
+  expect(records.map(({ id }) => id)).toEqual([4, 3, 1, 2].map(idOf));
+});

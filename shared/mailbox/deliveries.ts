@@ -26,26 +26,23 @@ export class Deliveries {
     this.#records = records;
   }
 
+  /** The order of acceptance counts, also for a message that {@link restore} has seen before it was durable. */
   accepted(message: Message): void {
-    if (this.#has(message)) return;
-    this.#records.push(ownRecordOf(message));
+    const at = this.#records.findIndex(({ id }) => id === message.id);
+    this.#records.push(...(at < 0 ? [ownRecordOf(message)] : this.#records.splice(at, 1)));
     if (this.#records.length > RECORDS_MAX) this.#records.shift();
   }
 
-  /** Adds those of the user's pending messages that were accepted after the state was last saved. Ids sort by time. */
+  /** Adds those of the user's pending messages, given in order, that were accepted after the state was last saved. */
   restore(pending: readonly Message[]): void {
     const records = this.#records;
-    for (const message of pending.slice(-RECORDS_MAX)) {
-      if (this.#has(message)) continue;
-      const before = records.findLastIndex(({ id }) => id < message.id);
-      records.splice(before + 1, 0, ownRecordOf(message));
+    let successor = records.length;
+    for (const message of pending.slice(-RECORDS_MAX).toReversed()) {
+      const at = records.findIndex(({ id }) => id === message.id);
+      if (at < 0) records.splice(successor, 0, ownRecordOf(message));
+      else successor = at;
     }
     records.splice(0, records.length - RECORDS_MAX);
-  }
-
-  /** Ids sort by time, so a new message is found missing at once. */
-  #has({ id }: Message): boolean {
-    return this.#records.findLast((one) => one.id <= id)?.id === id;
   }
 
   committed({ id, seq }: Entry): void {
