@@ -59,7 +59,10 @@ async function joinInWebKit(url, name) {
   await phone.click(siteEnglish.invitation.browserButton);
   await phone.read(english.keepsLittle);
   await phone.type('//form//input', '\uE007');
-  await phone.read('Welcome');
+  // A guest sees the text before being admitted, but without its number.
+  await expect
+    .poll(() => textsOf(phone, '[data-seq]'))
+    .toContainEqual(expect.stringContaining('Welcome'));
   const home = await phone.evaluate(() => location.href);
   return {
     attach: (path) => phone.type('//input[@type="file"]', path),
