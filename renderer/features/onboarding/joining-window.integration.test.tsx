@@ -74,3 +74,20 @@ test('a guest whose request is about to ring a member is not asked to chase that
   await screen.findByText(t.mailbox.joining.next(''));
   expect(screen.queryByRole('button', { name: t.mailbox.joining.tell('') })).toBeNull();
 });
+
+test.each([
+  ['checking', false],
+  ['posted', true],
+])(
+  'a guest with the whole intro, whose request is %s, is told to wait: %s',
+  async (mail, waits) => {
+    const intro = { name: 'Ada', colour: 0, texts: [{ sentAt: 1, text: 'Hi' }], isWhole: true };
+    const preview = { description: '', pins: [], intro };
+    const phase = { kind: 'joining', target: '', hint: null, mail, preview, notified: ['Ada'] };
+    renderApp(createFakeBridge({ snapshot: snapshot({ status: null, phase }) }));
+    await screen.findByText('Hi');
+    const { next, notified } = t.mailbox.joining;
+    const words = screen.getByRole('main').querySelector('.joining-step').textContent;
+    expect(words).toBe(waits ? `${notified(['Ada'])} ${next('')}` : '');
+  },
+);

@@ -102,8 +102,8 @@ function inviterIn({ invited }: JoiningPhase): string {
 }
 
 /**
- * Says what happens next to a join request that goes through the mailbox. It offers to remind the inviter. A guest who already sees the
- * whole conversation has nothing to wait for, and gets neither.
+ * Says what a join request in the mailbox waits for, once the relays have shown that it does wait. A guest who lacks earlier messages
+ * is offered a reminder for the inviter.
  */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const { next, notified, tell, toSend } = t.mailbox.joining;
@@ -111,15 +111,15 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const by = inviterIn(phase);
   const isPosted = phase.mail === 'posted';
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
-  const isSilent = isPosted && names.length === 0 && phase.willNotify !== true;
+  const isSilent = names.length === 0 && phase.willNotify !== true;
   const isWhole = phase.preview?.intro?.isWhole === true;
   return (
     <>
       <p className="joining-step" role="status">
-        {names.length > 0 && <strong>{notified(names)} </strong>}
-        {!isWhole && next(by)}
+        {isPosted && names.length > 0 && <strong>{notified(names)} </strong>}
+        {isPosted && next(by)}
       </p>
-      {isSilent && !isWhole && (
+      {isPosted && isSilent && !isWhole && (
         <div className="joining-buttons">
           <ShareTextButton recipientName={by} label={tell(by)} text={toSend(group)} />
         </div>

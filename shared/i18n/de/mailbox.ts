@@ -116,7 +116,7 @@ export const mailbox = {
     joining: {
       welcome: 'Willkommen in der Gruppe',
       next: (by: string) =>
-        `Du kannst schon schreiben. Frühere Nachrichten kommen, sobald ${admitter(by)} Lockstep öffnet.`,
+        `Du kannst schon schreiben. Den ganzen Chat bekommst du, sobald ${admitter(by)} Lockstep öffnet.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'wurde', other: 'wurden' })} benachrichtigt.`,
       comeBack:

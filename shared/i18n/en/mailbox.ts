@@ -116,7 +116,7 @@ export const mailbox = {
     joining: {
       welcome: 'Welcome to the group',
       next: (by: string) =>
-        `You can write already. Earlier messages arrive when ${admitter(by)} opens Lockstep.`,
+        `You can write already. You get the full chat when ${admitter(by)} opens Lockstep.`,
       notified: (names: readonly string[]) =>
         `${and(names)} ${plural(names.length, { one: 'has', other: 'have' })} been notified.`,
       comeBack:
