@@ -93,6 +93,7 @@ test.each([
   const line = screen.getByRole('article');
   for (const [mail, words, tick] of [
     [{ kind: 'uploading', fraction: 0.75, copies: 1 }, uploading(75), 'sending'],
+    [{ kind: 'uploading', fraction: 1 }, t.delivery.sending, 'sending'],
     [{ kind: 'refused' }, t.delivery.refused, 'refused'],
     [{ kind: 'refused', copies: 1 }, t.delivery.sent, 'sent'],
     [{ kind: 'stored', copies: 2 }, t.delivery.sent, 'sent'],
@@ -100,6 +101,7 @@ test.each([
     act(() => fake.emit('file-changed', sent(mail)));
     expect(line.getAttribute('aria-label')).toContain(words);
     expect(line.textContent.includes(words)).toBe(tick !== 'sent');
+    expect(line.textContent).not.toContain('100');
     expect(line.querySelector('.tick').dataset.tick).toBe(tick);
   }
 });

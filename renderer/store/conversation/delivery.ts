@@ -144,6 +144,8 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
   if (fileHoldersOf(status, file).some((key) => !isSelf(status, key))) return DELIVERED;
   if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
   if (!isUndelivered) return DELIVERED;
+  // After the last byte, the server's copy is still being checked.
+  if (mail?.kind === 'uploading' && mail.fraction >= 1) return SENDING;
   if (mail?.kind === 'uploading')
     return { kind: 'sending', percent: Math.floor(100 * mail.fraction) };
   if (mail?.kind === 'refused') return { kind: 'refused' };
