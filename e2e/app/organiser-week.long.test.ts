@@ -80,7 +80,22 @@ async function sendPollAndScore({ app }) {
 
 /** While a file loads, its line shows the progress in place of the size. */
 function hasScore(phone) {
-  return expect.poll(() => phone.textsOf('.file-size')).toEqual([t.files.size(SCORE.length)]);
+  return expect.poll(() => phone.textsOf('.file-size')).toContain(t.files.size(SCORE.length));
+}
+
+/** The phone is killed while it reads the file that its user has just sent. */
+async function killDuringUpload(phone, caption) {
+  const { page } = phone.app;
+  const part = { name: 'alto.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7') };
+  const stored = () => page.evaluate(async () => (await window.lockstep.getDraftFiles({}))[0]);
+  await page.locator('input[type=file]').first().setInputFiles(part);
+  await expect.poll(stored).toMatchObject({ isWhole: true });
+  await page.evaluate(() => {
+    Blob.prototype.arrayBuffer = () => new Promise(() => undefined);
+  });
+  await phone.say(caption);
+  await expect.poll(stored).toHaveProperty('sending');
+  await phone.close();
 }
 
 async function openChatWith(phone, name) {
@@ -216,6 +231,10 @@ test.runIf(process.platform === 'linux')(
     await hasScore(dev);
     await dev.look('4-admitted');
     await expect.poll(() => lastSeen('Dev')).toContain(t.people.lastSeen.justNow);
+    await killDuringUpload(dev, 'The alto part');
+    await dev.open();
+    await ada.reads('The alto part');
+    await dev.look('4-resumed');
     await dev.close();
     await ada.look('4-evening');
     await closeUnasked(ada.app);

@@ -28,6 +28,7 @@ import { reportReadPosition, reportReadUpTo } from './read-position.ts';
 import { applyEvent, type ChatEvent, INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
 import { createCommandRunner } from './ui-commands.ts';
+import { whenState } from './when-state.ts';
 
 /** Maximum number of referenced messages that one `findMessages` request looks up. */
 const LOOKUP_BATCH_MAX = 100;
@@ -264,21 +265,6 @@ async function isInTopic(
     limit: 1,
   });
   return row?.seq === seq;
-}
-
-function whenState(
-  store: StoreApi<ChatState>,
-  predicate: (state: ChatState) => boolean,
-): Promise<void> {
-  return new Promise<void>((resolve) => {
-    const check = (state: ChatState): void => {
-      if (!predicate(state)) return;
-      stop();
-      resolve();
-    };
-    const stop = store.subscribe(check);
-    check(store.getState());
-  });
 }
 
 /** Loads messages that other messages refer to, such as the original of a reply. */

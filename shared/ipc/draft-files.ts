@@ -1,7 +1,7 @@
 /** A draft's attachments, as the main process persists them across restarts. */
 import { THUMBNAIL_BYTES_MAX } from '../files/attachment.ts';
 import { FILE_BYTES_MAX } from '../files/chunks.ts';
-import { integer, line, listOf, positiveInteger, text, topic } from './schemas.ts';
+import { integer, line, listOf, message, positiveInteger, text, topic } from './schemas.ts';
 import * as v from 'valibot';
 
 /**
@@ -9,6 +9,18 @@ import * as v from 'valibot';
  * kept.
  */
 export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;
+
+/** The message that a file is being sent as. It is stored with the file, so that the next start finishes an interrupted send. */
+const sending = v.object({
+  /** Only one file of a batch has the text, and is the reply. */
+  text,
+  replyTo: v.nullable(message),
+  topic: v.optional(topic),
+  /** How many files share the size limit for reduced pictures; 0 in a group without a mailbox, which needs none. */
+  batchSize: integer(0, Number.MAX_SAFE_INTEGER),
+});
+
+export type Sending = v.InferOutput<typeof sending>;
 
 /** The metadata stored with the content. */
 export const draftFile = {
@@ -19,8 +31,7 @@ export const draftFile = {
   type: line,
   size: integer(0, FILE_BYTES_MAX),
   isUnchanged: v.boolean(),
-  /** The text that was being sent with the file. */
-  caption: v.optional(text),
+  sending: v.optional(sending),
   /** The bytes of a recording's waveform picture; null for other files. */
   wave: v.nullable(listOf(integer(0, 255), THUMBNAIL_BYTES_MAX)),
 };

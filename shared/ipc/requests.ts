@@ -414,6 +414,8 @@ export const FILE_REQUESTS = {
     {
       ...fileMetadataFields,
       reduced: v.optional(bytes(REDUCED_BYTES_MAX)),
+      /** A restart interrupted this send. If the user's newest message is this very file and text, it had succeeded, and is not repeated. */
+      isResumed: v.optional(v.boolean()),
       text,
       replyTo: v.nullable(message),
       topic: v.optional(topic),

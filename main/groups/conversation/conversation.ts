@@ -13,6 +13,7 @@ import { rowAfter } from '../../../shared/view/changes.ts';
 import { type ArrivalContext, lateArrival } from '../../../shared/view/late-arrival.ts';
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import type { RowIndex, Row } from '../../../shared/view/row.ts';
+import type { AnyTextRow } from '../../../shared/view/search-filters.ts';
 import { type Clocks, writtenAt } from '../../../shared/view/written-at.ts';
 import type { TopicChange, ViewChange } from '../../view/view-messages.ts';
 import type { View, ViewClient, ViewOptions } from '../../view/view-client.ts';
@@ -258,6 +259,14 @@ export class Conversation {
     if (last?.kind === 'text') return { ...last, text: messageSummaryOf(last) };
     const row = this.#newest && rowAfter(this.#newest, changes.get(this.#newest.id) ?? []);
     return row?.kind === 'text' ? { ...row, text: messageSummaryOf(row) } : null;
+  }
+
+  /** The user's newest message, pending or final; null if it is older than the cached rows. */
+  get newestOwn(): AnyTextRow | null {
+    const own = [...this.#allTopics.rows, ...this.#pending.folded.rows].findLast(
+      (row) => row.kind === 'text' && row.author === this.#deps.selfPerson,
+    );
+    return own?.kind === 'text' ? own : null;
   }
 
   /** Queries the projection of the final rows. */

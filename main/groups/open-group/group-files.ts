@@ -11,15 +11,18 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import { streamChunks, type CompleteFile } from '../../peer/files/complete-file.ts';
 import type { FileImport } from '../../peer/files/import.ts';
+import type { Conversation } from '../conversation/conversation.ts';
 import { localised, notReady } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export class GroupFiles {
   readonly #peer: PeerHandle;
+  readonly #conversation: Pick<Conversation, 'newestOwn'>;
   /** The file import in progress. A new import discards it, because a reloaded renderer does not know about its earlier import. */
   #import: FileImport | null = null;
 
-  constructor(peer: PeerHandle) {
+  constructor(peer: PeerHandle, conversation: Pick<Conversation, 'newestOwn'>) {
+    this.#conversation = conversation;
     this.#peer = peer;
   }
 
@@ -52,6 +55,7 @@ export class GroupFiles {
   }
 
   sendFile({
+    isResumed,
     replyTo,
     reduced,
     text,
@@ -64,6 +68,8 @@ export class GroupFiles {
       if (fileImport === null) return notReady(t.files.notTaken);
       const { size } = fileImport;
       const file = { ...attachment, size, digest: await fileImport.end() };
+      const newest = isResumed === true ? this.#conversation.newestOwn : null;
+      if (newest?.file?.digest === file.digest && newest.text === text) return ok(newest.id);
       const { messages } = await this.#peer.whenRunning();
       return localised(
         await messages.sendFile(file, { text, replyTo: replyTo ?? undefined, reduced, topic }),

@@ -25,7 +25,7 @@ export class OpenGroup {
   constructor(options: OpenGroupDeps) {
     this.peer = options.peer;
     this.conversation = options.conversation;
-    this.files = new GroupFiles(options.peer);
+    this.files = new GroupFiles(options.peer, options.conversation);
     this.invites = new GroupInvites({ ...options, run: (command) => this.run(command) });
     this.queries = new ConversationQueries({ ...options, files: this.files });
     this.verification = new KeyVerification(options);

@@ -53,7 +53,7 @@ function CardList({ files }: { readonly files: readonly DraftAttachment[] }) {
 
 /** The files that are being uploaded, with their caption, so that they look neither like a draft nor lost. */
 function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
-  const captions = new Set(files.map(({ caption }) => caption).filter((text) => text !== ''));
+  const captions = new Set(files.flatMap(({ sending }) => sending?.text || []));
   return (
     <section className="file-sending" aria-label={t.delivery.sending}>
       <CardList files={files} />

@@ -3,8 +3,7 @@
  * replaces it and is not saved as that draft. A text stays visible until the peer accepts it; a rejected text returns to
  * the input.
  */
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { isDraftShown } from '../../store/topics.ts';
+import { useEffect, useRef, useState } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
@@ -92,8 +91,7 @@ function useEdit() {
 
 /** State of a new message, which replies to `replyTo` unless that is null. It is sent with the draft's attachments. */
 function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
-  const { addLinkPreview, clearCaption, returnToDraft, setDraftTarget, sendFiles, sendText } =
-    useActions();
+  const { addLinkPreview, returnToDraft, setDraftTarget, sendFiles, sendText } = useActions();
   const group = useChat(({ app }) => app.selected);
   const topic = useChat(({ conversation }) => conversation.topic);
   const storedText = useStoredText();
@@ -118,18 +116,6 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     restored.current = joinLines(before, rejected);
     updateText(joinLines(restored.current, typedSince));
   }
-
-  const interrupted = useChat((state) =>
-    state.draftAttachments.find(
-      (file) => isDraftShown(state, file) && file.uploadedBytes === null && file.caption !== '',
-    ),
-  );
-  const restoreCaption = useEffectEvent(() => {
-    if (interrupted === undefined) return;
-    restore(withoutSpoilerMarks(interrupted.caption));
-    clearCaption(interrupted.id);
-  });
-  useEffect(() => restoreCaption(), [interrupted?.id]);
 
   async function submitFiles(text: string): Promise<void> {
     const rejectedText = await sendFiles({ text: storedText(text), replyTo }).then(

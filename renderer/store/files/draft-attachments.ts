@@ -1,12 +1,13 @@
 /**
  * Draft attachments: files that the user is about to send. They stay with their group and topic when the user switches
- * away. The renderer uploads them to the main process one at a time.
+ * away. The renderer uploads them to the main process one at a time, and after a restart resumes what was being sent.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
-import type { StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
-import type { MessageId, PeerError, TopicId } from '../../../shared/model.ts';
+import type { Sending, StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
+import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -24,6 +25,7 @@ import {
 import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
 import { type DraftScope, draftScopeIn, isDraftShown, topicFor } from '../topics.ts';
+import { whenState } from '../when-state.ts';
 
 export interface DraftAttachment extends DraftScope {
   readonly id: number;
@@ -32,10 +34,9 @@ export interface DraftAttachment extends DraftScope {
   readonly fileMetadata: AttachmentMetadata | null;
   /** Send the picture as a plain file, byte for byte. */
   readonly isUnchanged: boolean;
-  /** Null until sending starts. */
+  /** Both are null until the user sends the file. */
+  readonly sending: Sending | null;
   readonly uploadedBytes: number | null;
-  /** The text that is being sent with this file, or was when a restart cut the upload short. Only one file of a batch has it. */
-  readonly caption: string;
   /** The file was changed, moved or deleted after being attached, and is no longer readable. */
   readonly isLost: boolean;
   /** A voice recording, of which no other copy exists. */
@@ -51,13 +52,15 @@ export interface VoiceRecording extends DraftScope {
   readonly fileMetadata: AttachmentMetadata;
 }
 
-/** The caption and context sent with the first of several files. */
-interface Caption {
-  readonly text: string;
-  /** The message being replied to. */
-  readonly replyTo: MessageId | null;
-  /** All of the files go into this topic. */
-  readonly topic?: TopicId;
+/** What is sent with the first of several files. */
+type Caption = Pick<Sending, 'replyTo' | 'text'>;
+
+/** Files that were sent together. */
+interface Batch {
+  readonly group: GroupRef;
+  readonly files: readonly DraftAttachment[];
+  readonly sending: Sending;
+  readonly isResumed: boolean;
 }
 
 /** The public arrow-function members of {@link DraftAttachments}, which the store spreads into its actions. */
@@ -71,6 +74,10 @@ export interface DraftAttachmentsOptions {
 
 function hasMailbox({ app, status }: ChatState, group: GroupRef): boolean {
   return app.selected === group && status?.mailbox?.state === 'on';
+}
+
+function withoutCaption(sending: Sending): Sending {
+  return { ...sending, text: '', replyTo: null };
 }
 
 export class DraftAttachments {
@@ -157,7 +164,7 @@ export class DraftAttachments {
   }
 
   #restore(stored: StoredDraftFile, file: File | null): void {
-    const { caption = '', group, isUnchanged, name, topic, wave } = stored;
+    const { group, isUnchanged, name, sending, topic, wave } = stored;
     const scope = { group, topic };
     let restored: DraftAttachment;
     if (file === null) {
@@ -172,9 +179,26 @@ export class DraftAttachments {
         fileMetadata: recordingMetadata(name, Uint8Array.from(wave)),
       });
     }
-    restored = { ...restored, caption };
+    if (sending !== undefined) restored = { ...restored, sending, uploadedBytes: 0 };
     this.#storage.adopt(restored, stored);
     this.#add([restored]);
+    if (sending !== undefined) void this.#resume(restored, sending);
+  }
+
+  /** Finishes a send that a restart has interrupted. If that fails, file and text are back in the draft. */
+  async #resume(file: DraftAttachment, sending: Sending): Promise<void> {
+    const { group, topic } = file;
+    await whenState(
+      this.#store,
+      ({ app, isCached }) =>
+        !isCached && app.groups.some(({ ref, state }) => ref === group && state === 'open'),
+    );
+    const unsent = await this.#enqueue({ group, files: [file], sending, isResumed: true });
+    if (unsent === '') return;
+    const [state, text] = [this.#store.getState(), withoutSpoilerMarks(unsent)];
+    if (!isDraftShown(state, file)) await this.#requests.returnToDraft({ group, text, topic });
+    else
+      this.#apply({ kind: 'fields-set', draftAddition: `${state.draftAddition}\n${text}`.trim() });
   }
 
   #recording({ fileMetadata, file, ...scope }: VoiceRecording): DraftAttachment {
@@ -197,7 +221,7 @@ export class DraftAttachments {
     replyTo,
     ...recorded
   }: VoiceRecording & Pick<Caption, 'replyTo'>): Promise<void> => {
-    await this.#enqueueUpload(recorded, [this.keepRecording(recorded)], { text: '', replyTo });
+    await this.#send(recorded, [this.keepRecording(recorded)], { text: '', replyTo });
   };
 
   /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
@@ -207,7 +231,7 @@ export class DraftAttachments {
     const scope = draftScopeIn(state, state.app.selected);
     const attached = this.#attach(scope, file, this.#probe(file));
     this.#add([attached]);
-    await this.#enqueueUpload(scope, [attached], { text: '', replyTo: null });
+    await this.#send(scope, [attached], { text: '', replyTo: null });
   };
 
   /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
@@ -217,9 +241,6 @@ export class DraftAttachments {
       isDraftShown(state, file) && file.uploadedBytes === null ? { ...file, isUnchanged } : file,
     );
   };
-
-  /** Takes the caption off a restored attachment, for the composer to show as text again. */
-  readonly clearCaption = (id: number): void => this.#put(id, { caption: '' });
 
   /** Removes an attachment, even during its upload. */
   readonly detachFile = (id: number): void => {
@@ -243,24 +264,22 @@ export class DraftAttachments {
     const files = state.draftAttachments.filter(
       (file) => isDraftShown(state, file) && file.uploadedBytes === null,
     );
-    return this.#enqueueUpload(draftScopeIn(state, group), files, words);
+    return this.#send(draftScopeIn(state, group), files, words);
   };
 
-  #enqueueUpload(
-    scope: DraftScope,
-    files: readonly DraftAttachment[],
-    words: Caption,
-  ): Promise<string> {
+  #send(scope: DraftScope, files: readonly DraftAttachment[], words: Caption): Promise<string> {
     const { group, topic } = scope;
-    for (const [index, { id }] of files.entries())
-      this.#put(id, { uploadedBytes: 0, caption: index === 0 ? words.text : '' });
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#store.getState();
     const where = isDraftShown(state, scope) ? topicFor(state, words.replyTo) : topic && { topic };
-    const isMailed = hasMailbox(state, group);
-    const sent = this.#uploadQueue.then(() =>
-      this.#sendAll(group, files, { ...words, ...where }, isMailed),
-    );
+    const sending = { ...words, ...where, batchSize: hasMailbox(state, group) ? files.length : 0 };
+    for (const [index, { id }] of files.entries())
+      this.#put(id, { uploadedBytes: 0, sending: index === 0 ? sending : withoutCaption(sending) });
+    return this.#enqueue({ group, files, sending, isResumed: false });
+  }
+
+  #enqueue(batch: Batch): Promise<string> {
+    const sent = this.#uploadQueue.then(() => this.#sendAll(batch));
     this.#uploadQueue = sent;
     return sent;
   }
@@ -284,7 +303,7 @@ export class DraftAttachments {
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };
-    return { id, ...scope, file, fileMetadata: null, uploadedBytes: null, caption: '', ...flags };
+    return { id, ...scope, file, fileMetadata: null, sending: null, uploadedBytes: null, ...flags };
   }
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {
@@ -297,32 +316,27 @@ export class DraftAttachments {
   }
 
   /** The text goes with the first file, or alone if all files have been removed meanwhile. */
-  async #sendAll(
-    group: GroupRef,
-    files: readonly DraftAttachment[],
-    words: Caption,
-    isMailed: boolean,
-  ): Promise<string> {
-    const reduce = async (file: File): Promise<Uint8Array | null> =>
-      isMailed ? reducedPictureOf(file, files.length) : null;
-    let left = words;
+  async #sendAll({ files, group, isResumed, sending }: Batch): Promise<string> {
+    let left = sending;
     for (const file of files) {
-      if (left.text !== '') this.#put(file.id, { caption: left.text });
-      const sent = await this.#sendOne(file, left, reduce).catch(() => {
+      // The caption moves on from a file that the user has removed.
+      if (left === sending) this.#put(file.id, { sending });
+      const sent = await this.#sendOne(file, left, isResumed).catch(() => {
         this.#put(file.id, { isLost: true });
         return t.files.unreadable(sanitizeLine(file.file.name));
       });
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
         this.showWarning(typeof sent === 'string' ? sent : sent.error.message);
-        for (const { id } of files) this.#put(id, { uploadedBytes: null, caption: '' });
+        for (const { id } of files) this.#put(id, { uploadedBytes: null, sending: null });
         return left.text;
       }
       this.#detach(file.id);
-      left = { ...words, text: '', replyTo: null };
+      left = withoutCaption(sending);
     }
     if (left.text === '') return '';
-    const outcome = await this.#requests.sendText({ group, ...left });
+    const { batchSize: _, ...message } = left;
+    const outcome = await this.#requests.sendText({ group, ...message });
     if (!outcome.ok) this.showWarning(outcome.error.message);
     return outcome.ok ? '' : left.text;
   }
@@ -330,8 +344,8 @@ export class DraftAttachments {
   /** Uploads and sends one file. Returns null if the user removed it meanwhile, or a user-facing text if it was held back. */
   async #sendOne(
     { fileMetadata: shown, file, group, id, isUnchanged }: DraftAttachment,
-    words: Caption,
-    reduce: (file: File) => Promise<Uint8Array | null>,
+    { batchSize, ...message }: Sending,
+    isResumed: boolean,
   ): Promise<Result<MessageId, PeerError> | string | null> {
     const seen = await this.#metadataById.get(id);
     if (seen === undefined) return null;
@@ -341,7 +355,8 @@ export class DraftAttachments {
     const { metadata: _, ...fileMetadata } =
       isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
     const body = isUnchanged ? file : await bodyOf(file);
-    const reduced = fileMetadata.media === 'picture' ? await reduce(file) : null;
+    const isReduced = fileMetadata.media === 'picture' && batchSize > 0;
+    const reduced = isReduced ? await reducedPictureOf(file, batchSize) : null;
     const begun = await this.#requests.beginFileImport({ group, size: body.size });
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
@@ -357,8 +372,9 @@ export class DraftAttachments {
     return this.#requests.sendFile({
       group,
       ...fileMetadata,
-      ...words,
+      ...message,
       ...(reduced && { reduced }),
+      ...(isResumed && { isResumed }),
     });
   }
 }

@@ -37,21 +37,36 @@ test('a file over the limit is stored by name only, and restored as one to attac
   expect(asked('dropDraftFile')).toEqual([{ group: 'here', key: stored.key }]);
 });
 
-test('the caption of an unfinished upload is stored at once, and with the first file only', async () => {
-  const asked = await open({ beginFileImport: () => new Promise(() => undefined) });
-  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
-  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
-  expect(asked('keepDraftFile').filter((file) => 'caption' in file)).toMatchObject([
-    { name: 'list.txt', caption: 'For the tent' },
-  ]);
-});
+const captionsIn = (stored) =>
+  stored.flatMap(({ name, sending }) => (sending?.text ? [[name, sending.text]] : []));
 
-test('a caption that has been sent is not stored with the next file', async () => {
+test('a caption is stored with the first file only, also after that one is sent', async () => {
   const asked = await open();
   chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['poles'], 'more.txt')]);
   await chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
-  const captioned = asked('keepDraftFile').filter((file) => 'caption' in file);
-  expect(captioned.map(({ name }) => name)).toEqual(['list.txt']);
+  expect(captionsIn(asked('keepDraftFile'))).toEqual([['list.txt', 'For the tent']]);
+});
+
+test('the next start finishes an interrupted send, and leaves the files that were only attached', async () => {
+  const replyTo = '01890a5d-ac96-774b-bcce-b302099a8057';
+  const before = await open({ beginFileImport: () => new Promise(() => undefined) });
+  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['rope'], 'more.txt')]);
+  void chat.actions.sendFiles({ text: 'For the tent', replyTo });
+  chat.actions.attachFiles([new File(['soup'], 'later.txt')]);
+  await chat.actions.untilFilesStored();
+  chat.close();
+
+  const newest = new Map(before('keepDraftFile').map((file) => [file.key, file]));
+  const asked = await open({
+    getDraftFiles: async () => [...newest.values()].map((file) => ({ ...file, isWhole: true })),
+    readDraftFile: async () => new Uint8Array(4),
+  });
+  const attached = () => chat.store.getState().draftAttachments.map(({ file }) => file.name);
+  await expect.poll(attached).toEqual(['later.txt']);
+  expect(asked('sendFile')).toMatchObject([
+    { name: 'list.txt', text: 'For the tent', replyTo, isResumed: true },
+    { name: 'more.txt', text: '', replyTo: null, isResumed: true },
+  ]);
 });
 
 test('a quit waits for the files that are being sent, and for no others', async () => {

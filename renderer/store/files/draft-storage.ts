@@ -56,7 +56,7 @@ export class DraftAttachmentStorage {
     for (const file of files) {
       const stored = this.#stored.get(file.id);
       if (stored === undefined) this.#store(file);
-      else if (stored.file.isUnchanged !== file.isUnchanged || stored.file.caption !== file.caption)
+      else if (stored.file.isUnchanged !== file.isUnchanged || stored.file.sending !== file.sending)
         this.#saveMetadata({ ...stored, file });
     }
   }
@@ -73,15 +73,13 @@ export class DraftAttachmentStorage {
   }
 
   #saveMetadata(stored: Stored): void {
-    const { caption, fileMetadata, file, group, id, isRecording, isUnchanged, topic } = stored.file;
+    const { fileMetadata, file, group, id, isRecording, isUnchanged, sending, topic } = stored.file;
     this.#stored.set(id, stored);
     const { name, type } = file;
     const wave = isRecording && fileMetadata !== null ? [...fileMetadata.thumbnail] : null;
     const { key, size } = stored;
     const metadata = { group, key, topic, name, type, size, isUnchanged, wave };
-    this.#trackWrite(
-      this.#requests.keepDraftFile({ ...metadata, ...(caption !== '' && { caption }) }),
-    );
+    this.#trackWrite(this.#requests.keepDraftFile({ ...metadata, ...(sending && { sending }) }));
   }
 
   /**
