@@ -183,25 +183,26 @@ export class Lab {
 
   #actOn(act: Exclude<LabAction, { kind: 'play' | 'join' | 'treat' }>, running: Running): void {
     const { peer } = act;
+    // Read before the signal: on a busy computer the other peers react to it before this process runs again.
+    const at = monotonicNow();
     switch (act.kind) {
       case 'say':
         this.#command(peer, { cmd: 'send', text: act.text, ref: act.text });
         break;
       case 'kill':
         if (running.isKilled || !signal(running.process, 'SIGKILL')) break;
-        // Set at once: on a busy computer the other peers notice the kill before this process does.
         running.isKilled = true;
-        this.#emit({ at: monotonicNow(), peer, kind: 'ends', how: 'crashed' });
+        this.#emit({ at, peer, kind: 'ends', how: 'crashed' });
         break;
       case 'pause':
         if (running.isPaused || !signal(running.process, 'SIGSTOP')) break;
         running.isPaused = true;
-        this.#emit({ at: monotonicNow(), peer, kind: 'freezes' });
+        this.#emit({ at, peer, kind: 'freezes' });
         break;
       case 'resume':
         if (!running.isPaused) break;
         running.isPaused = false;
-        this.#emit({ at: monotonicNow(), peer, kind: 'thaws' });
+        this.#emit({ at, peer, kind: 'thaws' });
         signal(running.process, 'SIGCONT');
         break;
       default:
