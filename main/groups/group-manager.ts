@@ -208,9 +208,10 @@ export class GroupManager {
     if (id !== undefined && !isElsewhere) await forgetInvite(id);
   }
 
-  /** Applies changed settings: the language of the cards, presence and trace sharing. */
+  /** Applies changed settings: the language of the cards, read receipts, presence and trace sharing. */
   applySettings(): void {
-    for (const { presence, traceSharing } of this.#listed.values()) {
+    for (const { presence, readTracker, traceSharing } of this.#listed.values()) {
+      readTracker.receipts.sendIfChanged();
       presence.applySettings();
       traceSharing.applySettings();
     }

@@ -1,4 +1,4 @@
-/** Throttling and expiry of typing indicators and read receipts, and last-seen times. */
+/** Throttling and expiry of typing indicators, and last-seen times. */
 import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import { fakeSession } from '../testing/fake-session.ts';
 import { PresenceTracker } from './presence.ts';
@@ -13,25 +13,15 @@ beforeEach(() => {
   return () => vi.useRealTimers();
 });
 
-test('continuous typing and reading are throttled, and the last frame has the final state', () => {
+test('continuous typing is throttled, and the last frame has the final state', () => {
   const shown: EphemeralFrame[] = [];
-  const stored = { readTo: 0 };
-  const presence = trackerOf({ stored, peer: { sendEphemeral: (one) => shown.push(one) } });
+  const presence = trackerOf({ peer: { sendEphemeral: (one) => shown.push(one) } });
   for (let time = 0; time < 6_000; time += 100) {
     presence.setTyping(true);
-    stored.readTo += 1;
-    presence.onRead();
     vi.advanceTimersByTime(100);
   }
   presence.setTyping(false);
-  vi.advanceTimersByTime(1_000);
-  const writing = shown.filter(({ kind }) => kind === 'typing');
-  expect(writing.map((one) => one.kind === 'typing' && one.isTyping)).toEqual([true, true, false]);
-  expect(shown.length - writing.length).toBeLessThanOrEqual(8);
-  expect(shown.findLast(({ kind }) => kind === 'has-read')).toEqual({
-    kind: 'has-read',
-    seq: stored.readTo,
-  });
+  expect(shown).toEqual([true, true, false].map((isTyping) => ({ kind: 'typing', isTyping })));
 });
 
 test('a typing indicator expires if its stop frame is lost', () => {

@@ -1,5 +1,5 @@
 /**
- * Presence in one group: typing indicators, read receipts and last-seen times. Typing indicators and read receipts are
+ * Presence in one group: typing indicators, the other members' read receipts, and last-seen times. Typing indicators and read receipts are
  * reciprocal: a user who turns one off neither sends nor sees it. The last known state of offline members is persisted.
  */
 import { runtime, type Timer } from '#platform/runtime';
@@ -12,16 +12,8 @@ import {
   type Seq,
 } from '../../../shared/model.ts';
 import { memberWithId, personKeyOf } from '../../../shared/persons.ts';
-import {
-  readReceiptOf,
-  type EphemeralFrame,
-  type TraceFrame,
-} from '../../../shared/protocol/ephemeral.ts';
-import {
-  lastReadOf,
-  type PendingReads,
-  pendingReadsOf,
-} from '../../../shared/protocol/pending-reads.ts';
+import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/ephemeral.ts';
+import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PendingMessage } from '../../../shared/record/payload.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -32,8 +24,6 @@ import type { LastKnownMember } from '../settings/settings-schema.ts';
 const TYPING_REFRESH_MS = 3_000;
 /** A typing indicator expires after this long without a refresh. */
 const TYPING_EXPIRY_MS = 6_000;
-/** Minimum interval between the user's read receipts. */
-const RECEIPT_INTERVAL_MS = 1_000;
 /** Granularity of last-seen times: a crash of this app loses at most this much. */
 const LAST_SEEN_STEP_MS = 10 * 60_000;
 
@@ -62,10 +52,6 @@ export class PresenceTracker {
   #connected: ReadonlySet<PeerKey> = new Set();
   /** Members that were online, directly or through another peer, at the last {@link updateOnline}. */
   #online: readonly PeerKey[] = [];
-  /** The last read receipt that was sent, as JSON. */
-  #sentReceipt = JSON.stringify(readReceiptOf(0));
-  #receiptSentAt = -Infinity;
-  #timer: Timer | null = null;
   /** When the typing indicator was last sent; null while the user is not typing. */
   #typingSentAt: number | null = null;
 
@@ -102,21 +88,6 @@ export class PresenceTracker {
     return Object.fromEntries(
       [...this.#lastKnownByDevice].map(([key, known]) => [key, part(known)]),
     );
-  }
-
-  /** The read position that may be shared; 0 if read receipts are off. */
-  get sharedReadMark(): Seq {
-    return this.#context.store.settings().showReading ? (this.#context.settings?.readTo ?? 0) : 0;
-  }
-
-  /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
-  get pendingReads(): PendingReads | undefined {
-    const { selfPerson, settings, store } = this.#context;
-    const others = Object.entries(settings?.readPending ?? {}).filter(
-      ([author]) => author !== selfPerson,
-    );
-    const isShared = store.settings().showReading && others.length > 0;
-    return isShared ? pendingReadsOf(Object.fromEntries(others)) : undefined;
   }
 
   /** Handles a member's presence frame. */
@@ -286,24 +257,7 @@ export class PresenceTracker {
     }
   }
 
-  /** Schedules a read receipt. */
-  onRead(): void {
-    const wait = Math.max(0, this.#receiptSentAt + RECEIPT_INTERVAL_MS - performance.now());
-    this.#timer ??= runtime.unref(setTimeout(() => this.#sendReadReceipt(), wait));
-  }
-
   applySettings(): void {
-    this.#sendReadReceipt();
     this.#deps.onViewChanged();
-  }
-
-  #sendReadReceipt(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = null;
-    const receipt = readReceiptOf(this.sharedReadMark, this.pendingReads);
-    if (JSON.stringify(receipt) === this.#sentReceipt) return;
-    this.#sentReceipt = JSON.stringify(receipt);
-    this.#receiptSentAt = performance.now();
-    this.#context.openGroup?.peer.sendEphemeral(receipt);
   }
 }

@@ -2,25 +2,22 @@
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PendingMessage } from '../../../shared/record/payload.ts';
 import type { Notifier } from '../notifier.ts';
-import type { PresenceTracker } from '../presence/presence.ts';
 import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
 import { ReadState } from './read-state.ts';
-
-export interface ReadTrackerDeps {
-  readonly notifier: Pick<Notifier, 'onRead'>;
-  readonly presence: Pick<PresenceTracker, 'onRead'>;
-}
+import { ReceiptSender } from './receipt-sender.ts';
 
 export class ReadTracker {
   readonly state: ReadState;
+  readonly receipts: ReceiptSender;
   readonly sync: ReadMarkSync;
   readonly #context: SessionContext;
 
-  constructor(context: SessionContext, { notifier, presence }: ReadTrackerDeps) {
+  constructor(context: SessionContext, notifier: Pick<Notifier, 'onRead'>) {
     this.#context = context;
+    this.receipts = new ReceiptSender(context);
     this.state = new ReadState(context, () => {
-      presence.onRead();
+      this.receipts.sendSoon();
       this.sync.onReadHere();
       notifier.onRead(context.ref);
       context.onCardChanged();

@@ -90,7 +90,7 @@ export class GroupSession {
       isAllowed: () => store.settings().shareProtocol,
       onSubscribersChanged: () => this.#emitPresence(),
     });
-    this.readTracker = new ReadTracker(context, { notifier, presence: this.presence });
+    this.readTracker = new ReadTracker(context, notifier);
     this.groupListPreferences = new GroupListPreferences(context, () =>
       this.readTracker.markAllRead(),
     );

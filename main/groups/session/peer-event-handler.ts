@@ -51,8 +51,8 @@ export class PeerEventHandler implements GroupOpenerListener {
   sessionHooks(): SessionHooks {
     const { clockOffsets, presence, readTracker, traceSharing } = this.#parts;
     return {
-      sharedReadMark: () => presence.sharedReadMark,
-      pendingReads: () => presence.pendingReads,
+      sharedReadMark: () => readTracker.receipts.sharedReadMark,
+      pendingReads: () => readTracker.receipts.pendingReads,
       localReadMark: () => this.#context.settings?.readTo ?? 0,
       onEphemeral: (who, frame) => {
         if (frame.kind === 'has-read') readTracker.sync.onReadReceipt(who, frame.seq);

@@ -1,0 +1,54 @@
+/**
+ * The user's read receipt in one group: what it says, and when the connected members get a new one. The peer also sends it on each new
+ * connection and in each letter (main/peer/services/read-receipts.ts).
+ */
+import { runtime, type Timer } from '#platform/runtime';
+import type { Seq } from '../../../shared/model.ts';
+import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
+import { type PendingReads, pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
+import type { SessionContext } from '../session-context.ts';
+
+/** Minimum interval between the user's read receipts. */
+const RECEIPT_INTERVAL_MS = 1_000;
+
+export class ReceiptSender {
+  readonly #context: SessionContext;
+  /** The last receipt that was sent, as JSON. */
+  #sent = JSON.stringify(readReceiptOf(0));
+  #sentAt = -Infinity;
+  #timer: Timer | null = null;
+
+  constructor(context: SessionContext) {
+    this.#context = context;
+  }
+
+  /** The read position that may be shared; 0 if read receipts are off. */
+  get sharedReadMark(): Seq {
+    return this.#context.store.settings().showReading ? (this.#context.settings?.readTo ?? 0) : 0;
+  }
+
+  /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
+  get pendingReads(): PendingReads | undefined {
+    const { selfPerson, settings, store } = this.#context;
+    const others = Object.entries(settings?.readPending ?? {}).filter(
+      ([author]) => author !== selfPerson,
+    );
+    const isShared = store.settings().showReading && others.length > 0;
+    return isShared ? pendingReadsOf(Object.fromEntries(others)) : undefined;
+  }
+
+  sendSoon(): void {
+    const wait = Math.max(0, this.#sentAt + RECEIPT_INTERVAL_MS - performance.now());
+    this.#timer ??= runtime.unref(setTimeout(() => this.sendIfChanged(), wait));
+  }
+
+  sendIfChanged(): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
+    const receipt = readReceiptOf(this.sharedReadMark, this.pendingReads);
+    if (JSON.stringify(receipt) === this.#sent) return;
+    this.#sent = JSON.stringify(receipt);
+    this.#sentAt = performance.now();
+    this.#context.openGroup?.peer.sendEphemeral(receipt);
+  }
+}
