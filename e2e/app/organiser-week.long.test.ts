@@ -37,6 +37,10 @@ async function foundChoir(ada) {
   expect((await ada.textsOf('body'))[0]).not.toMatch(/\bid \d/);
 
   await button(ada, t.header.invite).first().click();
+  await page.getByText(t.invite.thisComputer).waitFor();
+  await ada.look('1-where');
+  // No guest could use an invitation that was copied now.
+  expect(await button(ada, t.invite.copy).count()).toBe(0);
   await page.getByRole('button', { name: t.invite.places.elsewhere.name }).click();
   await button(ada, t.invite.copy).click();
   for (const words of [t.invite.copied, t.invite.uses(50), t.mailbox.invite.trustWithIntro])

@@ -7,6 +7,7 @@ import { useEffect, useId, useState, type ReactNode } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase, PeerProfile, InviteReach } from '../../../shared/ipc/contract.ts';
 import type { InviteTerms, PeerId } from '../../../shared/model.ts';
+import { hasTypedIds } from '../../../shared/names.ts';
 import { personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { nameOf } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -36,8 +37,10 @@ export function InviteDialog(props: {
 }) {
   const { self } = props.phase;
   const { choose, reach, hasMailbox, isBusy, mailbox, problem } = useInviteLocation(self);
-  // With a loopback-only listener, show the invite at once: it may be for a peer on this computer.
-  const isLoopbackOnly = addressScopeOf([self.host]) === 'computer';
+  const isTypedGroup = useChat(({ status }) => status !== null && hasTypedIds(status));
+  const invitation = <Invitation reach={reach} self={self} onHere={() => void choose('here')} />;
+  // Until the question is answered, a loopback-only listener can invite only peers on this computer.
+  const isLocal = reach === null && addressScopeOf([self.host]) === 'computer';
   return (
     <Dialog title={t.invite.title} onClose={props.onClose}>
       <Newcomers />
@@ -50,11 +53,18 @@ export function InviteDialog(props: {
       {problem !== null && <p role="alert">{problem}</p>}
       {isBusy && <InviteInProgress reach={mailbox.isBusy ? null : reach} />}
       {!isBusy && reach === 'elsewhere' && <MailboxInviteHint failure={mailbox.problem} />}
-      {!isBusy && (reach !== null || isLoopbackOnly) && (
-        <Invitation reach={reach} self={self} onHere={() => void choose('here')} />
-      )}
+      {!isBusy && reach !== null && invitation}
       {/* Create the join code only after the group has reopened for other computers, because reopening invalidates it. */}
-      {!isBusy && reach !== 'elsewhere' && <JoinByAddress />}
+      {!isBusy && !isLocal && reach !== 'elsewhere' && <JoinByAddress />}
+      {!isBusy && isLocal && (
+        <details className="invites" open={isTypedGroup}>
+          <summary>{t.invite.thisComputer}</summary>
+          <div className="invite-more invite-local">
+            {invitation}
+            <JoinByAddress />
+          </div>
+        </details>
+      )}
     </Dialog>
   );
 }

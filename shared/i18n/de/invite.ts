@@ -23,7 +23,8 @@ export const invite = {
       },
     },
     offline: 'Die Einladung gilt nur auf diesem Computer, denn er ist mit keinem Netz verbunden.',
-    local: 'Solange du nichts auswählst, gilt diese Einladung nur auf diesem Computer.',
+    thisComputer: 'An diesem Computer, zum Ausprobieren',
+    local: 'Diese Einladung gilt nur auf diesem Computer.',
     letIn: 'Andere Computer hereinlassen',
     anywhere: 'Beitritt auch von außerhalb erlauben',
     anywhereHint:

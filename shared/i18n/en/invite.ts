@@ -22,7 +22,8 @@ export const invite = {
       },
     },
     offline: 'It works on this computer only, because this computer is not connected to a network.',
-    local: 'Until you choose, this invitation works on this computer only.',
+    thisComputer: 'On this computer, to try it out',
+    local: 'This invitation works on this computer only.',
     letIn: 'Let other computers in',
     anywhere: 'People elsewhere can join',
     anywhereHint:
