@@ -194,7 +194,8 @@ async function shutDownAndQuit(window: BrowserWindow, closing: ShutdownOptions):
   discovery.hideAll();
   notifications.hideAll();
   const explained = manager.isAnyOpen ? explain(store, t.notifications.isAway) : null;
-  await Promise.all([manager.shutDown(), flushRenderer(window), explained]);
+  // The renderer hears first, so that it does not take a closing group for a failed send.
+  await Promise.all([flushRenderer(window), manager.shutDown(), explained]);
   store.flush();
   // Electron can crash if it exits while a worker is still running.
   await withTimeout(views.close(), SHUTDOWN_STEP_MS);

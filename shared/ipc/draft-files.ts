@@ -12,6 +12,10 @@ export const DRAFT_BYTES_MAX = 512 * 1024 ** 2;
 
 /** The message that a file is being sent as. It is stored with the file, so that the next start finishes an interrupted send. */
 const sending = v.object({
+  /** When the user pressed Send, milliseconds since 1970. The files of one batch share it. */
+  at: positiveInteger,
+  /** Its card showed by then whether it may reveal a location. */
+  wasProbed: v.boolean(),
   /** Only one file of a batch has the text, and is the reply. */
   text,
   replyTo: v.nullable(message),

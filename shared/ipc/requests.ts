@@ -414,8 +414,8 @@ export const FILE_REQUESTS = {
     {
       ...fileMetadataFields,
       reduced: v.optional(bytes(REDUCED_BYTES_MAX)),
-      /** A restart interrupted this send. If the user's newest message is this very file and text, it had succeeded, and is not repeated. */
-      isResumed: v.optional(v.boolean()),
+      /** For a send that a restart has interrupted: it is not repeated if the user has sent this file and text since then. */
+      unlessSentSince: v.optional(integer(0, Number.MAX_SAFE_INTEGER)),
       text,
       replyTo: v.nullable(message),
       topic: v.optional(topic),

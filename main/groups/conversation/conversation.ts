@@ -261,12 +261,11 @@ export class Conversation {
     return row?.kind === 'text' ? { ...row, text: messageSummaryOf(row) } : null;
   }
 
-  /** The user's newest message, pending or final; null if it is older than the cached rows. */
-  get newestOwn(): AnyTextRow | null {
-    const own = [...this.#allTopics.rows, ...this.#pending.folded.rows].findLast(
-      (row) => row.kind === 'text' && row.author === this.#deps.selfPerson,
+  /** The user's pending messages and cached rows that were written at `time` or later. */
+  ownMessagesSince(time: number): readonly AnyTextRow[] {
+    return [...this.#allTopics.rows, ...this.#pending.folded.rows].flatMap((row) =>
+      row.kind === 'text' && row.author === this.#deps.selfPerson && row.sentAt >= time ? row : [],
     );
-    return own?.kind === 'text' ? own : null;
   }
 
   /** Queries the projection of the final rows. */

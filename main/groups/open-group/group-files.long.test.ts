@@ -2,33 +2,39 @@
 import { expect, test } from 'vitest';
 import { until, valueOf } from '../../peer/testing/peers.ts';
 import { TestApp } from '../devices/testing/apps.ts';
+import { meet } from '../direct/testing/chats.ts';
 
 const FILE = { name: 'a.bin', media: 'file', width: 0, height: 0, thumbnail: new Uint8Array(0) };
 
-test('a resumed file is sent unless it is the user’s newest message', async () => {
-  const ada = await TestApp.open('Ada');
-  await ada.startGroup('Choir');
-  await ada.untilSettled('Choir');
-  async function send(byte, text, isResumed) {
-    const { files } = ada.group('Choir').openGroup;
+test.each([
+  ['final', []],
+  ['pending', ['Ben', 'Cleo']],
+])('a resumed file is sent unless it is a %s message already', async (state, absent) => {
+  const [ada, ...others] = await Promise.all(['Ada', ...absent].map((name) => TestApp.open(name)));
+  await meet('Choir', ada, ...others);
+  await until(() => expect(ada.status('Choir').voters).toHaveLength(1 + others.length));
+  await Promise.all(others.map((app) => app.kill()));
+  const group = () => ada.group('Choir').openGroup;
+  const texts = () =>
+    state === 'final'
+      ? ada.texts('Choir')
+      : group().conversation.pending.flatMap(({ payload }) => payload.text ?? []);
+  async function send(byte, text, unlessSentSince) {
+    const { files } = group();
     valueOf(await files.beginFileImport({ size: 1 }));
     valueOf(await files.appendToFileImport({ bytes: Uint8Array.of(byte) }));
-    const id = valueOf(await files.sendFile({ ...FILE, text, replyTo: null, isResumed }));
-    await until(() => expect(ada.texts('Choir').at(-1)).toBe(text));
-    return id;
+    return valueOf(await files.sendFile({ ...FILE, text, replyTo: null, unlessSentSince }));
   }
-  const first = await send(1, 'The score', false);
+  const pressedAt = Date.now();
+  const first = await send(1, 'The score');
+  await send(2, 'The programme');
   await ada.quit();
   await ada.start();
-  await ada.untilSettled('Choir');
-  expect(await send(1, 'The score', true)).toBe(first);
-  const others = [
-    await send(1, 'The score', false),
-    await send(1, 'Again', true),
-    await send(2, 'Again', true),
-  ];
-  expect(new Set([first, ...others]).size).toBe(4);
-  await until(() =>
-    expect(ada.texts('Choir')).toEqual(['The score', 'The score', 'Again', 'Again']),
-  );
+  await until(() => expect(texts()).toEqual(['The score', 'The programme']));
+
+  expect(await send(1, 'The score', pressedAt)).toBe(first);
+  await send(1, 'Again', pressedAt);
+  await send(3, 'The score', pressedAt);
+  await send(2, 'The programme', Date.now());
+  await until(() => expect(texts().slice(2)).toEqual(['Again', 'The score', 'The programme']));
 });

@@ -17,11 +17,11 @@ import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export class GroupFiles {
   readonly #peer: PeerHandle;
-  readonly #conversation: Pick<Conversation, 'newestOwn'>;
+  readonly #conversation: Pick<Conversation, 'ownMessagesSince'>;
   /** The file import in progress. A new import discards it, because a reloaded renderer does not know about its earlier import. */
   #import: FileImport | null = null;
 
-  constructor(peer: PeerHandle, conversation: Pick<Conversation, 'newestOwn'>) {
+  constructor(peer: PeerHandle, conversation: Pick<Conversation, 'ownMessagesSince'>) {
     this.#conversation = conversation;
     this.#peer = peer;
   }
@@ -55,11 +55,11 @@ export class GroupFiles {
   }
 
   sendFile({
-    isResumed,
     replyTo,
     reduced,
     text,
     topic,
+    unlessSentSince = Infinity,
     ...attachment
   }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
     return catchingDiskErrors(async () => {
@@ -68,8 +68,10 @@ export class GroupFiles {
       if (fileImport === null) return notReady(t.files.notTaken);
       const { size } = fileImport;
       const file = { ...attachment, size, digest: await fileImport.end() };
-      const newest = isResumed === true ? this.#conversation.newestOwn : null;
-      if (newest?.file?.digest === file.digest && newest.text === text) return ok(newest.id);
+      const sent = this.#conversation
+        .ownMessagesSince(unlessSentSince)
+        .find((own) => own.file?.digest === file.digest && own.text === text);
+      if (sent !== undefined) return ok(sent.id);
       const { messages } = await this.#peer.whenRunning();
       return localised(
         await messages.sendFile(file, { text, replyTo: replyTo ?? undefined, reduced, topic }),

@@ -18,7 +18,7 @@ test('if the file was not stored whole, the app names it, and the caption return
     isUnchanged: false,
     wave: null,
   };
-  const sending = { text: 'For the tent', replyTo: null, batchSize: 0 };
+  const sending = { text: 'For the tent', replyTo: null, at: 1, wasProbed: true, batchSize: 0 };
   const getDraftFiles = async () => [{ ...file, sending, isWhole: false }];
   renderApp({ ...fake, bridge: { ...fake.bridge, getDraftFiles } });
   const field = await screen.findByRole('textbox', { name: 'Message' });

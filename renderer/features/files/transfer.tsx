@@ -5,6 +5,7 @@ import { SMALL_FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { type Attachment, isVoice } from '../../../shared/files/attachment.ts';
+import { describeDelivery, uploadOf } from '../../store/conversation/delivery.ts';
 import { isPageCutOff } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -164,9 +165,7 @@ export function TileUpload({ isTile, state }: AttachmentStateProps) {
   const { mail } = state;
   if (mail?.kind !== 'uploading' && mail?.kind !== 'refused') return null;
   const note =
-    mail.kind === 'uploading'
-      ? t.delivery.uploading(Math.floor(100 * mail.fraction))
-      : t.delivery.refused;
+    mail.kind === 'uploading' ? describeDelivery(uploadOf(mail.fraction)) : t.delivery.refused;
   return <CloudUpload className="picture-later" aria-label={note} />;
 }
 

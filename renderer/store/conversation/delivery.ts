@@ -144,10 +144,7 @@ function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean)
   if (fileHoldersOf(status, file).some((key) => !isSelf(status, key))) return DELIVERED;
   if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
   if (!isUndelivered) return DELIVERED;
-  // After the last byte, the server's copy is still being checked.
-  if (mail?.kind === 'uploading' && mail.fraction >= 1) return SENDING;
-  if (mail?.kind === 'uploading')
-    return { kind: 'sending', percent: Math.floor(100 * mail.fraction) };
+  if (mail?.kind === 'uploading') return uploadOf(mail.fraction);
   if (mail?.kind === 'refused') return { kind: 'refused' };
   // Without file servers, a reduced picture stands in for the file.
   if (isReduced) return DELIVERED;
@@ -160,6 +157,11 @@ export function needsWords(delivery: Delivery): boolean {
   return delivery.kind === 'read'
     ? delivery.of > 1
     : delivery.kind !== 'sent' && delivery.kind !== 'delivered';
+}
+
+/** After the last byte there is no percentage: the server's copy is still being checked. */
+export function uploadOf(fraction: number): Delivery {
+  return fraction >= 1 ? SENDING : { kind: 'sending', percent: Math.floor(100 * fraction) };
 }
 
 export function describeDelivery(delivery: Delivery): string {

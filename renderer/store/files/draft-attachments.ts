@@ -1,22 +1,13 @@
-/**
- * Draft attachments: files that the user is about to send. They stay with their group and topic when the user switches
- * away. The renderer uploads them to the main process one at a time, and after a restart resumes what was being sent.
- */
+/** Draft attachments: files that the user is about to send. They stay with their group and topic when the user switches away. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import { FILE_BYTES_MAX, FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
+import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import type { Sending, StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
-import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
-import type { MessageId, PeerError } from '../../../shared/model.ts';
-import type { Result } from '../../../shared/util/result.ts';
-import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatEvent } from '../reducer.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { ChatState } from '../chat-state.ts';
 import {
-  plainFileMetadata,
-  bodyOf,
   type AttachmentMetadata,
   probeAttachment,
   reducedPictureOf,
@@ -24,8 +15,8 @@ import {
 } from './file-metadata.ts';
 import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
-import { type DraftScope, draftScopeIn, isDraftShown, topicFor } from '../topics.ts';
-import { whenState } from '../when-state.ts';
+import { type Caption, FileSender, hasMailbox } from './file-sender.ts';
+import { type DraftScope, draftScopeIn, isDraftShown } from '../topics.ts';
 
 export interface DraftAttachment extends DraftScope {
   readonly id: number;
@@ -52,17 +43,6 @@ export interface VoiceRecording extends DraftScope {
   readonly fileMetadata: AttachmentMetadata;
 }
 
-/** What is sent with the first of several files. */
-type Caption = Pick<Sending, 'replyTo' | 'text'>;
-
-/** Files that were sent together. */
-interface Batch {
-  readonly group: GroupRef;
-  readonly files: readonly DraftAttachment[];
-  readonly sending: Sending;
-  readonly isResumed: boolean;
-}
-
 /** The public arrow-function members of {@link DraftAttachments}, which the store spreads into its actions. */
 export type DraftAttachmentActions = Omit<DraftAttachments, 'start'>;
 
@@ -72,41 +52,45 @@ export interface DraftAttachmentsOptions {
   readonly apply: (event: ChatEvent) => void;
 }
 
-function hasMailbox({ app, status }: ChatState, group: GroupRef): boolean {
-  return app.selected === group && status?.mailbox?.state === 'on';
-}
-
-function withoutCaption(sending: Sending): Sending {
-  return { ...sending, text: '', replyTo: null };
-}
-
 export class DraftAttachments {
-  readonly #requests: IpcRequests;
   readonly #store: StoreApi<ChatState>;
   readonly #apply: (event: ChatEvent) => void;
   readonly #metadataById = new Map<number, Promise<AttachmentMetadata>>();
   readonly #storage: DraftAttachmentStorage;
+  readonly #sender: FileSender;
   #lastId = 0;
   #probeQueue: Promise<unknown> = Promise.resolve();
   #reduceQueue: Promise<unknown> = Promise.resolve();
-  /** Serialises uploads: the main process accepts one file at a time. */
-  #uploadQueue: Promise<unknown> = Promise.resolve();
 
   constructor({ apply, requests, store }: DraftAttachmentsOptions) {
-    this.#requests = requests;
     this.#store = store;
     this.#apply = apply;
     this.#storage = new DraftAttachmentStorage(requests);
+    this.#sender = new FileSender({
+      apply,
+      requests,
+      store,
+      metadataOf: (id) => this.#metadataById.get(id),
+      update: (id, part) => this.#put(id, part),
+      detach: (id) => this.#detach(id),
+      showWarning: this.showWarning,
+    });
   }
 
   /** Restores the stored attachments and starts persisting changes. Returns a function that stops this. */
   start(): () => void {
-    void this.#storage.restore((stored, file) => this.#restore(stored, file));
+    const restored: DraftAttachment[] = [];
+    void this.#storage
+      .restore((stored, file) => restored.push(this.#restore(stored, file)))
+      .then(() => this.#sender.resume(restored));
     const stopMirror = this.#store.subscribe(({ draftAttachments }, before) => {
       if (draftAttachments !== before.draftAttachments) this.#storage.mirror(draftAttachments);
     });
-    const stopBeforeUnload = onBeforeUnload(() => this.#storage.untilStored());
-    const stopBeforeQuit = onBeforeQuit(() => this.#uploadQueue);
+    const stopBeforeUnload = onBeforeUnload(() => {
+      this.#sender.isUnloading = true;
+      return this.#storage.untilStored();
+    });
+    const stopBeforeQuit = onBeforeQuit(() => this.#sender.whenIdle());
     return () => {
       stopMirror();
       stopBeforeQuit();
@@ -163,7 +147,7 @@ export class DraftAttachments {
     this.#apply({ kind: 'fields-set', draftAttachments: [...draftAttachments, ...attached] });
   }
 
-  #restore(stored: StoredDraftFile, file: File | null): void {
+  #restore(stored: StoredDraftFile, file: File | null): DraftAttachment {
     const { group, isUnchanged, name, sending, topic, wave } = stored;
     const scope = { group, topic };
     let restored: DraftAttachment;
@@ -182,23 +166,7 @@ export class DraftAttachments {
     if (sending !== undefined) restored = { ...restored, sending, uploadedBytes: 0 };
     this.#storage.adopt(restored, stored);
     this.#add([restored]);
-    if (sending !== undefined) void this.#resume(restored, sending);
-  }
-
-  /** Finishes a send that a restart has interrupted. If that fails, file and text are back in the draft. */
-  async #resume(file: DraftAttachment, sending: Sending): Promise<void> {
-    const { group, topic } = file;
-    await whenState(
-      this.#store,
-      ({ app, isCached }) =>
-        !isCached && app.groups.some(({ ref, state }) => ref === group && state === 'open'),
-    );
-    const unsent = await this.#enqueue({ group, files: [file], sending, isResumed: true });
-    if (unsent === '') return;
-    const [state, text] = [this.#store.getState(), withoutSpoilerMarks(unsent)];
-    if (!isDraftShown(state, file)) await this.#requests.returnToDraft({ group, text, topic });
-    else
-      this.#apply({ kind: 'fields-set', draftAddition: `${state.draftAddition}\n${text}`.trim() });
+    return restored;
   }
 
   #recording({ fileMetadata, file, ...scope }: VoiceRecording): DraftAttachment {
@@ -221,7 +189,7 @@ export class DraftAttachments {
     replyTo,
     ...recorded
   }: VoiceRecording & Pick<Caption, 'replyTo'>): Promise<void> => {
-    await this.#send(recorded, [this.keepRecording(recorded)], { text: '', replyTo });
+    await this.#sender.send(recorded, [this.keepRecording(recorded)], { text: '', replyTo });
   };
 
   /** Sends a file to the selected group as a message of its own, and leaves the draft as it is. */
@@ -231,7 +199,7 @@ export class DraftAttachments {
     const scope = draftScopeIn(state, state.app.selected);
     const attached = this.#attach(scope, file, this.#probe(file));
     this.#add([attached]);
-    await this.#send(scope, [attached], { text: '', replyTo: null });
+    await this.#sender.send(scope, [attached], { text: '', replyTo: null });
   };
 
   /** Sets whether the draft's pictures are sent as plain files, byte for byte. */
@@ -264,25 +232,8 @@ export class DraftAttachments {
     const files = state.draftAttachments.filter(
       (file) => isDraftShown(state, file) && file.uploadedBytes === null,
     );
-    return this.#send(draftScopeIn(state, group), files, words);
+    return this.#sender.send(draftScopeIn(state, group), files, words);
   };
-
-  #send(scope: DraftScope, files: readonly DraftAttachment[], words: Caption): Promise<string> {
-    const { group, topic } = scope;
-    // Capture the topic now: another may be selected by the time the upload starts.
-    const state = this.#store.getState();
-    const where = isDraftShown(state, scope) ? topicFor(state, words.replyTo) : topic && { topic };
-    const sending = { ...words, ...where, batchSize: hasMailbox(state, group) ? files.length : 0 };
-    for (const [index, { id }] of files.entries())
-      this.#put(id, { uploadedBytes: 0, sending: index === 0 ? sending : withoutCaption(sending) });
-    return this.#enqueue({ group, files, sending, isResumed: false });
-  }
-
-  #enqueue(batch: Batch): Promise<string> {
-    const sent = this.#uploadQueue.then(() => this.#sendAll(batch));
-    this.#uploadQueue = sent;
-    return sent;
-  }
 
   /** Shows a warning above the conversation. */
   readonly showWarning = (message: string): void => {
@@ -313,68 +264,5 @@ export class DraftAttachments {
 
   #put(id: number, part: Partial<DraftAttachment>): void {
     this.#change((file) => (file.id === id ? { ...file, ...part } : file));
-  }
-
-  /** The text goes with the first file, or alone if all files have been removed meanwhile. */
-  async #sendAll({ files, group, isResumed, sending }: Batch): Promise<string> {
-    let left = sending;
-    for (const file of files) {
-      // The caption moves on from a file that the user has removed.
-      if (left === sending) this.#put(file.id, { sending });
-      const sent = await this.#sendOne(file, left, isResumed).catch(() => {
-        this.#put(file.id, { isLost: true });
-        return t.files.unreadable(sanitizeLine(file.file.name));
-      });
-      if (sent === null) continue;
-      if (typeof sent === 'string' || !sent.ok) {
-        this.showWarning(typeof sent === 'string' ? sent : sent.error.message);
-        for (const { id } of files) this.#put(id, { uploadedBytes: null, sending: null });
-        return left.text;
-      }
-      this.#detach(file.id);
-      left = withoutCaption(sending);
-    }
-    if (left.text === '') return '';
-    const { batchSize: _, ...message } = left;
-    const outcome = await this.#requests.sendText({ group, ...message });
-    if (!outcome.ok) this.showWarning(outcome.error.message);
-    return outcome.ok ? '' : left.text;
-  }
-
-  /** Uploads and sends one file. Returns null if the user removed it meanwhile, or a user-facing text if it was held back. */
-  async #sendOne(
-    { fileMetadata: shown, file, group, id, isUnchanged }: DraftAttachment,
-    { batchSize, ...message }: Sending,
-    isResumed: boolean,
-  ): Promise<Result<MessageId, PeerError> | string | null> {
-    const seen = await this.#metadataById.get(id);
-    if (seen === undefined) return null;
-    // Hold back a file whose metadata could not be stripped, if the user sent it before the warning about that could be shown.
-    if (shown === null && seen.metadata === 'kept')
-      return t.files.heldBack(sanitizeLine(file.name));
-    const { metadata: _, ...fileMetadata } =
-      isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
-    const body = isUnchanged ? file : await bodyOf(file);
-    const isReduced = fileMetadata.media === 'picture' && batchSize > 0;
-    const reduced = isReduced ? await reducedPictureOf(file, batchSize) : null;
-    const begun = await this.#requests.beginFileImport({ group, size: body.size });
-    if (!begun.ok) return begun;
-    for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
-      const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
-      const taken = await this.#requests.appendToFileImport({ group, bytes });
-      if (!taken.ok) return taken;
-      if (!this.#metadataById.has(id)) {
-        await this.#requests.discardFileImport({ group });
-        return null;
-      }
-      this.#put(id, { uploadedBytes: at + bytes.length });
-    }
-    return this.#requests.sendFile({
-      group,
-      ...fileMetadata,
-      ...message,
-      ...(reduced && { reduced }),
-      ...(isResumed && { isResumed }),
-    });
   }
 }

@@ -3,8 +3,9 @@ import { afterEach, expect, test } from 'vitest';
 import { DRAFT_BYTES_MAX, type StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import type { LockstepBridge } from '../../../shared/ipc/requests.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { ok } from '../../../shared/util/result.ts';
+import { err, ok } from '../../../shared/util/result.ts';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
+import { saveDrafts } from '../before-unload.ts';
 import { type ChatStore, createChatStore } from '../chat-store.ts';
 
 let chat: ChatStore;
@@ -47,26 +48,59 @@ test('a caption is stored with the first file only, also after that one is sent'
   expect(captionsIn(asked('keepDraftFile'))).toEqual([['list.txt', 'For the tent']]);
 });
 
-test('the next start finishes an interrupted send, and leaves the files that were only attached', async () => {
-  const replyTo = '01890a5d-ac96-774b-bcce-b302099a8057';
-  const before = await open({ beginFileImport: () => new Promise(() => undefined) });
-  chat.actions.attachFiles([new File(['pegs'], 'list.txt'), new File(['rope'], 'more.txt')]);
-  void chat.actions.sendFiles({ text: 'For the tent', replyTo });
-  chat.actions.attachFiles([new File(['soup'], 'later.txt')]);
+/** Starts again with what the earlier run has stored. */
+async function restart(before, lost = '') {
   await chat.actions.untilFilesStored();
   chat.close();
-
   const newest = new Map(before('keepDraftFile').map((file) => [file.key, file]));
-  const asked = await open({
-    getDraftFiles: async () => [...newest.values()].map((file) => ({ ...file, isWhole: true })),
+  return open({
+    getDraftFiles: async () =>
+      [...newest.values()].map((file) => ({ ...file, isWhole: file.name !== lost })),
     readDraftFile: async () => new Uint8Array(4),
   });
-  const attached = () => chat.store.getState().draftAttachments.map(({ file }) => file.name);
+}
+
+const attached = () => chat.store.getState().draftAttachments.map(({ file }) => file.name);
+const twoFiles = () => [new File(['pegs'], 'list.txt'), new File(['rope'], 'more.txt')];
+const HANGS = { beginFileImport: () => new Promise(() => undefined) };
+
+test('the next start finishes an interrupted send, and leaves the files that were only attached', async () => {
+  const replyTo = '01890a5d-ac96-774b-bcce-b302099a8057';
+  const before = await open(HANGS);
+  chat.actions.attachFiles(twoFiles());
+  void chat.actions.sendFiles({ text: 'For the tent', replyTo });
+  chat.actions.attachFiles([new File(['soup'], 'later.txt')]);
+  const asked = await restart(before);
   await expect.poll(attached).toEqual(['later.txt']);
   expect(asked('sendFile')).toMatchObject([
-    { name: 'list.txt', text: 'For the tent', replyTo, isResumed: true },
-    { name: 'more.txt', text: '', replyTo: null, isResumed: true },
+    { name: 'list.txt', text: 'For the tent', replyTo, unlessSentSince: expect.any(Number) },
+    { name: 'more.txt', text: '', replyTo: null, unlessSentSince: expect.any(Number) },
   ]);
+});
+
+test('a resumed batch stops at a file that is lost, so that no other goes without the caption', async () => {
+  const before = await open(HANGS);
+  chat.actions.attachFiles(twoFiles());
+  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  const asked = await restart(before, 'list.txt');
+  await expect.poll(() => chat.store.getState().draftAddition).toBe('For the tent');
+  expect(chat.store.getState().draftAttachments.map(({ sending }) => sending)).toEqual([
+    null,
+    null,
+  ]);
+  expect(asked('sendFile')).toEqual([]);
+});
+
+test('a send that fails because the app is closing is finished by the next start', async () => {
+  const begun = Promise.withResolvers();
+  const before = await open({ beginFileImport: () => begun.promise });
+  chat.actions.attachFiles(twoFiles());
+  const unsent = chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  await saveDrafts();
+  begun.resolve(err({ code: 'NOT_READY', message: t.errors.notOpen, fatal: false }));
+  expect(await unsent).toBe('');
+  const asked = await restart(before);
+  await expect.poll(() => asked('sendFile').map(({ text }) => text)).toEqual(['For the tent', '']);
 });
 
 test('a quit waits for the files that are being sent, and for no others', async () => {

@@ -242,7 +242,8 @@ export const app = {
       }),
     unfinished: {
       message: 'Deine Dateien sind noch nicht gesendet.',
-      detail: 'Schließt du Lockstep jetzt, musst du sie noch einmal senden.',
+      detail:
+        'Schließt du Lockstep jetzt, macht es beim nächsten Start weiter oder sagt dir, welche du neu anhängen musst.',
     },
     files: {
       question: (files: number, groups: readonly string[]) =>

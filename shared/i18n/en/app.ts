@@ -243,7 +243,8 @@ export const app = {
     /** The files are still being prepared or copied. */
     unfinished: {
       message: 'Your files have not been sent yet.',
-      detail: 'If you close Lockstep now, you have to send them again.',
+      detail:
+        'If you close Lockstep now, it goes on at its next start, or tells you which to attach again.',
     },
     /** Other members have the message, but none has its file. */
     files: {

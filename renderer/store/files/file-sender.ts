@@ -1,0 +1,186 @@
+/** Uploads draft attachments to the main process, one at a time, and sends them. After a restart it resumes what was being sent. */
+import type { StoreApi } from 'zustand/vanilla';
+import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import type { GroupRef } from '../../../shared/ipc/contract.ts';
+import type { Sending } from '../../../shared/ipc/draft-files.ts';
+import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
+import type { MessageId, PeerError } from '../../../shared/model.ts';
+import type { Result } from '../../../shared/util/result.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import type { ChatState } from '../chat-state.ts';
+import type { ChatEvent } from '../reducer.ts';
+import type { IpcRequests } from '../requests.ts';
+import { canSendToGroup } from '../selectors.ts';
+import { type DraftScope, isDraftShown, topicFor } from '../topics.ts';
+import { whenState } from '../when-state.ts';
+import type { DraftAttachment } from './draft-attachments.ts';
+import {
+  type AttachmentMetadata,
+  bodyOf,
+  plainFileMetadata,
+  reducedPictureOf,
+} from './file-metadata.ts';
+
+/** What is sent with the first of several files. */
+export type Caption = Pick<Sending, 'replyTo' | 'text'>;
+
+const NO_CAPTION: Caption = { text: '', replyTo: null };
+
+type OutgoingFile = DraftAttachment & { readonly sending: Sending };
+
+export interface FileSenderDeps {
+  readonly requests: IpcRequests;
+  readonly store: StoreApi<ChatState>;
+  readonly apply: (event: ChatEvent) => void;
+  /** Undefined once the user has removed the file. */
+  readonly metadataOf: (id: number) => Promise<AttachmentMetadata> | undefined;
+  readonly update: (id: number, part: Partial<DraftAttachment>) => void;
+  readonly detach: (id: number) => void;
+  readonly showWarning: (message: string) => void;
+}
+
+export function hasMailbox({ app, status }: ChatState, group: GroupRef): boolean {
+  return app.selected === group && status?.mailbox?.state === 'on';
+}
+
+export class FileSender {
+  /** The app is closing its groups. A send that fails for that reason is left for the next start. */
+  isUnloading = false;
+  readonly #deps: FileSenderDeps;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(deps: FileSenderDeps) {
+    this.#deps = deps;
+  }
+
+  whenIdle(): Promise<unknown> {
+    return this.#queue;
+  }
+
+  /** Returns the caption's text if it was not sent, else an empty string. */
+  send(scope: DraftScope, files: readonly DraftAttachment[], caption: Caption): Promise<string> {
+    const { group, topic } = scope;
+    // Capture the topic now: another may be selected by the time the upload starts.
+    const state = this.#deps.store.getState();
+    const where = isDraftShown(state, scope)
+      ? topicFor(state, caption.replyTo)
+      : topic && { topic };
+    const batchSize = hasMailbox(state, group) ? files.length : 0;
+    const shared = { ...where, at: Date.now(), batchSize };
+    const batch = files.map((file, index) => {
+      const own = {
+        ...(index === 0 ? caption : NO_CAPTION),
+        wasProbed: file.fileMetadata !== null,
+      };
+      return { ...file, sending: { ...shared, ...own } };
+    });
+    for (const { id, sending } of batch) this.#deps.update(id, { sending, uploadedBytes: 0 });
+    // A browser may bring back a page that had begun to unload.
+    this.isUnloading = false;
+    return this.#enqueue(() => this.#sendAll(group, batch, { ...caption, ...where }, false));
+  }
+
+  /** Finishes the sends among the restored files. */
+  resume(restored: readonly DraftAttachment[]): void {
+    const outgoing = restored.filter((file): file is OutgoingFile => file.sending !== null);
+    for (const file of outgoing) {
+      const batch = outgoing.filter(
+        ({ group, sending }) => group === file.group && sending.at === file.sending.at,
+      );
+      if (batch[0] === file) void this.#resumeBatch(file, batch);
+    }
+  }
+
+  /** If the send fails, files and text are back in the draft. */
+  async #resumeBatch(first: OutgoingFile, batch: readonly OutgoingFile[]): Promise<void> {
+    const { apply, requests, store } = this.#deps;
+    const { group, sending, topic } = first;
+    await whenState(
+      store,
+      ({ app, isCached }) =>
+        !isCached && app.groups.some(({ ref, state }) => ref === group && state === 'open'),
+    );
+    const unsent = await this.#enqueue(() => this.#sendAll(group, batch, sending, true));
+    if (unsent === '') return;
+    const [state, text] = [store.getState(), withoutSpoilerMarks(unsent)];
+    if (isDraftShown(state, first) && canSendToGroup(state.status))
+      apply({ kind: 'fields-set', draftAddition: `${state.draftAddition}\n${text}`.trim() });
+    else await requests.returnToDraft({ group, text, topic });
+  }
+
+  #enqueue(work: () => Promise<string>): Promise<string> {
+    const done = this.#queue.then(work);
+    this.#queue = done;
+    return done;
+  }
+
+  /** The text goes with the first file that the user has not removed meanwhile, or else alone. */
+  async #sendAll(
+    group: GroupRef,
+    batch: readonly OutgoingFile[],
+    { replyTo, text, topic }: Caption & Pick<Sending, 'topic'>,
+    isResumed: boolean,
+  ): Promise<string> {
+    const { detach, requests, showWarning, update } = this.#deps;
+    let caption: Caption = { replyTo, text };
+    for (const file of batch) {
+      const sending = { ...file.sending, ...caption };
+      if (sending.text !== file.sending.text) update(file.id, { sending });
+      const sent = await this.#sendOne({ ...file, sending }, isResumed).catch(() => {
+        update(file.id, { isLost: true });
+        return t.files.unreadable(sanitizeLine(file.file.name));
+      });
+      if (sent === null) continue;
+      if (typeof sent === 'string' || !sent.ok) {
+        if (this.isUnloading) return '';
+        showWarning(typeof sent === 'string' ? sent : sent.error.message);
+        for (const { id } of batch) update(id, { sending: null, uploadedBytes: null });
+        return caption.text;
+      }
+      detach(file.id);
+      caption = NO_CAPTION;
+    }
+    if (caption.text === '') return '';
+    const outcome = await requests.sendText({ group, ...caption, ...(topic && { topic }) });
+    if (!outcome.ok) showWarning(outcome.error.message);
+    return outcome.ok ? '' : caption.text;
+  }
+
+  /** Uploads and sends one file. Returns null if the user removed it meanwhile, or a user-facing text if it was held back. */
+  async #sendOne(
+    { file, group, id, isUnchanged, sending }: OutgoingFile,
+    isResumed: boolean,
+  ): Promise<Result<MessageId, PeerError> | string | null> {
+    const { metadataOf, requests, update } = this.#deps;
+    const { at: pressedAt, batchSize, wasProbed, ...message } = sending;
+    const seen = await metadataOf(id);
+    if (seen === undefined) return null;
+    // Hold back a file whose metadata could not be stripped, if the user sent it before the warning about that could be shown.
+    if (!wasProbed && seen.metadata === 'kept') return t.files.heldBack(sanitizeLine(file.name));
+    const { metadata: _, ...fileMetadata } =
+      isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
+    const body = isUnchanged ? file : await bodyOf(file);
+    const isReduced = fileMetadata.media === 'picture' && batchSize > 0;
+    const reduced = isReduced ? await reducedPictureOf(file, batchSize) : null;
+    const begun = await requests.beginFileImport({ group, size: body.size });
+    if (!begun.ok) return begun;
+    for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
+      const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
+      const taken = await requests.appendToFileImport({ group, bytes });
+      if (!taken.ok) return taken;
+      if (metadataOf(id) === undefined) {
+        await requests.discardFileImport({ group });
+        return null;
+      }
+      update(id, { uploadedBytes: at + bytes.length });
+    }
+    return requests.sendFile({
+      group,
+      ...fileMetadata,
+      ...message,
+      ...(reduced && { reduced }),
+      ...(isResumed && { unlessSentSince: pressedAt }),
+    });
+  }
+}
