@@ -70,6 +70,8 @@ const STATE = v.object({
       invite: v.optional(v.string()),
       isRefused: v.optional(v.literal(true)),
       notified: v.optional(v.array(v.string())),
+      /** See `JoinRequest.rangAt`. */
+      rangAt: v.optional(count),
     }),
   ),
   /** See {@link MailStore.invitePreviews}. */
@@ -259,7 +261,7 @@ export class MailStore {
   }
 
   /** Does nothing once the join has ended. */
-  updateJoin(progress: Partial<Pick<JoinState, 'notified' | 'isRefused' | 'requestedAt'>>): void {
+  updateJoin(progress: Partial<Omit<JoinState, 'invite' | 'relays'>>): void {
     const { joining } = this.#data;
     if (joining !== null) this.#update({ joining: { ...joining, ...progress } });
   }

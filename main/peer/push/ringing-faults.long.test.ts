@@ -199,7 +199,6 @@ test('waiting guests ring each other once for a greeting, unless they want only 
 });
 
 test('guests who come in the same hour ring a member once, also if they come back', async () => {
-  letPass(HOUR_MS - (Date.now() % HOUR_MS));
   const { addPhone, asPhone, world } = await startClub();
   const ben = await addPhone('Ben');
   const guests = [8, 9, 10].map((id) => world.person(id, `Guest ${id}`));
@@ -222,4 +221,18 @@ test('guests who come in the same hour ring a member once, also if they come bac
   letPass(12 * HOUR_MS);
   await arrive(1, 2);
   await until(() => expect(ben.rings()).toHaveLength(3));
+});
+
+test('a guest rings if the one before her was killed before its ring', async () => {
+  const { addPhone, asPhone, world } = await startClub();
+  const ben = await addPhone('Ben');
+  const eva = await world.person(8, 'Eva').start({ ...asPhone, early: earlyStore('Hi') });
+  await until(() => expect(eva.status().mailbox?.isRequestPosted).toBe(true));
+  await eva.close();
+  letPass(2_000);
+  const zoe = await world.person(9, 'Zoe').start(asPhone);
+  await until(() => expect(zoe.status().mailbox?.otherGreetings).toHaveLength(1));
+  expect(ben.rings()).toEqual([]);
+  await zoe.stop();
+  await until(() => expect(ben.rings()).toEqual(['Somebody is waiting']));
 });

@@ -7,7 +7,7 @@ import { subscriptionIn } from '../../../../shared/push/section.ts';
 import type { Subscription } from '../../../../shared/push/subscription.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { type GuestGreeting, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
-import { DAY_MS, HOUR_MS } from '../../../../shared/util/durations.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type {
@@ -26,8 +26,6 @@ import {
 
 /** Older requests are not read. */
 const AGE_MS_MAX = 2 * DAY_MS;
-/** A wave's push may have failed, so a guest who still waits after this long rings for itself. */
-const WAVE_SILENCE_MS = 12 * HOUR_MS;
 const GUESTS_MAX = 50;
 /** Events that arrive within this time share one update of the subscription. */
 const BATCH_MS = 50;
@@ -43,6 +41,7 @@ export interface WaitingGuestsDeps {
 interface Guest {
   readonly who: PeerKey;
   readonly requestedAt: number;
+  readonly rangAt: number;
   readonly welcomeTag: string;
   readonly greetings: readonly GuestGreeting[];
   readonly subscription: Subscription | null;
@@ -54,8 +53,6 @@ export class WaitingGuests {
   readonly #subscription: RelaySubscription;
   readonly #alarm = new Alarm(() => this.#update());
   readonly #guests = new Map<PeerKey, Guest>();
-  /** The time of each guest's oldest join request, and of this peer's. */
-  readonly #firstRequestAt = new Map<PeerKey, number>();
   /** The tags under which a welcome was found. */
   readonly #welcomed = new Set<string | null>();
   /** The relays that have been read for all of `#filter`. */
@@ -95,15 +92,9 @@ export class WaitingGuests {
     return this.#waiting?.flatMap(({ subscription }) => subscription ?? []) ?? null;
   }
 
-  /** Whether a guest who still waits has first asked before this peer, but in the same hour. That guest has then rung the members. */
-  get hasEarlierGuest(): boolean {
-    const { self } = this.#deps;
-    const at = this.#firstRequestAt.get(self) ?? wallNow();
-    if (wallNow() - at > WAVE_SILENCE_MS) return false;
-    return (this.#waiting ?? []).some(({ who }) => {
-      const askedAt = this.#firstRequestAt.get(who) ?? at;
-      return askedAt === at ? who < self : askedAt < at && askedAt >= at - (at % HOUR_MS);
-    });
+  /** Whether a guest who still waits has rung the members within this time. */
+  hasRungWithin(ms: number): boolean {
+    return this.#waiting?.some(({ rangAt }) => Math.abs(wallNow() - rangAt) < ms) === true;
   }
 
   close(): void {
@@ -120,16 +111,12 @@ export class WaitingGuests {
     const { invite, self } = this.#deps;
     const request = openJoinRequest(content, this.#rendezvous.key);
     if (request === null) return;
-    const { admission, keys, signed } = request;
+    const { admission, keys, rangAt = 0, signed } = request;
     const { who } = admission;
     const known = this.#guests.get(who);
-    if (who !== self && known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
-    const firstAt = this.#firstRequestAt.get(who) ?? Infinity;
-    const isNewest = who !== self && createdAt > (known?.requestedAt ?? 0);
-    if (!isNewest && createdAt >= firstAt) return;
+    if (known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
+    if (who === self || createdAt <= (known?.requestedAt ?? 0)) return;
     if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
-    this.#firstRequestAt.set(who, Math.min(firstAt, createdAt));
-    if (!isNewest) return;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
       if (payload.kind !== 'text') return [];
@@ -143,6 +130,7 @@ export class WaitingGuests {
     this.#guests.set(who, {
       who,
       requestedAt: createdAt,
+      rangAt,
       welcomeTag: welcomeTagOf(invite.groupId, keys.box),
       greetings,
       subscription: signed === undefined ? null : subscriptionIn(signed),

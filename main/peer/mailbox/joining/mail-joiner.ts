@@ -5,8 +5,10 @@
 import type { Greeting } from '../../../../shared/mailbox/early-message.ts';
 import type { Letter } from '../../../../shared/mailbox/letter.ts';
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
+import type { JoinPush } from '../../../../shared/push/join-push.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
 import type { GuestGreeting, InvitePreview } from '../../../../shared/status/mailbox.ts';
+import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import { type GroupIdentity, groupOf } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
@@ -25,6 +27,8 @@ import { listsRefusal } from './refusal-notice.ts';
 
 /** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 5_000;
+/** For this long after another guest has rung the members, a new guest does not, nor one who comes back. */
+const QUIET_MS = { new: HOUR_MS, back: 12 * HOUR_MS };
 
 /** How far the join had come when the peer started. */
 export type JoinStage =
@@ -148,8 +152,8 @@ export class MailJoiner {
     if (joining === null || joining.requestedAt === 0 || this.#isClosed) return false;
     if (this.#hasRefusalNotice || joining.notified !== undefined || joining.isRefused === true)
       return false;
-    // A wave of guests rings the members once.
-    if (this.#otherGuests?.hasEarlierGuest === true) return false;
+    const quietMs = this.#isFirstRequest ? QUIET_MS.new : QUIET_MS.back;
+    if (this.#otherGuests?.hasRungWithin(quietMs) === true) return false;
     return this.#isFirstRequest || this.#isUnanswered;
   }
 
@@ -195,15 +199,21 @@ export class MailJoiner {
   /** Sends the join pushes once. If all fail, they are retried after the next startup. */
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.#previewReader?.whenRead();
-    const { joinPushes, mailStore } = this.#deps;
     const pushes = this.#previewReader?.joinPushes ?? [];
-    if (!this.#maySendJoinPush || pushes.length === 0) return;
-    await (this.#pushing ??= joinPushes.ring(pushes).then((sent) => {
-      if (this.#isClosed) return;
-      this.#hasTriedPush = true;
-      if (sent.length > 0) mailStore.updateJoin({ notified: sent.map(({ name }) => name) });
-      this.#deps.onChange();
-    }));
+    if (this.#maySendJoinPush && pushes.length > 0) this.#pushing ??= this.#ring(pushes);
+    await this.#pushing;
+  }
+
+  async #ring(pushes: readonly JoinPush[]): Promise<void> {
+    const { joinPushes, mailStore, onChange } = this.#deps;
+    const sent = await joinPushes.ring(pushes);
+    if (this.#isClosed) return;
+    this.#hasTriedPush = true;
+    if (sent.length > 0)
+      mailStore.updateJoin({ notified: sent.map(({ name }) => name), rangAt: wallNow() });
+    onChange();
+    // The request tells the next guests that they need not ring.
+    if (sent.length > 0) await this.requester.post();
   }
 }
 
