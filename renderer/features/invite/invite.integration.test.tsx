@@ -151,3 +151,9 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   await screen.findByRole('button', { name: t.invite.copy });
   expect(screen.queryByText(t.mailbox.invite.addPhone)).toBeNull();
 });
+
+test('an invitation that has two days left is not offered again', async () => {
+  const fake = await inviteElsewhere({ link: onSite, until: Date.now() + 2 * 86_400_000 });
+  await waitFor(() => expect(asked(fake, 'makeInvite')).toMatchObject([{ args: { uses: 50 } }]));
+  expect(asked(fake, 'revokeInvite')).toEqual([]);
+});
