@@ -52,7 +52,7 @@ async function foundChoir(ada) {
 
 /** A guest joins while no member is on, and leaves a greeting. */
 async function greet(guest, greeting, step, untilRung) {
-  for (const text of [DESCRIPTION, HELLO, PIN]) await guest.reads(text);
+  for (const text of [DESCRIPTION, HELLO, PIN, t.pins.pinned]) await guest.reads(text);
   await guest.look(`${step}-waiting`);
   if (guest.rings) {
     await guest.tap(english.notifications.accept);

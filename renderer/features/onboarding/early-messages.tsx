@@ -41,9 +41,10 @@ export function EarlyMessages() {
   const [own, theirs] = [useEarlyMessages(), chat?.texts ?? []];
   const others =
     useChat(({ phase }) => (phase.kind === 'joining' ? phase.otherGreetings : undefined)) ?? [];
-  const intro = useChat(({ phase }) =>
-    phase.kind === 'joining' && phase.mail !== 'refused' ? phase.preview?.intro : undefined,
+  const preview = useChat(({ phase }) =>
+    phase.kind === 'joining' && phase.mail !== 'refused' ? phase.preview : undefined,
   );
+  const intro = preview?.intro;
   const today = useToday();
   const list = useRef<HTMLDivElement>(null);
   const count = own.length + theirs.length + others.length + (intro?.texts.length ?? 0);
@@ -78,7 +79,10 @@ export function EarlyMessages() {
   if (others.length > 0) rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
   if (intro !== undefined) {
     const face = { name: intro.name, colour: intro.colour % COLOURS };
-    rows.unshift(...intro.texts.map((text) => ({ ...text, face, tick: null })));
+    const pinned = new Set(preview?.pins.map(({ text }) => text));
+    rows.unshift(
+      ...intro.texts.map((one) => ({ ...one, face, tick: null, isPinned: pinned.has(one.text) })),
+    );
   }
   const lastOwn = rows.findLastIndex(({ tick }) => tick !== null);
   return (

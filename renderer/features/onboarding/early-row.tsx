@@ -1,5 +1,5 @@
 /** Renders a message written before admission to the group, so that it looks like a sent one. */
-import { Trash2 } from 'lucide-react';
+import { Pin, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatFace } from '../../../shared/ipc/contract.ts';
@@ -25,6 +25,7 @@ export interface EarlyRowProps {
   readonly sentAt?: number;
   /** Null for another person's message. */
   readonly tick: 'sending' | 'sent' | null;
+  readonly isPinned?: boolean;
   readonly onDelete?: () => void;
 }
 
@@ -58,6 +59,12 @@ export function EarlyRow(
           <IconButton Icon={Trash2} size={16} label={t.joining.early.delete} onClick={onDelete} />
         )}
       </div>
+      {props.isPinned === true && (
+        <p className="row-pinned">
+          <Pin size={12} aria-hidden />
+          {t.pins.pinned}
+        </p>
+      )}
       {!isTouch && delivery}
     </div>
   );

@@ -36,6 +36,7 @@ export const groupInfo: typeof english = {
     pin: 'Für alle anheften',
     unpin: 'Lösen',
     show: 'Zeigen',
+    pinned: 'Angeheftet',
     by: (who) => `Angeheftet von ${who}`,
     position: (at, count) => `${at} von ${count}`,
     none: 'Nichts ist angeheftet. Wähle „Für alle anheften“ im Menü einer Nachricht, damit sie im Blick bleibt.',

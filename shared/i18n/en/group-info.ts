@@ -35,6 +35,7 @@ export const groupInfo = {
     pin: 'Pin for everybody',
     unpin: 'Unpin',
     show: 'Show',
+    pinned: 'Pinned',
     by: (who: string) => `Pinned by ${who}`,
     position: (at: number, count: number) => `${at} of ${count}`,
     none: 'Nothing is pinned. Choose “Pin for everybody” in the menu of a message to keep it in sight.',
