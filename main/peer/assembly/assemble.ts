@@ -45,6 +45,7 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import { AccessEnforcer } from '../services/access-enforcer.ts';
 import { ClockMonitor } from '../services/clock-monitor.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
+import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
 import { OwnRemoval } from '../services/own-removal.ts';
@@ -148,7 +149,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const { features = OWN_FEATURES } = options;
   const directories = new Directories(group);
   const online = new OnlinePeers(network);
-  const memberDescriber = new MemberDescriber({ directories, features, group, online, outbox });
+  const memberDescriber = new MemberDescriber({ directories, features, group, online });
   const status = new StatusReporter({
     ...runtimeParts,
     directories,
@@ -199,6 +200,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     recentSource,
     clockMonitor: new ClockMonitor(groupParts),
     diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
+    featureAnnouncer: new FeatureAnnouncer({ ...groupParts, features }),
     forkAnnouncements: new ForkAnnouncements(groupParts),
     readReceipts: new ReadReceipts(group.self, sessionHooks),
     refusalHandler: new RefusalHandler({ ...groupParts, invite }),

@@ -50,7 +50,7 @@ export class RecordApplier {
       deps.detached,
       deps.access,
       deps.online,
-      deps.memberDescriber,
+      deps.featureAnnouncer,
       deps.forkAnnouncements,
     ];
   }

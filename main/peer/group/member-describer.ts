@@ -7,11 +7,8 @@ import {
   type PeerKey,
   type ReplicaStatus,
 } from '../../../shared/model.ts';
-import type { Ready } from '../../../shared/protocol/ready.ts';
-import { encodeFeatures } from '../../../shared/record/contents.ts';
-import { FEATURES, RETIREMENT } from '../../../shared/record/record-types.ts';
+import { RETIREMENT } from '../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../shared/record/record.ts';
-import type { Outbox } from '../runtime/outbox.ts';
 import type { Directories } from './directories.ts';
 import type { GroupState } from './group-state.ts';
 import type { OnlinePeers } from './online-peers.ts';
@@ -20,14 +17,12 @@ export interface MemberDescriberDeps {
   readonly directories: Pick<Directories, 'mail' | 'profile'>;
   readonly group: GroupState;
   readonly online: OnlinePeers;
-  readonly outbox: Outbox;
   /** The features of this build. */
   readonly features: Features;
 }
 
 export class MemberDescriber {
   readonly #deps: MemberDescriberDeps;
-  #hasAnnouncedFeatures = false;
 
   constructor(deps: MemberDescriberDeps) {
     this.#deps = deps;
@@ -77,19 +72,6 @@ export class MemberDescriber {
     // status imply `FEATURES_OF_MAIL_APPS`.
     const implied = directories.mail.hasKeys(key) || this.isLearner(key);
     return directories.profile.featuresOf(key) || (implied ? FEATURES_OF_MAIL_APPS : 0);
-  }
-
-  /**
-   * Writes this build's FEATURES record, unless the log's is up to date. Waits for a quorum, because the first release shows a placeholder
-   * row for a pending record of an unknown type.
-   */
-  afterTurn({ status }: Ready): void {
-    if (status?.established !== true || status.progress !== null) return;
-    const { directories, group, outbox } = this.#deps;
-    const own = this.#featuresOf(group.self);
-    if (this.#hasAnnouncedFeatures || directories.profile.featuresOf(group.self) === own) return;
-    this.#hasAnnouncedFeatures = true;
-    void outbox.trySendAutomatic(FEATURES, encodeFeatures(own));
   }
 
   #deviceLinkOf(key: PeerKey): Pick<MemberDevice, 'person' | 'linkedBy' | 'linkedAt'> {

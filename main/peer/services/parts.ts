@@ -4,6 +4,7 @@ import type { GroupParts } from '../group/parts.ts';
 import type { AccessEnforcer } from './access-enforcer.ts';
 import type { ClockMonitor } from './clock-monitor.ts';
 import type { Diagnostics } from './diagnostics.ts';
+import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
 import type { OwnRemoval } from './own-removal.ts';
 import type { ReadReceipts } from './read-receipts.ts';
@@ -16,6 +17,7 @@ export interface ServiceParts extends GroupParts {
   readonly access: AccessEnforcer;
   readonly clockMonitor: ClockMonitor;
   readonly diagnostics: Diagnostics;
+  readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;
   readonly ownRemoval: OwnRemoval;
