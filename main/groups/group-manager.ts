@@ -251,9 +251,9 @@ export class GroupManager {
 }
 
 function isOnlyAdmitter(session: GroupSession): boolean {
-  const { openGroup, phase, status } = session;
+  const { openGroup, phase, statusIfOpen } = session;
   if (phase.kind !== 'open' || session.hasMembershipEnded || session.hasConnectedPeer) return false;
-  if (usesMailbox(status)) return false;
-  const isUnreachable = isLoopbackHost(phase.self) && status?.anywhere === 'off';
+  if (usesMailbox(statusIfOpen)) return false;
+  const isUnreachable = isLoopbackHost(phase.self) && statusIfOpen?.anywhere === 'off';
   return !isUnreachable && (openGroup?.invites.getInvites() ?? []).length > 0;
 }

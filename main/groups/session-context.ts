@@ -74,7 +74,7 @@ export class SessionContext {
   }
 
   /** {@link lastStatus} while the group is open; otherwise null. */
-  get status(): PeerStatus | null {
+  get statusIfOpen(): PeerStatus | null {
     return this.phase.kind === 'open' ? this.#lastStatus : null;
   }
 

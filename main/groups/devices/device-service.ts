@@ -32,14 +32,14 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly linking: Linking;
   readonly sync: DeviceSync;
   readonly #deps: DeviceDeps;
-  readonly #store: DeviceStore;
+  readonly #deviceStore: DeviceStore;
   readonly #retirement: Retirement;
   readonly #pairing: Pairing;
 
   constructor(options: DeviceServiceDeps) {
     const { defaultName, host = ALL_INTERFACES, logger, store } = options;
-    this.#store = new DeviceStore(store, newSelf(options, defaultName), logger);
-    const base = { ...options, host, deviceStore: this.#store };
+    this.#deviceStore = new DeviceStore(store, newSelf(options, defaultName), logger);
+    const base = { ...options, host, deviceStore: this.#deviceStore };
     this.#deps = { ...base, syncedGroups: new SyncedGroups(base) };
     this.#retirement = new Retirement(this.#deps);
     this.sync = new DeviceSync(this.#deps, this.#retirement);
@@ -51,7 +51,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   view(): Omit<DevicesView, 'routes'> {
     const { manager, syncedGroups } = this.#deps;
-    const { state } = this.#store;
+    const { state } = this.#deviceStore;
     const everywhere = syncedGroups.allIncludingUnshared();
     const all = everywhere.filter(({ ref }) => syncedGroups.isShared(ref));
     const { retired } = syncedGroups.trust(all);
@@ -82,18 +82,18 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** See `GroupOffer.offeredBy`. */
   offeredBy(ref: GroupRef): readonly DeviceId[] {
-    return this.#store.state.groups[ref]?.offeredBy ?? [];
+    return this.#deviceStore.state.groups[ref]?.offeredBy ?? [];
   }
 
   joinGroups(offers: readonly GroupOffer[]): boolean {
     addOffersAllowingReuse(this.#deps, offers);
     this.sync.scheduleReconcile(0);
-    return this.#store.save();
+    return this.#deviceStore.save();
   }
 
   /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */
   renewId(): void {
-    this.#store.setIdentity(newSelf(this.#deps, this.#deps.defaultName));
+    this.#deviceStore.setIdentity(newSelf(this.#deps, this.#deps.defaultName));
     this.#commit();
   }
 
@@ -122,14 +122,14 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   shareGroups(): null {
-    this.#store.setWithheld([]);
+    this.#deviceStore.setWithheld([]);
     void this.linking.end();
     this.#commit();
     return null;
   }
 
   renameDevice(args: Args<'renameDevice'>): null {
-    this.#store.renameSelf(this.#nameFrom(args.name));
+    this.#deviceStore.renameSelf(this.#nameFrom(args.name));
     this.#commit();
     return null;
   }
@@ -142,7 +142,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   retireSelf({ isOn }: Args<'retireSelf'>): null {
-    this.#store.setRetiring(isOn);
+    this.#deviceStore.setRetiring(isOn);
     this.#retirement.stopRetiringSelf();
     this.#commit();
     return null;
@@ -155,12 +155,12 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Forgets a group that was removed from the list. A device that has handed over its last group gets a fresh identity. */
   forget(ref: GroupRef): void {
-    this.#store.forgetGroup(ref);
-    const { state } = this.#store;
+    this.#deviceStore.forgetGroup(ref);
+    const { state } = this.#deviceStore;
     const isKept = ({ hasMembershipEnded, ref }: GroupSession): boolean =>
       !hasMembershipEnded && !state.withheld.includes(ref);
     if (state.isMoving && !this.#deps.manager.list().some(isKept))
-      this.#store.replace(freshDeviceState(newSelf(this.#deps, state.self.name)));
+      this.#deviceStore.replace(freshDeviceState(newSelf(this.#deps, state.self.name)));
     this.#commit();
   }
 
@@ -175,7 +175,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   #commit(): void {
-    this.#store.save();
+    this.#deviceStore.save();
     this.#deps.manager.notifyChanged();
   }
 

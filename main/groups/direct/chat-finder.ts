@@ -41,7 +41,7 @@ const PREFERENCE: readonly DirectChatPhase[] = ['joined', 'inviting', 'joining']
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
   readonly settingsStore: Pick<SettingsStore, 'group' | 'groups' | 'joins'>;
-  readonly store: DirectStore;
+  readonly directStore: DirectStore;
   readonly devices: Pick<LazyDeviceService, 'isUntrusted'>;
 }
 
@@ -60,7 +60,7 @@ export class ChatFinder {
     this.groups = running.filter(({ status }) => status.direct === undefined);
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((carrier) =>
-      (deps.store.data.inboxes[carrier.origin]?.invitations ?? []).flatMap((invitation) => {
+      (deps.directStore.data.inboxes[carrier.origin]?.invitations ?? []).flatMap((invitation) => {
         const person = personOf(invitation.author, carrier.status.members);
         const isMember = currentDevicesOf(person, carrier.status).some(
           ({ key }) => key === invitation.author,
@@ -199,7 +199,7 @@ export class ChatFinder {
 
   get #blocks(): readonly Contact[] {
     return this.groups.flatMap((carrier) => {
-      const blocks = this.#deps.store.data.inboxes[carrier.origin]?.blocks ?? [];
+      const blocks = this.#deps.directStore.data.inboxes[carrier.origin]?.blocks ?? [];
       return blocks.filter(({ isOn }) => isOn).map(({ person }) => ({ carrier, person }));
     });
   }

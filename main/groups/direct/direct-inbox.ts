@@ -22,11 +22,11 @@ type Block = Inbox['blocks'][number];
 
 export class DirectInbox {
   readonly notes: NoteBus<DirectNote>;
-  readonly #store: DirectStore;
+  readonly #directStore: DirectStore;
   readonly #finder: () => ChatFinder;
 
   constructor(store: DirectStore, finder: () => ChatFinder, onChange: () => void, logger: Logger) {
-    this.#store = store;
+    this.#directStore = store;
     this.#finder = finder;
     this.notes = new NoteBus({
       channel: 'direct',
@@ -45,18 +45,18 @@ export class DirectInbox {
 
   answer(carrier: ActiveGroup, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
-    this.#store.inboxOf(carrier.origin).told = [];
+    this.#directStore.inboxOf(carrier.origin).told = [];
   }
 
   setBlocked(carrier: ActiveGroup, person: PersonKey, isOn: boolean): void {
-    const inbox = this.#store.inboxOf(carrier.origin);
+    const inbox = this.#directStore.inboxOf(carrier.origin);
     applyBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
   /** Sends the user's blocks and responses to invitations to the user's other devices that have not been sent them yet. */
   async notifyOwnDevices({ origin, peer, status }: ActiveGroup): Promise<void> {
-    const inbox = this.#store.inboxOf(origin);
+    const inbox = this.#directStore.inboxOf(origin);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
         .flatMap((one) => (one.state === state ? [one.chat] : []))
@@ -76,7 +76,7 @@ export class DirectInbox {
     { author, content: note, sentAt }: ParsedNote<DirectNote>,
   ): 'done' | 'later' {
     const { origin, status } = carrier;
-    const inbox = this.#store.inboxOf(origin);
+    const inbox = this.#directStore.inboxOf(origin);
     const person = personOf(author, status.members);
     const isOwn = person === personKeyOf(status);
     const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);

@@ -65,7 +65,7 @@ type Outcome = Result<null, PeerError>;
 
 export class DirectService {
   readonly #deps: DirectServiceDeps;
-  readonly #store: DirectStore;
+  readonly #directStore: DirectStore;
   readonly #inbox: DirectInbox;
   readonly #pushes: DirectPushes;
   #view: DirectView = { invitations: [], chats: [], blocked: [] };
@@ -78,9 +78,9 @@ export class DirectService {
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
-    this.#store = new DirectStore(deps.settingsStore, deps.logger);
+    this.#directStore = new DirectStore(deps.settingsStore, deps.logger);
     this.#inbox = new DirectInbox(
-      this.#store,
+      this.#directStore,
       () => this.#finder(),
       () => this.reconcile(),
       deps.logger,
@@ -88,10 +88,10 @@ export class DirectService {
     this.#pushes = new DirectPushes(deps.settingsStore);
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
-      save: () => this.#store.save(),
+      save: () => this.#directStore.save(),
       logger: deps.logger,
     });
-    const stored = Object.values(this.#store.data.inboxes).flatMap((one) => one.invitations);
+    const stored = Object.values(this.#directStore.data.inboxes).flatMap((one) => one.invitations);
     this.#notifiedChats = new Set(stored.map(({ chat }) => chat));
   }
 
@@ -150,13 +150,13 @@ export class DirectService {
   /** Call when a group's messages change. Reconciles if the group is a chat whose addressee has not joined, to update its first texts. */
   onMessages(ref: GroupRef): void {
     const origin = this.#deps.settingsStore.group(ref)?.origin;
-    if (origin !== undefined && origin in this.#store.sentInvitations) this.reconcile();
+    if (origin !== undefined && origin in this.#directStore.sentInvitations) this.reconcile();
   }
 
   /** Call when a group's deliveries or connections change. Reconciles if a first-texts note in that group awaits its handoff. */
   onProgress(ref: GroupRef): void {
     const origin = this.#deps.settingsStore.group(ref)?.origin;
-    const sentInvitations = Object.values(this.#store.sentInvitations);
+    const sentInvitations = Object.values(this.#directStore.sentInvitations);
     if (sentInvitations.some(({ group, unsent }) => group === origin && unsent !== undefined))
       this.reconcile();
   }
@@ -172,7 +172,7 @@ export class DirectService {
   }
 
   #finder(): ChatFinder {
-    return new ChatFinder({ ...this.#deps, store: this.#store });
+    return new ChatFinder({ ...this.#deps, directStore: this.#directStore });
   }
 
   #command(work: (finder: ChatFinder) => Outcome | Promise<Outcome>): Promise<Outcome> {
@@ -260,7 +260,7 @@ export class DirectService {
   ): Promise<void> {
     const link = chat.peer.direct.link();
     if (link === null) return;
-    const sent = (this.#store.sentInvitations[chat.origin] ??= {
+    const sent = (this.#directStore.sentInvitations[chat.origin] ??= {
       group: carrier.origin,
       person,
       told: [],
@@ -300,7 +300,7 @@ export class DirectService {
 
   /** Forgets a sent invitation and deletes its first-texts note. One with such a note stays until the carrying group is open. */
   async #forgetSent(chat: string, finder: ChatFinder): Promise<void> {
-    const { sentInvitations } = this.#store;
+    const { sentInvitations } = this.#directStore;
     const sent = sentInvitations[chat];
     if (sent?.firstTexts !== undefined) {
       const carrier = finder.groups.find(({ origin }) => origin === sent.group);
@@ -328,7 +328,7 @@ export class DirectService {
     const draft = (): string => drafts.textOf(ref, undefined);
     this.#isMerging = true;
     if (draft() === '') windows.replace(ref, to.session.ref);
-    const isMoved = await moveMessages(from, to, this.#store);
+    const isMoved = await moveMessages(from, to, this.#directStore);
     const now = activeGroupOf(from.session);
     if (!isMoved || windows.isShown(ref) || now === null || stateOf(now) !== 'inviting') return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
@@ -336,7 +336,7 @@ export class DirectService {
   }
 
   async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
-    const { sentInvitations } = this.#store;
+    const { sentInvitations } = this.#directStore;
     for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
       const carrier = finder.groups.find(({ origin }) => origin === group);
       if (finder.sessionWithId(chat) !== null || carrier === undefined) continue;
@@ -368,8 +368,8 @@ export class DirectService {
 
   #forgetLeftGroups(): void {
     const ids = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
-    const { inboxes, moved } = this.#store.data;
-    const { sentInvitations } = this.#store;
+    const { inboxes, moved } = this.#directStore.data;
+    const { sentInvitations } = this.#directStore;
     for (const byId of [inboxes, moved]) {
       for (const id of Object.keys(byId)) if (!ids.has(id)) delete byId[id];
     }

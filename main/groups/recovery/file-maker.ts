@@ -24,13 +24,13 @@ const CARRIERS = 3;
 type Devices = Pick<LazyDeviceService, 'loaded'>;
 
 export class FileMaker {
-  readonly #store: RecoveryStore;
+  readonly #recoveryStore: RecoveryStore;
   readonly #devices: Devices;
   /** The file that was made, until the user saves or discards it. */
   #draft: KnownRecoveryFile | null = null;
 
   constructor(store: RecoveryStore, devices: Devices) {
-    this.#store = store;
+    this.#recoveryStore = store;
     this.#devices = devices;
   }
 
@@ -59,9 +59,9 @@ export class FileMaker {
   async keep(all: readonly ActiveGroup[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
-    this.#store.data.file = draft;
+    this.#recoveryStore.data.file = draft;
     this.#draft = null;
-    this.#store.save();
+    this.#recoveryStore.save();
     for (const running of all)
       await revokeRecoveryInvites(running, (key) => !holdsInvite(draft, running.origin, key));
   }
@@ -96,7 +96,7 @@ export class FileMaker {
     if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
     const invites = [...(file.groups[newer.origin]?.invites ?? []), made.invite];
     file.groups[newer.origin] = { invites, carriers: stored };
-    this.#store.save();
+    this.#recoveryStore.save();
   }
 }
 

@@ -34,7 +34,7 @@ export interface RecoveryDeps {
 
 export class RecoveryService {
   readonly #deps: RecoveryDeps;
-  readonly #store: RecoveryStore;
+  readonly #recoveryStore: RecoveryStore;
   readonly #reconciler: Reconciler;
   /** The maker and the restorer are loaded lazily: most runs don't need their cryptography. */
   readonly #maker: () => Promise<FileMaker>;
@@ -46,7 +46,7 @@ export class RecoveryService {
   constructor(deps: RecoveryDeps) {
     const store = openRecoveryStore(deps.settingsStore, deps.logger);
     this.#deps = deps;
-    this.#store = store;
+    this.#recoveryStore = store;
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcileNow(),
       save: () => {
@@ -59,7 +59,7 @@ export class RecoveryService {
       async () => new (await import('./file-maker.ts')).FileMaker(store, deps.devices),
     );
     this.#restorer = lazy(
-      async () => new (await import('./restorer.ts')).Restorer({ ...deps, store }),
+      async () => new (await import('./restorer.ts')).Restorer({ ...deps, recoveryStore: store }),
     );
   }
 
@@ -69,7 +69,7 @@ export class RecoveryService {
 
   /** Whether a restore is under way. */
   get needsReconcile(): boolean {
-    return this.#store.data.restoring !== null;
+    return this.#recoveryStore.data.restoring !== null;
   }
 
   reconcile(): void {
@@ -105,7 +105,7 @@ export class RecoveryService {
 
   async revokeRecoveryFiles({ keepsOwn }: Args<'revokeRecoveryFiles'>): Promise<null> {
     await this.#reconciler.command(async () => {
-      const { data } = this.#store;
+      const { data } = this.#recoveryStore;
       if (!keepsOwn) data.file = null;
       for (const running of this.#all()) {
         await revokeRecoveryInvites(running, (key) => !holdsInvite(data.file, running.origin, key));
@@ -116,8 +116,8 @@ export class RecoveryService {
 
   async dismissRecoveryNotice({ notice }: Args<'dismissRecoveryNotice'>): Promise<null> {
     await this.#reconciler.command(() => {
-      if (notice === 'offer') this.#store.data.isOfferDismissed = true;
-      else this.#store.data.refused = [];
+      if (notice === 'offer') this.#recoveryStore.data.isOfferDismissed = true;
+      else this.#recoveryStore.data.refused = [];
     });
     return null;
   }
@@ -148,7 +148,7 @@ export class RecoveryService {
       if (!isOwn && !(await devices.withholdGroups()))
         return notReady(t.devices.request.alreadyLinked);
       const withheld = isOwn
-        ? ((this.#store.data.file ?? this.#store.data).withheld ?? [])
+        ? ((this.#recoveryStore.data.file ?? this.#recoveryStore.data).withheld ?? [])
         : manager.list().map(({ ref }) => ref);
       const isStored = await restorer.begin(content.value, retires, withheld);
       return isStored ? ok(null) : notReady(t.recovery.restore.notSaved);
@@ -166,8 +166,8 @@ export class RecoveryService {
       ).rekeyCopy(session, this.#deps.settingsStore);
       if (!adopted.ok) return adopted;
       // The device id is renewed only once, not for each group.
-      if (this.#store.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
-      this.#store.data.isCopy = true;
+      if (this.#recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
+      this.#recoveryStore.data.isCopy = true;
       // If that fails, the group's card says why.
       await session.opener.reopen();
       return adopted;
@@ -181,7 +181,7 @@ export class RecoveryService {
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
   #reach(all: readonly ActiveGroup[]): ReadonlySet<string> {
     const { manager, settingsStore } = this.#deps;
-    const { file } = this.#store.data;
+    const { file } = this.#recoveryStore.data;
     if (file === null) return new Set();
     const kept = settingsStore
       .groups()
@@ -197,7 +197,7 @@ export class RecoveryService {
   async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.isShutDown) return;
     if (this.needsReconcile && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
-    const { file, restoring } = this.#store.data;
+    const { file, restoring } = this.#recoveryStore.data;
     if (file === null) return;
     const all = this.#all();
     const reach = this.#reach(all);
@@ -216,7 +216,7 @@ export class RecoveryService {
   #updateView(): void {
     const { manager } = this.#deps;
     if (manager.isShutDown) return;
-    const { file, isOfferDismissed, refused } = this.#store.data;
+    const { file, isOfferDismissed, refused } = this.#recoveryStore.data;
     const all = this.#all();
     const reach = this.#reach(all);
     const namesOf = (groups: readonly ActiveGroup[]): string[] =>

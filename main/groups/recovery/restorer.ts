@@ -25,7 +25,7 @@ const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
 export interface RestorerDeps {
   readonly devices: Pick<LazyDeviceService, 'joinGroups'>;
   readonly manager: Pick<GroupManager, 'leavePermanently'>;
-  readonly store: RecoveryStore;
+  readonly recoveryStore: RecoveryStore;
 }
 
 export class Restorer {
@@ -41,7 +41,7 @@ export class Restorer {
     retires: boolean,
     withheld: GroupRef[],
   ): Promise<boolean> {
-    const { data } = this.#deps.store;
+    const { data } = this.#deps.recoveryStore;
     data.file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
     data.restoring = { since: wallNow(), secret, retires, groups: {} };
     data.refused = [];
@@ -56,7 +56,7 @@ export class Restorer {
 
   /** Takes each group one step further. */
   async advance(all: readonly ActiveGroup[]): Promise<void> {
-    const { data } = this.#deps.store;
+    const { data } = this.#deps.recoveryStore;
     const { restoring } = data;
     if (restoring === null) return;
     for (const running of all) {
@@ -71,7 +71,7 @@ export class Restorer {
 
   /** Call when a group has refused the join with `link`. Ends that group's restore, and lists the group as refused. */
   onOpenFailed(link: string): void {
-    const { data } = this.#deps.store;
+    const { data } = this.#deps.recoveryStore;
     for (const step of Object.values(data.restoring?.groups ?? {})) {
       if (step.isDone || step.invite !== inviteIn(link)) continue;
       step.isDone = true;
@@ -80,8 +80,8 @@ export class Restorer {
   }
 
   async #join(entries: readonly RecoveryEntry[], carriers: readonly string[]): Promise<boolean> {
-    const { devices, store } = this.#deps;
-    const { file, restoring } = store.data;
+    const { devices, recoveryStore } = this.#deps;
+    const { file, restoring } = recoveryStore.data;
     if (restoring === null) return false;
     // Keep only the last entry for each group, because it has the newest addresses.
     const newest = new Map(entries.map((entry) => [entry.group, entry]));
@@ -95,7 +95,7 @@ export class Restorer {
       if (isSameFile) file.groups[group] = { invites: [invite], carriers: [...carriers] };
       offers.push({ group, invite: link, name, offeredBy });
     }
-    return offers.length === 0 || ((await devices.joinGroups(offers)) && store.save());
+    return offers.length === 0 || ((await devices.joinGroups(offers)) && recoveryStore.save());
   }
 
   /** Resolves with whether nothing is left to do in this group. */
@@ -134,7 +134,7 @@ export class Restorer {
       await peer.devices.retire({ device: key, isLost: true });
     }
     // Revoke the invites of all other recovery files, because a thief may have made a file too.
-    const own = [cameWith, ...(this.#deps.store.data.file?.groups[origin]?.invites ?? [])];
+    const own = [cameWith, ...(this.#deps.recoveryStore.data.file?.groups[origin]?.invites ?? [])];
     await revokeRecoveryInvites(running, (key) => !own.includes(key));
     return isCaughtUp;
   }

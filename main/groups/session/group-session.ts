@@ -112,8 +112,8 @@ export class GroupSession {
     return this.#context.phase;
   }
 
-  get status(): SessionContext['status'] {
-    return this.#context.status;
+  get statusIfOpen(): SessionContext['statusIfOpen'] {
+    return this.#context.statusIfOpen;
   }
 
   get openGroup(): OpenGroup | null {
@@ -128,7 +128,7 @@ export class GroupSession {
     return this.#context.peerHandle;
   }
 
-  /** The peer's current status, which may be newer than {@link status}. Null without a peer. */
+  /** The peer's current status, which may be newer than {@link statusIfOpen}. Null without a peer. */
   currentStatus(): PeerStatus | null {
     return this.peerHandle && this.#context.completeStatus(this.peerHandle.status());
   }
@@ -213,7 +213,7 @@ export class GroupSession {
     const { bookmarks } = this.groupListPreferences;
     return {
       phase: this.phase,
-      status: this.status,
+      status: this.statusIfOpen,
       conversation: conversation?.shown ?? NO_CONVERSATION_ROWS,
       pending: conversation?.pending ?? [],
       presence: this.#presenceView,
@@ -241,7 +241,7 @@ export class GroupSession {
   /** Call when a note reports that the partner of this direct chat has left it. */
   trackPartnerLeft(): void {
     this.#context.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
-    if (this.status !== null) this.#events.onStatus(this.status);
+    if (this.statusIfOpen !== null) this.#events.onStatus(this.statusIfOpen);
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */

@@ -56,6 +56,11 @@ test.each([
   ['a founder alone', { voters: [7] }, false, 'unfinished'],
 ])('the demand of %s', (_, part, hasConnectedPeer, demand) => {
   const status = { id: 7, voters: [1], pending: 0, progress: null, ...part };
-  const group = { phase: { kind: 'open' }, status, hasConnectedPeer, undeliveredFiles: 0 };
+  const group = {
+    phase: { kind: 'open' },
+    statusIfOpen: status,
+    hasConnectedPeer,
+    undeliveredFiles: 0,
+  };
   expect(demandOf(group as never)).toBe(demand);
 });

@@ -41,7 +41,7 @@ export class PushSubscriptions implements GroupListener {
   }
 
   /** Whether the user expects notifications for this group, but no member can send them by push, so the page has to keep running. */
-  needsPage({ ref, status }: Pick<GroupSession, 'ref' | 'status'>): boolean {
+  needsPage({ ref, statusIfOpen: status }: Pick<GroupSession, 'ref' | 'statusIfOpen'>): boolean {
     const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
     const others = status.members.filter((one) => one.key !== status.key && !isFormerMember(one));
