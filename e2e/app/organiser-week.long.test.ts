@@ -11,7 +11,7 @@ const PIN = 'The concert is on 12 June.';
 const HELLO = 'Welcome, everybody!';
 const POLL = 'Which evening for the extra rehearsal?';
 const SCORE = Buffer.from(`%PDF-1.7\n${'la '.repeat(30_000)}`);
-const JOINED = 'Cleo, Mia and Ben joined';
+const JOINED = 'Ben, Cleo and Mia joined';
 const WORDINGS_MAX = 14;
 
 const button = ({ app }, name) => app.page.getByRole('button', { name, exact: true });
@@ -153,8 +153,9 @@ test.runIf(process.platform === 'linux')(
     ada = await openLaptop();
     for (const name of ['Ben', 'Cleo', 'Mia']) await ada.reads(`Hello from ${name}`);
     for (const { rings } of [ben, cleo]) await expect.poll(rings).toContain(t.joining.isIn);
+    // Ben has posted his request again, and keeps his place.
     await ada.reads(JOINED);
-    // Ben's request is the newest, but the greetings keep the order in which the guests saw them.
+    // The greetings keep the order in which the guests saw them.
     await expect
       .poll(() => ada.app.conversation.innerText())
       .toMatch(/from Ben.*from Cleo.*from Mia.*Anybody here/s);

@@ -7,7 +7,7 @@ import { subscriptionIn } from '../../../../shared/push/section.ts';
 import type { Subscription } from '../../../../shared/push/subscription.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { type GuestGreeting, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
-import { DAY_MS } from '../../../../shared/util/durations.ts';
+import { DAY_MS, HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type {
@@ -92,9 +92,10 @@ export class WaitingGuests {
     return this.#waiting?.flatMap(({ subscription }) => subscription ?? []) ?? null;
   }
 
-  /** Whether a guest who still waits has rung the members within this time. */
-  hasRungWithin(ms: number): boolean {
-    return this.#waiting?.some(({ rangAt }) => Math.abs(wallNow() - rangAt) < ms) === true;
+  /** Whether a guest who still waits has rung the members since then. A time in the future, from a wrong clock, does not count. */
+  hasRungSince(time: number): boolean {
+    const latest = wallNow() + HOUR_MS;
+    return this.#waiting?.some(({ rangAt }) => rangAt > time && rangAt < latest) === true;
   }
 
   close(): void {

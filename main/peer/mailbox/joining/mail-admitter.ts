@@ -45,7 +45,12 @@ export interface MailAdmitterDeps extends Pick<
   readonly onAdmitted: (request: JoinRequest, isByThisPeer: boolean) => void;
 }
 
-type ReceivedRequest = JoinRequest & { readonly createdAt: number; readonly dueAt: number };
+type ReceivedRequest = JoinRequest & {
+  readonly createdAt: number;
+  /** The time of the peer's oldest request, so that a repost does not cost it its place in line. */
+  readonly firstAt: number;
+  readonly dueAt: number;
+};
 
 /** Merges two requests of one peer. A joining peer reposts for each greeting or subscription, and relays serve events in any order. */
 function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest {
@@ -54,6 +59,7 @@ function mergeRequests(a: ReceivedRequest, b: ReceivedRequest): ReceivedRequest 
   return {
     ...newer,
     greetings,
+    firstAt: Math.min(a.firstAt, b.firstAt),
     dueAt: Math.min(a.dueAt, b.dueAt),
     signed: newer.signed ?? older.signed,
     subscription: newer.subscription ?? older.subscription,
@@ -123,7 +129,7 @@ export class MailAdmitter {
     const isLive =
       this.#hasReadBacklog && Math.abs(wallNow() - createdAt) < LIVE_REQUEST_AGE_MS_MAX;
     const dueAt = monotonicNow() + (isLive ? staggerMsOf(this.#deps.topology.view) : 0);
-    const received = { ...request, createdAt, dueAt };
+    const received = { ...request, createdAt, dueAt, firstAt: createdAt };
     this.#requests.set(
       admission.who,
       mergeRequests(received, this.#requests.get(admission.who) ?? received),
@@ -142,7 +148,7 @@ export class MailAdmitter {
     let nextDueAt: number | null = null;
     const greeters: JoinRequest[] = [];
     this.#isAdmitting = true;
-    for (const request of [...this.#requests.values()].sort((a, b) => a.createdAt - b.createdAt)) {
+    for (const request of [...this.#requests.values()].sort((a, b) => a.firstAt - b.firstAt)) {
       const { admission, isLearner, dueAt } = request;
       if (!skipsDelays && dueAt > monotonicNow()) {
         nextDueAt = dueAt;

@@ -27,8 +27,8 @@ import { listsRefusal } from './refusal-notice.ts';
 
 /** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 5_000;
-/** For this long after another guest has rung the members, a new guest does not, nor one who comes back. */
-const QUIET_MS = { new: HOUR_MS, back: 12 * HOUR_MS };
+/** A guest does not ring the members if another has done so during its visit, or this long before: for a first visit, and a later one. */
+const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
 
 /** How far the join had come when the peer started. */
 export type JoinStage =
@@ -58,6 +58,7 @@ export class MailJoiner {
   readonly #pushAlarm = new Alarm(() => void this.#sendJoinPush());
   /** No request was posted before this startup, so no welcome can be waiting on the relays. */
   readonly #isFirstRequest: boolean;
+  readonly #startedAt = wallNow();
   #pushing: Promise<void> | null = null;
   #hasRefusalNotice = false;
   #isUnanswered = false;
@@ -152,8 +153,8 @@ export class MailJoiner {
     if (joining === null || joining.requestedAt === 0 || this.#isClosed) return false;
     if (this.#hasRefusalNotice || joining.notified !== undefined || joining.isRefused === true)
       return false;
-    const quietMs = this.#isFirstRequest ? QUIET_MS.new : QUIET_MS.back;
-    if (this.#otherGuests?.hasRungWithin(quietMs) === true) return false;
+    const quietMs = this.#isFirstRequest ? QUIET_MS.first : QUIET_MS.later;
+    if (this.#otherGuests?.hasRungSince(this.#startedAt - quietMs) === true) return false;
     return this.#isFirstRequest || this.#isUnanswered;
   }
 

@@ -8,7 +8,7 @@ const FILTERS_PER_REQUEST = 10;
 /** 500 keys are 34 kB of JSON. khatru's SQL stores allow 10 tag values in a filter. */
 const KEYS_PER_FILTER: Readonly<Record<KeyField, number>> = { authors: 500, '#t': 10 };
 const KEYS_PER_REQUEST: Readonly<Record<KeyField, number>> = { authors: 500, '#t': 100 };
-/** The most live requests for each key field. With more keys, each filter gets larger. */
+/** Maximum number of open subscriptions for each key field. With more keys, each filter gets larger. */
 const LIVE_REQUESTS_MAX = 6;
 /** Backlogs that start within this span share a filter. */
 const MERGE_S = 3_600;
