@@ -463,13 +463,17 @@ test('two devices that both ask for a refill do not acknowledge each other’s r
   expect(state.receipt).toBe('none');
 });
 
-test('a device that finds its welcome after 30 days has no warning of expired mail', () => {
-  const { hear, machine, now, plan } = adaWith({ devices: [ada, ben, cleo] });
-  const isWarned = () => machine.mayLackExpiredMail(machine.group.absent, now.wall);
-  now.wall += 30 * DAY_MS;
-  plan();
-  expect(isWarned()).toBe(true);
-  hear({ sentAt: START + DAY_MS, welcome: {} });
-  plan();
-  expect(isWarned()).toBe(false);
-});
+test.each([
+  [10, false],
+  [29, true],
+])(
+  'the warning of expired mail, 30 days after asking to join, with a welcome of %d days',
+  (days, isShown) => {
+    const { hear, machine, now, plan } = adaWith({ devices: [ada, ben, cleo] });
+    now.wall += 30 * DAY_MS;
+    plan();
+    hear({ sentAt: now.wall - days * DAY_MS, welcome: {}, receipt: { commit: 3 } });
+    plan();
+    expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
+  },
+);

@@ -202,8 +202,9 @@ export class MailMachine {
     if (welcome === null) {
       this.#trackStored(letter, events, contents);
     } else {
-      // The welcome has all that came before it, and while it is on the relays, no later letter has expired.
-      [this.#state.returnedAt, this.#lastContactAt] = [0, now.wall];
+      // The welcome has all that came before it, so the device's absence counts from then.
+      if (now.wall - letter.sentAt < RETENTION_MS)
+        [this.#state.returnedAt, this.#lastContactAt] = [0, now.wall];
       // The records in this device's own welcome are assumed to be posted for all other devices.
       const to = this.#group.devices.map(({ member }) => recipientOf(member.key));
       this.#deposits.assumePosted({
