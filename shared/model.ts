@@ -272,7 +272,7 @@ export interface InviteView extends InviteTerms {
   readonly device?: DeviceInviteKind;
   /** The device that created the invite; for device invites only. */
   readonly makerDevice?: PeerKey;
-  /** The timestamp of the invite's record; for device invites only. */
+  /** The timestamp of the invite's record; absent if the invite is known only from admissions. */
   readonly madeAt?: number;
   readonly key: InviteKey;
   readonly maker: PersonKey;

@@ -106,11 +106,7 @@ export class MembershipCommands {
     const { device, isRevoked, key, madeAt, maker, nonce, until, used, uses } = invite;
     const canDeriveLink = maker === identity.publicKey && nonce !== null && device !== 'recovery';
     const link = canDeriveLink ? this.inviteLinkOf(ticketOf(identity, { ...invite, nonce })) : null;
-    const deviceFields = device && {
-      device,
-      makerDevice: maker,
-      ...(madeAt !== undefined && { madeAt }),
-    };
+    const deviceFields = device && { device, makerDevice: maker };
     return {
       key,
       maker: group.personOf(maker),
@@ -118,6 +114,7 @@ export class MembershipCommands {
       uses,
       used,
       isRevoked,
+      ...(madeAt !== undefined && { madeAt }),
       link,
       ...deviceFields,
     };

@@ -152,8 +152,13 @@ test('an inviter is offered to add a phone until she has one, and comes back to 
   expect(screen.queryByText(t.mailbox.invite.addPhone)).toBeNull();
 });
 
-test('an invitation that has two days left is not offered again', async () => {
-  const fake = await inviteElsewhere({ link: onSite, until: Date.now() + 2 * 86_400_000 });
-  await waitFor(() => expect(asked(fake, 'makeInvite')).toMatchObject([{ args: { uses: 50 } }]));
-  expect(asked(fake, 'revokeInvite')).toEqual([]);
+test.each([
+  ['a week’s invitation on its sixth day is replaced', 5, 2, 1],
+  ['a fresh invitation for one day is offered again', 0.1, 0.9, 0],
+])('%s', async (_, daysOld, daysLeft, made) => {
+  const [madeAt, until] = [-daysOld, daysLeft].map((days) => Date.now() + days * 86_400_000);
+  const fake = await inviteElsewhere({ link: onSite, madeAt, until });
+  await screen.findByText(t.invite.more);
+  await waitFor(() => expect(screen.queryByLabelText(t.invite.link)).not.toBeNull());
+  expect(asked(fake, 'makeInvite')).toHaveLength(made);
 });

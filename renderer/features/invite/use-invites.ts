@@ -1,6 +1,6 @@
 /**
  * The open invites of the selected group, and the one to share. That is the invite created in this dialog, or else the user's
- * newest one with at least the default use limit and half of the default lifetime left. If there is none, one is created.
+ * newest one with at least the default use limit and half of its lifetime left. If there is none, one is created.
  */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { DAY_MS } from '../../../shared/util/durations.ts';
@@ -27,12 +27,11 @@ export function useInvites() {
   }, [getInvites]);
   useEffect(() => void load(), [load, site, status]);
   const [madeKey, setMadeKey] = useState<InviteKey | null>(null);
-  const [needed] = useState(() => ({
-    uses: DEFAULT_USES,
-    until: Date.now() + DEFAULT_LIFETIME_MS / 2,
-  }));
-  const fits = (invite: InviteView): boolean =>
-    madeKey === null ? !isNarrower(invite, needed) : invite.key === madeKey;
+  const [openedAt] = useState(Date.now);
+  const fits = ({ key, madeAt = openedAt, until, uses }: InviteView): boolean =>
+    madeKey === null
+      ? covers(uses, DEFAULT_USES) && covers(until, openedAt + (openedAt - madeAt))
+      : key === madeKey;
   const own = invites?.filter(isOwn).findLast(fits) ?? null;
   const [problem, setProblem] = useState<string | null>(null);
   const [isMaking, setMaking] = useState(false);
