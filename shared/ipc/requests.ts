@@ -414,7 +414,7 @@ export const FILE_REQUESTS = {
     {
       ...fileMetadataFields,
       reduced: v.optional(bytes(REDUCED_BYTES_MAX)),
-      /** For a send that a restart has interrupted: it is not repeated if the user has sent this file and text since then. */
+      /** For a send that a restart has interrupted: it is not repeated if the user has sent the same message since then. */
       unlessSentSince: v.optional(integer(0, Number.MAX_SAFE_INTEGER)),
       text,
       replyTo: v.nullable(message),

@@ -70,7 +70,13 @@ export class GroupFiles {
       const file = { ...attachment, size, digest: await fileImport.end() };
       const sent = this.#conversation
         .ownMessagesSince(unlessSentSince)
-        .find((own) => own.file?.digest === file.digest && own.text === text);
+        .find(
+          (own) =>
+            own.file?.digest === file.digest &&
+            own.file.name === file.name &&
+            own.text === text &&
+            own.topic === topic,
+        );
       if (sent !== undefined) return ok(sent.id);
       const { messages } = await this.#peer.whenRunning();
       return localised(

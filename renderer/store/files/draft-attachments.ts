@@ -87,7 +87,7 @@ export class DraftAttachments {
       if (draftAttachments !== before.draftAttachments) this.#storage.mirror(draftAttachments);
     });
     const stopBeforeUnload = onBeforeUnload(() => {
-      this.#sender.isUnloading = true;
+      this.#sender.onUnloading();
       return this.#storage.untilStored();
     });
     const stopBeforeQuit = onBeforeQuit(() => this.#sender.whenIdle());
@@ -213,6 +213,7 @@ export class DraftAttachments {
   /** Removes an attachment, even during its upload. */
   readonly detachFile = (id: number): void => {
     const own = this.#store.getState().draftAttachments.find((file) => file.id === id);
+    if (own !== undefined) this.#sender.handOnCaption(own);
     this.#detach(id);
     if (own?.isRecording !== true || own.fileMetadata === null) return;
     const { fileMetadata, file, group, topic } = own;

@@ -78,6 +78,18 @@ test('the next start finishes an interrupted send, and leaves the files that wer
   ]);
 });
 
+test('the caption of a file that is removed while it waits survives a restart with the next one', async () => {
+  const before = await open(HANGS);
+  chat.actions.attachFiles(twoFiles());
+  void chat.actions.sendFiles({ text: 'For the tent', replyTo: null });
+  const [removed] = before('keepDraftFile');
+  chat.actions.detachFile(chat.store.getState().draftAttachments[0].id);
+  const asked = await restart((name) => before(name).filter(({ key }) => key !== removed.key));
+  await expect
+    .poll(() => asked('sendFile'))
+    .toMatchObject([{ name: 'more.txt', text: 'For the tent' }]);
+});
+
 test('a resumed batch stops at a file that is lost, so that no other goes without the caption', async () => {
   const before = await open(HANGS);
   chat.actions.attachFiles(twoFiles());

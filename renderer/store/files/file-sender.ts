@@ -27,7 +27,14 @@ export type Caption = Pick<Sending, 'replyTo' | 'text'>;
 
 const NO_CAPTION: Caption = { text: '', replyTo: null };
 
+/** An app that still runs this long after it began to unload goes on, as after a cancelled logout. */
+const UNLOAD_MS = 10_000;
+
 type OutgoingFile = DraftAttachment & { readonly sending: Sending };
+
+function isOutgoing(file: DraftAttachment): file is OutgoingFile {
+  return file.sending !== null;
+}
 
 export interface FileSenderDeps {
   readonly requests: IpcRequests;
@@ -45,10 +52,9 @@ export function hasMailbox({ app, status }: ChatState, group: GroupRef): boolean
 }
 
 export class FileSender {
-  /** The app is closing its groups. A send that fails for that reason is left for the next start. */
-  isUnloading = false;
   readonly #deps: FileSenderDeps;
   #queue: Promise<unknown> = Promise.resolve();
+  #unloadingUntil = 0;
 
   constructor(deps: FileSenderDeps) {
     this.#deps = deps;
@@ -56,6 +62,22 @@ export class FileSender {
 
   whenIdle(): Promise<unknown> {
     return this.#queue;
+  }
+
+  /** The app is about to close its groups. A send that fails for that reason is left for the next start. */
+  onUnloading(): void {
+    this.#unloadingUntil = performance.now() + UNLOAD_MS;
+  }
+
+  /** Call it before the user's removal of a file: its caption is stored with the next file of its batch. */
+  handOnCaption({ group, id, sending }: DraftAttachment): void {
+    if (sending === null || sending.text === '') return;
+    const next = this.#deps.store
+      .getState()
+      .draftAttachments.filter(isOutgoing)
+      .find((file) => file.id !== id && file.group === group && file.sending.at === sending.at);
+    const { replyTo, text } = sending;
+    if (next) this.#deps.update(next.id, { sending: { ...next.sending, replyTo, text } });
   }
 
   /** Returns the caption's text if it was not sent, else an empty string. */
@@ -76,14 +98,12 @@ export class FileSender {
       return { ...file, sending: { ...shared, ...own } };
     });
     for (const { id, sending } of batch) this.#deps.update(id, { sending, uploadedBytes: 0 });
-    // A browser may bring back a page that had begun to unload.
-    this.isUnloading = false;
     return this.#enqueue(() => this.#sendAll(group, batch, { ...caption, ...where }, false));
   }
 
   /** Finishes the sends among the restored files. */
   resume(restored: readonly DraftAttachment[]): void {
-    const outgoing = restored.filter((file): file is OutgoingFile => file.sending !== null);
+    const outgoing = restored.filter(isOutgoing);
     for (const file of outgoing) {
       const batch = outgoing.filter(
         ({ group, sending }) => group === file.group && sending.at === file.sending.at,
@@ -126,14 +146,13 @@ export class FileSender {
     let caption: Caption = { replyTo, text };
     for (const file of batch) {
       const sending = { ...file.sending, ...caption };
-      if (sending.text !== file.sending.text) update(file.id, { sending });
       const sent = await this.#sendOne({ ...file, sending }, isResumed).catch(() => {
         update(file.id, { isLost: true });
         return t.files.unreadable(sanitizeLine(file.file.name));
       });
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
-        if (this.isUnloading) return '';
+        if (performance.now() < this.#unloadingUntil) return '';
         showWarning(typeof sent === 'string' ? sent : sent.error.message);
         for (const { id } of batch) update(id, { sending: null, uploadedBytes: null });
         return caption.text;

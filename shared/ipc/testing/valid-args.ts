@@ -26,7 +26,8 @@ function validFields(
 ): AnyArgs {
   const fields = Object.entries(schemas).map(([field, schema]) => {
     const choices = 'options' in schema ? (schema.options as readonly unknown[]) : [];
-    const inner = 'entries' in schema ? [validFields(schema.entries as never, preferred)] : [];
+    const bare = 'wrapped' in schema ? (schema.wrapped as v.GenericSchema) : schema;
+    const inner = 'entries' in bare ? [validFields(bare.entries as never, preferred)] : [];
     const bytes = new Uint8Array(9);
     const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, SITE, bytes, [], null];
     const values = [preferred[field], ...choices, ...inner, ...simple];
