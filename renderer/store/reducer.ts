@@ -35,7 +35,7 @@ import {
 } from './conversation/conversation.ts';
 import { loadedRow, rowIndexOf } from './conversation/references.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
-import { isAlone, isSelf, selectedGroup } from './selectors.ts';
+import { isAlone, isOwnPerson, selectedGroup } from './selectors.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
 import type { PendingMessage } from '../../shared/record/payload.ts';
 
@@ -366,7 +366,7 @@ function applyStatus(state: ChatState, status: PeerStatus): ChatState {
 /** While no other member is online, the user's pending messages count as written while alone. */
 function writtenWhileAloneIn({ status, pending }: GroupSnapshot): ReadonlySet<MessageId> {
   if (status === null || !isAlone(status)) return NO_MESSAGE_IDS;
-  const own = pending.filter(({ author }) => isSelf(status, author));
+  const own = pending.filter(({ author }) => isOwnPerson(status, author));
   return new Set(own.map(({ id }) => id));
 }
 

@@ -63,7 +63,7 @@ export function avatarColourOf(status: PeerStatus | null, who: PersonKey): numbe
 export function shownColourOf({ app, status }: ChatState, who: PersonKey): number {
   const colours = status?.direct === undefined ? undefined : selectedGroup(app)?.colours;
   if (colours === undefined) return avatarColourOf(status, who);
-  return isSelf(status, who) ? colours.own : colours.partner;
+  return isOwnPerson(status, who) ? colours.own : colours.partner;
 }
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
@@ -88,7 +88,7 @@ export interface Person {
 /** The typing indicator's text: “Ben is writing…”, or empty. */
 export function describeTyping({ presence, status }: ChatState): string {
   const devices = status?.members.filter(({ key }) => presence.typing.includes(key)) ?? [];
-  const people = [...new Set(devices.map(personKeyOf))].filter((who) => !isSelf(status, who));
+  const people = [...new Set(devices.map(personKeyOf))].filter((who) => !isOwnPerson(status, who));
   return people.length === 0
     ? ''
     : t.composer.writing(people.map((who) => authorName(status, who)));
@@ -116,7 +116,7 @@ export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberDe
 
 /** The name for one device: its owner's, or “your other device”. */
 export function deviceName(status: PeerStatus, key: PeerKey): string {
-  if (isSelf(status, key) && key !== status.key) return t.people.ownDevice;
+  if (isOwnPerson(status, key) && key !== status.key) return t.people.ownDevice;
   const name = authorName(status, key);
   const hasOthers =
     devicesOf(personOf(key, status.members), status.members).filter(
@@ -170,7 +170,7 @@ export function describeRoute(status: PeerStatus | null, { id, isOnline, isSelf 
 }
 
 /** Whether this is the app's user. */
-export function isSelf(status: PeerStatus | null, who: PersonKey | null | undefined): boolean {
+export function isOwnPerson(status: PeerStatus | null, who: PersonKey | null | undefined): boolean {
   return (
     status !== null &&
     typeof who === 'string' &&
@@ -185,7 +185,9 @@ export function isLearner(status: PeerStatus | null, who: PersonKey): boolean {
 
 /** Whether the user may remove members and appoint admins. */
 export function isAdmin(status: PeerStatus | null): boolean {
-  return status?.members.some(({ admin, key }) => admin === true && isSelf(status, key)) === true;
+  return (
+    status?.members.some(({ admin, key }) => admin === true && isOwnPerson(status, key)) === true
+  );
 }
 
 /** The admin who removed the user from the group; null if the user was not removed. */
@@ -262,7 +264,7 @@ function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly 
           key,
           id,
           name: authorName(status, key),
-          isSelf: isSelf(status, key),
+          isSelf: isOwnPerson(status, key),
           isLeader: false,
           isOnline: false,
           isAdmin: false,
@@ -336,7 +338,7 @@ export function isOnlyAdmin(status: PeerStatus): boolean {
   const admins = status.members.filter(
     ({ admin, departed }) => admin === true && departed !== true,
   );
-  return admins.length > 0 && admins.every(({ key }) => isSelf(status, key));
+  return admins.length > 0 && admins.every(({ key }) => isOwnPerson(status, key));
 }
 
 /** The leader, possibly reachable only through another peer; null if there is none. */

@@ -7,7 +7,7 @@ import { directChatOf, pictureAddressOf, shownDirectChat } from '../../store/dir
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { memberPictureOf } from '../../store/group-info.ts';
-import { authorName, groupColours, isSelf, shownColourOf } from '../../store/selectors.ts';
+import { authorName, groupColours, isOwnPerson, shownColourOf } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 
@@ -27,7 +27,7 @@ export function MemberAvatar({
     const picture = memberPictureOf(status, who);
     if (picture?.isHere === true) return attachmentUrl(app.selected, picture.message, ['avatar']);
     const chat = shownDirectChat(state);
-    return pictureAddressOf(chat, isSelf(status, who) ? chat?.own : chat);
+    return pictureAddressOf(chat, isOwnPerson(status, who) ? chat?.own : chat);
   });
   return <Avatar name={name} colour={colour} size={size} picture={useLoadableUrl(address)} />;
 }

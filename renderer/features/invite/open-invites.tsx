@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { InviteView, InviteKey } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { authorName, isAdmin, isSelf } from '../../store/selectors.ts';
+import { authorName, isAdmin, isOwnPerson } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { describeTerms } from './invite-terms.tsx';
@@ -32,7 +32,7 @@ function OpenInvite(props: {
   const { key, maker, used } = invite;
   const status = useChat((state) => state.status);
   const [now] = useState(() => Date.now());
-  const isOwn = isSelf(status, maker);
+  const isOwn = isOwnPerson(status, maker);
   const { people, time } = describeTerms(invite, now);
   return (
     <li className="open-invite">

@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { searchableTextOf } from '../../../shared/view/search-text.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
 import { describeRow } from '../../store/conversation/rows.ts';
-import { authorName, canSendToGroup, isSelf } from '../../store/selectors.ts';
+import { authorName, canSendToGroup, isOwnPerson } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { shownTopic, topicsIn } from '../../store/topics.ts';
 import { formatFull, formatShortDay } from '../../text/dates.ts';
@@ -228,7 +228,9 @@ function Hints(props: {
   }
 
   const somebody = useChat(({ status }) => {
-    const other = status?.members.find(({ departed, key }) => !isSelf(status, key) && !departed);
+    const other = status?.members.find(
+      ({ departed, key }) => !isOwnPerson(status, key) && !departed,
+    );
     return authorName(status, other?.key ?? status?.key ?? '');
   });
   const person = { query: authorQuery(somebody), finds: t.search.wroteBy(somebody) };

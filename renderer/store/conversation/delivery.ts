@@ -5,7 +5,7 @@ import { canPostMail, usesMailbox } from '../../../shared/mailbox/availability.t
 import { isOnServer } from '../../../shared/status/mailbox.ts';
 import { isFormerMember, isLive } from '../../../shared/model.ts';
 import type { ChatState } from '../chat-state.ts';
-import { canSendToGroup, isSelf, selectedGroup } from '../selectors.ts';
+import { canSendToGroup, isOwnPerson, selectedGroup } from '../selectors.ts';
 import { fileHoldersOf, holdersOf, readersOf, recipientsOf } from './holders.ts';
 import { type MessageRow, newestMessageIndex, rowAt } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
@@ -37,7 +37,7 @@ const DELIVERED: Delivery = { kind: 'delivered' };
 /** A message's delivery state. Null for another person's message, if the user is the only member, or if this peer can't know it. */
 export function deliveryOf(inputs: DeliveryInputs, row: MessageRow): Delivery | null {
   const { files, status } = inputs;
-  if (status === null || status.diverged || !isSelf(status, row.author)) return null;
+  if (status === null || status.diverged || !isOwnPerson(status, row.author)) return null;
   const ofRecord = deliveryOfRecord(inputs, status, row);
   if (ofRecord === null || row.content.kind !== 'text') return ofRecord;
   const { file, reduced } = row.content;
@@ -58,7 +58,7 @@ function deliveryOfRecord(
   if (by > 0) return { kind: 'read', by, of };
   const isSentAhead = selectedGroup(inputs.app)?.sentAhead?.includes(row.id) === true;
   if (isSentAhead && hasPartnerAnswered(inputs, status, row)) return { kind: 'read', by: 1, of };
-  const isOther = (key: string): boolean => !isSelf(status, key);
+  const isOther = (key: string): boolean => !isOwnPerson(status, key);
   const { lacking, leftFor, storedBy } = holdersOf(inputs, row);
   if (storedBy.some(isOther)) return DELIVERED;
   if (!canSendToGroup(status)) return null;
@@ -85,7 +85,7 @@ function hasPartnerAnswered(
   const count = Math.min(newestMessageIndex(conversation), OPENING_ROWS_MAX);
   const rows = Array.from({ length: count }, (_, at) => rowAt(conversation, at + 1));
   const hasAnswer = rows.some(
-    (row) => row.kind === 'message' && row.sentAt > sentAt && !isSelf(status, row.author),
+    (row) => row.kind === 'message' && row.sentAt > sentAt && !isOwnPerson(status, row.author),
   );
   return hasAnswer && app.settings.showReading;
 }
@@ -100,14 +100,15 @@ function wasBroadcast(
   { id, state }: MessageRow,
 ): boolean {
   if (state === 'pending' || writtenWhileAlone.has(id)) return false;
-  if (status.peers.some((peer) => isLive(peer) && !isSelf(status, peer.key))) return true;
+  if (status.peers.some((peer) => isLive(peer) && !isOwnPerson(status, peer.key))) return true;
   // The message is not in `writtenWhileAlone`, so some peer was connected. If the user has only this device, that peer was another person's.
   return state === 'handed-on' && !usesMailbox(status) && isOnlyDevice(status);
 }
 
 function isOnlyDevice(status: PeerStatus): boolean {
   return (
-    status.members.filter((one) => !isFormerMember(one) && isSelf(status, one.key)).length === 1
+    status.members.filter((one) => !isFormerMember(one) && isOwnPerson(status, one.key)).length ===
+    1
   );
 }
 
@@ -122,7 +123,7 @@ function deliveryByMail(
   // `deliveries` covers only recent messages. An author's messages arrive in order and their ids sort by time, so an older message is
   // delivered if the oldest listed one is.
   if (oldest !== undefined && id < oldest.message)
-    return oldest.deliveredTo.some((key) => !isSelf(status, key)) ? DELIVERED : null;
+    return oldest.deliveredTo.some((key) => !isOwnPerson(status, key)) ? DELIVERED : null;
   const isPosted = status.mailbox?.unposted === 0;
   const tracked = deliveries.find(({ message }) => message === id);
   if (tracked !== undefined) {
@@ -141,7 +142,7 @@ function deliveryByMail(
 
 function deliveryOfFile(status: PeerStatus, file: FileState, isReduced: boolean): Delivery {
   const { isUndelivered, mail } = file;
-  if (fileHoldersOf(status, file).some((key) => !isSelf(status, key))) return DELIVERED;
+  if (fileHoldersOf(status, file).some((key) => !isOwnPerson(status, key))) return DELIVERED;
   if (isOnServer(mail) || (isUndelivered && mail?.kind === 'gone')) return SENT;
   if (!isUndelivered) return DELIVERED;
   if (mail?.kind === 'uploading') return uploadOf(mail.fraction);

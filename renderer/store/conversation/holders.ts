@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf } from '../../../shared/persons.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, isSelf, readPositionOf } from '../selectors.ts';
+import { authorName, isOwnPerson, readPositionOf } from '../selectors.ts';
 import type { MessageRow } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -40,7 +40,8 @@ export function holdersOf(
     mail?.deliveredTo.includes(key) === true;
   // A row does not name the device that wrote it. If no device of another author is a known holder, assume that their first device is.
   const ofAuthor = others.filter((key) => personOf(key, status.members) === author);
-  const writer = isSelf(status, author) || ofAuthor.some(isKnownHolder) ? undefined : ofAuthor[0];
+  const writer =
+    isOwnPerson(status, author) || ofAuthor.some(isKnownHolder) ? undefined : ofAuthor[0];
   const has = (key: PeerKey): boolean => key === writer || isKnownHolder(key);
   const leftFor = (mail?.leftFor ?? []).filter((key) => !has(key));
   const lacks = (key: PeerKey): boolean =>
@@ -75,7 +76,7 @@ export function ownerNamesOf(
     counts.set(owner, (counts.get(owner) ?? 0) + 1);
   }
   return Array.from(counts, ([who, count]) => {
-    const name = isSelf(status, who) ? t.common.you : authorName(status, who);
+    const name = isOwnPerson(status, who) ? t.common.you : authorName(status, who);
     return count === 1 ? name : t.people.withDevices(name, count);
   });
 }
@@ -83,7 +84,7 @@ export function ownerNamesOf(
 /** The persons in the group besides the user. */
 export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
   return personsOf(status?.members ?? [])
-    .filter((person) => !isFormerMember(person) && !isSelf(status, person.key))
+    .filter((person) => !isFormerMember(person) && !isOwnPerson(status, person.key))
     .map(({ key }) => key);
 }
 
@@ -92,7 +93,7 @@ export function readersOf(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   { author, id, seq }: Pick<MessageRow, 'author' | 'id' | 'seq'>,
 ): readonly PersonKey[] {
-  const marks = isSelf(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
+  const marks = isOwnPerson(status, author) ? Object.entries(presence.readOwnTo ?? {}) : [];
   // An author's message ids sort by time, so a receipt for the id `last` also covers every lower id.
   const byId = marks.flatMap(([key, last]) =>
     id <= last ? personOf(key, status?.members ?? []) : [],

@@ -16,7 +16,7 @@ import {
   type ShownRow,
   type TextRow,
 } from './rows.ts';
-import { authorName, canSendToGroup, isAdmin, isSelf } from '../selectors.ts';
+import { authorName, canSendToGroup, isAdmin, isOwnPerson } from '../selectors.ts';
 import { withoutSpoilerMarks } from '../../../shared/markup/spoilers.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -108,7 +108,7 @@ export function isEditable(status: PeerStatus | null, message: TextRow): boolean
 
 /** Whether the user may edit and delete a message. */
 export function isChangeable(status: PeerStatus | null, { author, content }: TextRow): boolean {
-  return canSendToGroup(status) && isSelf(status, author) && content.isUnsigned !== true;
+  return canSendToGroup(status) && isOwnPerson(status, author) && content.isUnsigned !== true;
 }
 
 /** Whether the user may hide a message: an admin may, unless they can delete it instead. */
@@ -141,7 +141,7 @@ function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage 
   const { author, id, content } = row;
   const { file, linkPreview } = content;
   const text = textWithResult(content, (who) => authorName(status, who));
-  const isOwn = isSelf(status, author) || text === '';
+  const isOwn = isOwnPerson(status, author) || text === '';
   const quote = `${t.forwarding.wrote(authorName(status, author))}\n${text}`;
   return {
     text: isOwn ? text : `> ${quote.replaceAll('\n', '\n> ')}`,
