@@ -236,3 +236,16 @@ test('a guest rings if the one before her was killed before its ring', async () 
   await zoe.stop();
   await until(() => expect(ben.rings()).toEqual(['Somebody is waiting']));
 });
+
+test('guests who leave at once ring a member once', async () => {
+  const { addPhone, asPhone, world } = await startClub();
+  const ben = await addPhone('Ben');
+  for (const id of [8, 9, 10]) {
+    const guest = await world.person(id, `Guest ${id}`).start(asPhone);
+    guest.mailbox.setHidden(true);
+    await until(() => expect(guest.status().mailbox?.isRequestPosted).toBe(true));
+    await guest.stop();
+    await until(() => expect(ben.rings()).not.toEqual([]));
+  }
+  expect(ben.rings()).toEqual(['Somebody is waiting']);
+});

@@ -57,6 +57,10 @@ export class WaitingGuests {
   readonly #welcomed = new Set<string | null>();
   /** The relays that have been read for all of `#filter`. */
   readonly #synced = new Set<string>();
+  #onRead: (() => void) | undefined;
+  readonly #read = new Promise<void>((resolve) => {
+    this.#onRead = resolve;
+  });
   #filter: RelayFilter;
   /** The guests without a welcome; null until the relays have been read. */
   #waiting: readonly Guest[] | null = null;
@@ -83,6 +87,11 @@ export class WaitingGuests {
     });
   }
 
+  /** Resolves once the relays have been read. */
+  whenRead(): Promise<void> {
+    return this.#read;
+  }
+
   get greetings(): readonly GuestGreeting[] {
     return this.#waiting?.flatMap(({ greetings }) => greetings) ?? [];
   }
@@ -95,12 +104,13 @@ export class WaitingGuests {
   /** Whether a guest who still waits has rung the members since then. A time in the future, from a wrong clock, does not count. */
   hasRungSince(time: number): boolean {
     const latest = wallNow() + HOUR_MS;
-    return this.#waiting?.some(({ rangAt }) => rangAt > time && rangAt < latest) === true;
+    return this.#unwelcomed.some(({ rangAt }) => rangAt > time && rangAt < latest);
   }
 
   close(): void {
     this.#subscription.close();
     this.#alarm.clear();
+    this.#onRead?.();
   }
 
   get #unwelcomed(): readonly Guest[] {
@@ -148,6 +158,7 @@ export class WaitingGuests {
     const tags = [this.#rendezvous.tag, ...waiting.map(({ welcomeTag }) => welcomeTag)];
     if (tags.every((tag) => this.#filter.tags.includes(tag))) {
       this.#waiting = waiting;
+      this.#onRead?.();
       onChange();
       return;
     }

@@ -21,8 +21,8 @@ const joinPush = {
 };
 const dated = { preview: { description: '', pins: [] }, joinPushes: [joinPush], writtenAt: 1 };
 
-/** The relays store a request at once. `a` and `b` are read when the test says so, and `c` is down. */
-function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
+/** The relays store a request at once. The preview is read from `a` and `b` when the test says so, and `c` is down. */
+function guest({ answering = ['a', 'b'], isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const relays = ['a', 'b', 'c'];
@@ -50,7 +50,8 @@ function guest({ isPageHidden = false, requestedAt = 0, ...joining } = {}) {
   });
   onTestFinished(() => joiner.close());
   const read = async (relay, preview?) => {
-    const [[, listener]] = subscribe.mock.calls;
+    const [[, listener], [, otherGuests]] = subscribe.mock.calls;
+    for (const one of answering) otherGuests.synced(one);
     await vi.advanceTimersByTimeAsync(100);
     if (preview) listener.event(sealInvitePreview(preview, ticket, ada));
     listener.synced(relay);
@@ -76,6 +77,14 @@ test('a flush ends if no relay has an invite preview', async () => {
 test('a page that was hidden before its mailbox started rings at once', async () => {
   const { read, ring } = guest({ isPageHidden: true });
   await read('a', dated);
+  expect(ring).toHaveBeenCalledOnce();
+});
+
+test('a relay that is slow to list the other guests delays the ring only briefly', async () => {
+  const { read, ring } = guest({ answering: ['a'], isPageHidden: true });
+  await read('a', dated);
+  expect(ring).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(1_500);
   expect(ring).toHaveBeenCalledOnce();
 });
 

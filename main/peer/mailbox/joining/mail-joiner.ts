@@ -10,6 +10,7 @@ import type { Admission } from '../../../../shared/record/membership.ts';
 import type { GuestGreeting, InvitePreview } from '../../../../shared/status/mailbox.ts';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
+import { withTimeout } from '../../../util/with-timeout.ts';
 import { type GroupIdentity, groupOf } from '../../keys/group-id.ts';
 import { verifySignature } from '../../keys/identity.ts';
 import { admissionFor, type ParsedInviteLink } from '../../keys/invite.ts';
@@ -27,6 +28,8 @@ import { listsRefusal } from './refusal-notice.ts';
 
 /** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 5_000;
+/** A slow relay delays the join push this long at most, while it is asked whether another guest has rung. */
+const GUESTS_READ_MS = 1_500;
 /** A guest does not ring the members if another has done so during its visit, or this long before: for a first visit, and a later one. */
 const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
 
@@ -55,6 +58,7 @@ export class MailJoiner {
   readonly #deps: MailJoinerDeps;
   readonly #invite: ParsedInviteLink | null;
   readonly #previewReader: InvitePreviewReader | null;
+  readonly #otherGuests: WaitingGuests | null;
   readonly #pushAlarm = new Alarm(() => void this.#sendJoinPush());
   /** No request was posted before this startup, so no welcome can be waiting on the relays. */
   readonly #isFirstRequest: boolean;
@@ -64,7 +68,6 @@ export class MailJoiner {
   #isUnanswered = false;
   #hasTriedPush = false;
   #isClosed = false;
-  #otherGuests: WaitingGuests | null = null;
   /** The newest posted greeting, until the other guests are known and can be rung for it. */
   #greetingToPush: Greeting | undefined;
   #ringingGuests: Promise<unknown> = Promise.resolve();
@@ -77,6 +80,9 @@ export class MailJoiner {
     this.#invite = invite;
     this.refusalTag = invite && refusalTagOf(invite.groupId);
     this.#previewReader = invite && new InvitePreviewReader(relays, invite, onChange);
+    const self = deps.keys.identity.publicKey;
+    const isShared = invite !== null && invite.ticket.invite.uses !== 1;
+    this.#otherGuests = isShared ? new WaitingGuests({ invite, onChange, relays, self }) : null;
     const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
     // Allow another join push if the last request is older than `REPOST_MS` and this peer is still waiting.
@@ -95,7 +101,9 @@ export class MailJoiner {
   }
 
   get otherGreetings(): readonly GuestGreeting[] {
-    return this.#otherGuests?.greetings ?? [];
+    const isWaiting =
+      this.#isUnanswered && (this.#deps.mailStore.data.joining?.requestedAt ?? 0) > 0;
+    return (isWaiting ? this.#otherGuests?.greetings : undefined) ?? [];
   }
 
   get isUnanswered(): boolean {
@@ -153,32 +161,24 @@ export class MailJoiner {
     if (joining === null || joining.requestedAt === 0 || this.#isClosed) return false;
     if (this.#hasRefusalNotice || joining.notified !== undefined || joining.isRefused === true)
       return false;
-    const quietMs = this.#isFirstRequest ? QUIET_MS.first : QUIET_MS.later;
-    if (this.#otherGuests?.hasRungSince(this.#startedAt - quietMs) === true) return false;
     return this.#isFirstRequest || this.#isUnanswered;
+  }
+
+  get #hasOtherGuestRung(): boolean {
+    const quietMs = this.#isFirstRequest ? QUIET_MS.first : QUIET_MS.later;
+    return this.#otherGuests?.hasRungSince(this.#startedAt - quietMs) === true;
   }
 
   /** Whether join pushes are due, and no attempt to send them has ended yet. */
   get willNotify(): boolean {
     const hasPushes = (this.#previewReader?.joinPushes ?? []).length > 0;
-    return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush;
+    return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush && !this.#hasOtherGuestRung;
   }
 
   #trackChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
-    const invite = this.#invite;
-    const { keys, onChange, relays, mailStore } = this.#deps;
-    const isWaiting =
-      this.#isUnanswered && (mailStore.data.joining?.requestedAt ?? 0) > 0 && !this.#isClosed;
-    if (isWaiting && invite !== null && invite.ticket.invite.uses !== 1)
-      this.#otherGuests ??= new WaitingGuests({
-        invite,
-        onChange: () => this.#trackChange(),
-        relays,
-        self: keys.identity.publicKey,
-      });
     this.#ringGuests();
-    onChange();
+    this.#deps.onChange();
   }
 
   #ringGuests(): void {
@@ -200,8 +200,11 @@ export class MailJoiner {
   /** Sends the join pushes once. If all fail, they are retried after the next startup. */
   async #sendJoinPush(): Promise<void> {
     if (this.#maySendJoinPush) await this.#previewReader?.whenRead();
+    if (this.#maySendJoinPush && this.#otherGuests !== null)
+      await withTimeout(this.#otherGuests.whenRead(), GUESTS_READ_MS);
     const pushes = this.#previewReader?.joinPushes ?? [];
-    if (this.#maySendJoinPush && pushes.length > 0) this.#pushing ??= this.#ring(pushes);
+    if (this.#maySendJoinPush && !this.#hasOtherGuestRung && pushes.length > 0)
+      this.#pushing ??= this.#ring(pushes);
     await this.#pushing;
   }
 
