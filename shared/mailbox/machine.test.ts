@@ -477,3 +477,11 @@ test.each([
     expect(machine.mayLackExpiredMail(machine.group.absent, now.wall)).toBe(isShown);
   },
 );
+
+test('a text that another device has is reposted, not sent for the first time', () => {
+  const { hear, report, write } = adaWith({ devices: [ada, ben, cleo] });
+  write();
+  write();
+  hear({ receipt: { heads: [{ author: ada.member.key, first: null, last: text(1).id }] } });
+  expect(report()).toMatchObject({ unposted: 2, reposting: 1 });
+});

@@ -71,6 +71,8 @@ export interface DeliveryReport {
   readonly deliveries: readonly MailDelivery[];
   /** See `MailboxStatus.unposted`. */
   readonly unposted: number;
+  /** See `MailboxStatus.reposting`. */
+  readonly reposting: number;
   /** See `MailboxStatus.unwelcomed`. */
   readonly unwelcomed: number;
 }
@@ -516,10 +518,13 @@ export class MailMachine {
     const needs = new Needs(this.#state, group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);
     const unwelcomed = needs.unwelcomed.map(({ device }) => device);
+    const unposted = this.#state.own.filter((one) => one.isContent && needs.isUnposted(one));
     return {
       unwelcomed: new Set(unwelcomed.filter(({ publishedBy }) => publishedBy === self)).size,
       deliveries: this.deliveries.report(others, needs),
-      unposted: this.#state.own.filter((one) => one.isContent && needs.isUnposted(one)).length,
+      unposted: unposted.length,
+      reposting: unposted.filter((one) => one.deliveredTo.length > 0 || needs.hasExpired(one.id))
+        .length,
     };
   }
 }

@@ -17,6 +17,8 @@ const COMMIT_WAIT_MS = 3_000;
 /** Devices that see the same need stagger their posts by this interval, so that the later ones find the need already met. */
 const STAGGER_MS = 1_000;
 const STAGGER_STEPS_MAX = 30;
+/** Welcomes are staggered by no more than this, because a guest's ring brings a member's phone online for seconds only. */
+const WELCOME_STAGGER_MS_MAX = 5_000;
 /** The extra delay while a relay has not been read yet: the mail there may already meet the need. */
 const UNREAD_RELAY_DELAY_MS = 20_000;
 /** For this long after an admission, only the device that admitted the joining peer posts its welcome. */
@@ -161,7 +163,8 @@ export class Planner {
     // Devices that are online together start at different positions, so that they welcome different joining peers.
     const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
     const next = own ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
-    const delayMs = own === undefined ? this.#sharedDelayMs : 0;
+    const excessMs = Math.max(0, staggerMsOf(group) - WELCOME_STAGGER_MS_MAX);
+    const delayMs = own !== undefined || this.#isLastChance ? 0 : this.#sharedDelayMs - excessMs;
     if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
     return { kind: 'welcome', task: 'welcome', device: next.device, relays: next.relays };
   }
@@ -195,12 +198,10 @@ export class Planner {
       day !== Math.floor(this.#situation.now.wall / DAY_MS) || bytes < REPAIR_BYTES_A_DAY;
     const selection =
       hasBudget && this.#isAnyRead ? yield* this.#select(({ kind }) => kind === 'repair') : null;
-    // In a hidden tab the poster skips the delay, because the tab may be frozen first. At worst, two devices post the same repair.
-    const isLastChance = this.#parts.pacing.isPageHidden && this.#situation.isPoster;
     const isReady = this.#isReady(
       'repair',
       selection !== null,
-      isLastChance ? 0 : this.#sharedDelayMs,
+      this.#isLastChance ? 0 : this.#sharedDelayMs,
     );
     if (selection === null || !isReady || !this.#hasSpareTokens()) return null;
     return { kind: 'records', task: 'repair', selection, relays: group.relays };
@@ -241,6 +242,11 @@ export class Planner {
 
   get #isAnyRead(): boolean {
     return this.#situation.relays.some(({ state }) => state === 'read');
+  }
+
+  /** In a hidden tab the poster skips the shared delay, because the tab may be frozen first. At worst, two devices post the same. */
+  get #isLastChance(): boolean {
+    return this.#parts.pacing.isPageHidden && this.#situation.isPoster;
   }
 
   /** The wait before work that any device could do. */

@@ -37,7 +37,7 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
   return isAwaited && !isOut;
 }
 
-/** Counts a group's unreplicated messages. With a mailbox, these are the ones that are not posted yet. */
+/** Counts a group's unreplicated messages. With a mailbox, these are the ones that have never been posted. */
 export function unreplicatedMessagesOf({
   openGroup,
   settings,
@@ -47,9 +47,9 @@ export function unreplicatedMessagesOf({
 }): Pick<UnreplicatedCounts, 'isByMail' | 'messages' | 'unwelcomed'> {
   if (openGroup === null) return { messages: 0 };
   const status = openGroup.peer.status();
-  const { unposted = 0, unwelcomed } = status.mailbox ?? {};
+  const { reposting = 0, unposted = 0, unwelcomed } = status.mailbox ?? {};
   if (hasMailRecipients(status))
-    return { messages: unposted, isByMail: true, ...(unwelcomed && { unwelcomed }) };
+    return { messages: unposted - reposting, isByMail: true, ...(unwelcomed && { unwelcomed }) };
   const { allTopics, pending } = openGroup.conversation;
   const people = Object.values(settings?.people ?? {});
   return { messages: countUnreplicated({ status, pending, rows: allTopics.rows, people }) };

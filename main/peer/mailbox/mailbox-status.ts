@@ -16,6 +16,7 @@ interface StatusSources extends Pick<GroupParts, 'online' | 'status'> {
   readonly takesPart: boolean;
   readonly isFetching: boolean;
   readonly unposted: number;
+  readonly reposting: number;
   readonly unwelcomed: number;
 }
 
@@ -39,6 +40,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
     unreachable: topology.unreachable,
     ...transfers,
     unposted: takesPart ? unposted + (transfers?.unposted ?? 0) : 0,
+    ...(takesPart && sources.reposting > 0 && { reposting: sources.reposting }),
     ...(takesPart && unwelcomed > 0 && { unwelcomed }),
     ...(choice !== null && { fileServers: choice.servers }),
     ...(mayLackExpiredMail && { mayLackExpiredMail }),

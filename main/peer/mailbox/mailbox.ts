@@ -110,7 +110,7 @@ export class Mailbox implements StatusExtension {
 
   #deliveryReport(): DeliveryReport {
     const machine = this.#supervisor.mailStore?.machine;
-    if (machine === undefined) return { deliveries: [], unposted: 0, unwelcomed: 0 };
+    if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
     return machine.deliveryReport(this.#topology.view, wallNow());
   }
 
