@@ -29,6 +29,7 @@ const PRIORITY = [
   'paste-link',
   'update',
   'no-connection',
+  'admitting',
   'expired-mail',
   // Offers. `iphone-icon` precedes `notifications`, because an iPhone shows notifications only for a Home Screen app.
   'iphone-icon',

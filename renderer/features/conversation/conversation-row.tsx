@@ -71,14 +71,21 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
   // For `isOutOfOrder`, ignore a system row above: a message sent with a join request is always older than its author's “joined” row.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
   const day = above?.kind !== 'placeholder' && beginsDay;
-  const hasRun = showsProtocol && row.protocol !== null;
+  const hasProtocolLine = showsProtocol && row.protocol !== null;
   const seqAbove = above === null || above.kind === 'placeholder' ? null : above.seq;
+  const isBelowProtocol = hasProtocolLine || (showsProtocol && props.isBelowTrailingProtocol);
   const isSetApart =
-    props.isBelowHistoryGap || day || hasUnreadDivider || hasRun || joinedAbove !== undefined;
+    props.isBelowHistoryGap ||
+    day ||
+    hasUnreadDivider ||
+    isBelowProtocol ||
+    joinedAbove !== undefined;
   return (
     <>
       {props.isBelowHistoryGap && <HistoryGapLine />}
-      {hasRun && <RunLine run={row.protocol} isFirst={above?.kind === 'message'} />}
+      {hasProtocolLine && (
+        <ProtocolLine summary={row.protocol} isFirst={above?.kind === 'message'} />
+      )}
       {day && <DayDivider day={formatDay(props.calendarTime, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
@@ -109,7 +116,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
         />
       )}
       {showsProtocol && trailingProtocol !== null && (
-        <RunLine run={trailingProtocol} isFirst={row.kind === 'message'} />
+        <ProtocolLine summary={trailingProtocol} isFirst={row.kind === 'message'} />
       )}
       {joinedBelow && <PendingJoinLine people={joinedBelow} isFirst={row.kind === 'message'} />}
     </>
@@ -190,9 +197,15 @@ function PlaceholderLine() {
 }
 
 /** One summary line for any number of consecutive elections and voter set changes. `isFirst`: the row above is a message. */
-function RunLine({ isFirst, run }: { readonly run: ProtocolSummary; readonly isFirst: boolean }) {
-  const { from, to } = run;
-  const words = useChat((state) => describeProtocolSummary(state.status, run));
+function ProtocolLine({
+  isFirst,
+  summary,
+}: {
+  readonly summary: ProtocolSummary;
+  readonly isFirst: boolean;
+}) {
+  const { from, to } = summary;
+  const words = useChat((state) => describeProtocolSummary(state.status, summary));
   const numbers = from === to ? `#${from}` : t.rows.numbers(from, to);
   return (
     <div

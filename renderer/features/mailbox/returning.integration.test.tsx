@@ -25,3 +25,15 @@ test('the header says that mail is being fetched, and only then may a banner say
   await screen.findByText(t.mailbox.expired);
   expect(screen.queryByText(t.mailbox.fetching)).toBeNull();
 });
+
+test('a banner counts the guests who are still being let in', async () => {
+  const mailbox = { state: 'on', relays: [], unreachable: [], unposted: 0 };
+  const waiting = (unwelcomed) => status({ mailbox: { ...mailbox, unwelcomed } });
+  const fake = createFakeBridge({ snapshot: snapshot({ status: waiting(12) }) });
+  renderApp(fake);
+  await screen.findByText(t.mailbox.admitting(12), {}, { timeout: 10_000 });
+  act(() => fake.emit('status-changed', waiting(1)));
+  await screen.findByText(t.mailbox.admitting(1));
+  act(() => fake.emit('status-changed', waiting(undefined)));
+  await expect.poll(() => document.querySelector('.notice')).toBeNull();
+});

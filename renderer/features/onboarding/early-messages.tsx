@@ -1,4 +1,5 @@
 /** Messages that a joining user writes before admission. They either travel inside the join request, as “greetings”, or are queued. */
+import { Plus } from 'lucide-react';
 import { Fragment, useEffect, useId, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { findInvite } from '../../../shared/invites/link.ts';
@@ -6,12 +7,14 @@ import { type JoiningPhase, needsInvitation } from '../../../shared/ipc/contract
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
 import { TEXT_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/util/result.ts';
+import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { COLOURS, GREY, preferredColourOf } from '../../store/colours.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { dayOf, formatDay } from '../../text/dates.ts';
+import { IconButton } from '../../ui/icon-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { isSendKey, placeholderIn, SendButton } from '../composer/composer.tsx';
 import { useContentHeight } from '../composer/use-content-height.ts';
@@ -124,6 +127,7 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   const { openLink, saveDraft, queueEarlyMessage } = useActions();
   const group = useChat(groupTitle);
   const [text, setText] = useState(useChat((state) => state.draft));
+  const [wantsFiles, setWantsFiles] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
   const line = useId();
   const storedText = useStoredText();
@@ -163,7 +167,13 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
 
   return (
     <form className="composer" aria-label={t.composer.title} onSubmit={send}>
-      <div className="composer-box early-box" data-invalid={isTooLong}>
+      <div className="composer-box" data-invalid={isTooLong}>
+        <IconButton
+          Icon={Plus}
+          label={t.joining.early.files}
+          aria-expanded={wantsFiles}
+          onClick={() => setWantsFiles(!wantsFiles)}
+        />
         <textarea
           ref={field}
           className="composer-field"
@@ -186,11 +196,22 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
             {t.errors.tooLong(bytes, TEXT_BYTES_MAX)}
           </p>
         ) : (
-          <p>{!wantsInvitation && phase.mail === undefined && <SayHello />}</p>
+          <p aria-live="polite">
+            {wantsFiles ? (
+              <TextOnly />
+            ) : (
+              !wantsInvitation && phase.mail === undefined && <SayHello />
+            )}
+          </p>
         )}
       </div>
     </form>
   );
+}
+
+function TextOnly() {
+  const group = useChat(({ app }) => selectedGroup(app));
+  return t.joining.early.textOnly(group?.isDirect === true ? sanitizeLine(group.name) : '');
 }
 
 function SayHello() {

@@ -91,3 +91,9 @@ test.each([
     expect(words).toBe(waits ? `${notified(['Ada'])} ${next('')}` : '');
   },
 );
+
+test('a guest who looks for photos is told when they will work', async () => {
+  renderApp(createFakeBridge(sceneOf('joining-by-mail')));
+  await userEvent.click(await screen.findByRole('button', { name: t.joining.early.files }));
+  await screen.findByText(t.joining.early.textOnly(''));
+});

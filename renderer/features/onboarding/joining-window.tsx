@@ -3,7 +3,7 @@
  * which member must come online, and already accepts messages.
  */
 import { Bell, Clock, DoorClosed, LoaderCircle } from 'lucide-react';
-import { type ReactNode, use } from 'react';
+import { type ReactNode, use, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import {
   isForOtherNetwork,
@@ -102,7 +102,7 @@ function inviterIn({ invited }: JoiningPhase): string {
 }
 
 /**
- * Says what a join request in the mailbox waits for, once the relays have shown that it does wait. A guest who lacks earlier messages
+ * Says what a join request in the mailbox waits for. On a later visit the relays are read first, since the wait may be over. A guest who lacks earlier messages
  * is offered a reminder for the inviter.
  */
 function NextStep({ phase }: { readonly phase: JoiningPhase }) {
@@ -110,6 +110,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const group = useChat(groupTitle);
   const by = inviterIn(phase);
   const isPosted = phase.mail === 'posted';
+  const [isFirstVisit] = useState(phase.mail === 'posting');
   const names = (phase.notified ?? []).map((name) => sanitizeLine(name) || t.common.somebody);
   const isSilent = names.length === 0 && phase.willNotify !== true;
   const isWhole = phase.preview?.intro?.isWhole === true;
@@ -117,7 +118,7 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
     <>
       <p className="joining-step" role="status">
         {isPosted && names.length > 0 && <strong>{notified(names)} </strong>}
-        {isPosted && next(by)}
+        {(isPosted || isFirstVisit) && next(by)}
       </p>
       {isPosted && isSilent && !isWhole && (
         <div className="joining-buttons">

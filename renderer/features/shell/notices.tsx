@@ -10,6 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { DismissButton } from '../../ui/icon-button.tsx';
 import { ChatInvitation } from '../direct/chat-invitation.tsx';
 import { TurnedAwayNotice } from '../invite/turned-away-notice.tsx';
+import { AdmittingNotice } from '../mailbox/admitting-notice.tsx';
 import { ExpiredMailNotice } from '../mailbox/expired-mail-notice.tsx';
 import { LostVoteNotice } from '../recovery/lost-vote.tsx';
 import { Banner, NoticeBanner } from '../../ui/banner.tsx';
@@ -59,6 +60,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
         </NoticeBanner>
       )}
       <ConnectionNotice />
+      <AdmittingNotice />
       <ExpiredMailNotice />
       <LostVoteNotice />
       <ChatInvitation />

@@ -122,6 +122,8 @@ export interface RowWithContext {
   readonly isBelowHistoryGap: boolean;
   /** For the last final row: the protocol events after it. */
   readonly trailingProtocol: ProtocolSummary | null;
+  /** For the first pending row: such events lie between it and the row above. */
+  readonly isBelowTrailingProtocol: boolean;
 }
 
 export function rowWithContext(
@@ -139,6 +141,8 @@ export function rowWithContext(
     calendarTime: calendarTimeAt(conversation, rowIndex),
     isBelowHistoryGap: row.kind === 'message' && row.id === conversation.messageBelowGap,
     trailingProtocol: rowIndex === conversation.rowCount ? conversation.trailingProtocol : null,
+    isBelowTrailingProtocol:
+      rowIndex === conversation.rowCount + 1 && conversation.trailingProtocol !== null,
   };
 }
 

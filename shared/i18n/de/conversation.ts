@@ -144,8 +144,9 @@ export const conversation = {
           }),
     body: (messages: number) =>
       plural(messages, {
-        one: 'Sie verschwindet von den Geräten aller Mitglieder, für immer.',
-        other: 'Sie verschwinden von den Geräten aller Mitglieder, für immer.',
+        one: 'Sie verschwindet bei allen aus dem Chat, für immer. Eine Benachrichtigung kann sie schon gezeigt haben.',
+        other:
+          'Sie verschwinden bei allen aus dem Chat, für immer. Benachrichtigungen können sie schon gezeigt haben.',
       }),
     others: (messages: number) =>
       plural(messages, {

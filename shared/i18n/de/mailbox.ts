@@ -132,6 +132,8 @@ export const mailbox = {
       },
     },
     fetching: 'Wird aktualisiert …',
+    admitting: (guests: number) =>
+      `${count(guests)} ${plural(guests, { one: 'Gast wird', other: 'Gäste werden' })} hereingelassen. Lass Lockstep ein paar Minuten offen.`,
     expired:
       'Nachrichten, die älter als zwei Wochen sind, können fehlen. Sie kommen, wenn ein Mitglied Lockstep öffnet.',
     closing: 'Lockstep versucht noch, das in den Briefkasten zu legen.',

@@ -235,6 +235,9 @@ export const onboarding = {
       guest: 'Gast',
       invite: 'Du kannst schon schreiben. Es geht raus, sobald du dabei bist.',
       delete: 'Diese Nachricht löschen',
+      files: 'Fotos und Dateien',
+      textOnly: (partner) =>
+        `Fotos, Dateien und Sprachnachrichten gehen, sobald ${partner || 'ein Mitglied'} Lockstep geöffnet hat.`,
     },
     isIn: 'Du bist dabei!',
     goesOn: {

@@ -146,8 +146,9 @@ export const conversation = {
           }),
     body: (messages: number) =>
       plural(messages, {
-        one: 'It will be gone from the devices of all members, for good.',
-        other: 'They will be gone from the devices of all members, for good.',
+        one: 'It will be gone from everybody’s chat, for good. A notification may have shown it already.',
+        other:
+          'They will be gone from everybody’s chat, for good. Notifications may have shown them already.',
       }),
     /** Of the selected messages. */
     others: (messages: number) =>

@@ -132,6 +132,8 @@ export const mailbox = {
       },
     },
     fetching: 'Updating…',
+    admitting: (guests: number) =>
+      `Letting ${count(guests)} ${plural(guests, { one: 'guest', other: 'guests' })} in. Keep Lockstep open for a few minutes.`,
     expired:
       'Messages from over two weeks ago may be missing. They arrive when a member opens Lockstep.',
     closing: 'Lockstep is still trying to leave that in the mailbox.',

@@ -228,6 +228,10 @@ export const onboarding = {
       guest: 'guest',
       invite: 'Say hello now, if you like. It is sent as soon as you are in.',
       delete: 'Delete this message',
+      files: 'Photos and files',
+      /** `partner` is the other person of a chat of two, or empty. */
+      textOnly: (partner: string) =>
+        `You can send photos, files and voice once ${partner || 'a member'} has opened Lockstep.`,
     },
     /** A system notification, shown below the group's name. */
     isIn: 'You are in!',
