@@ -544,6 +544,16 @@ describe('the conversation', () => {
     expect(notes()).toEqual(['#1 Ann started the group']);
   });
 
+  test('a pending message below an election names its author again', async () => {
+    const waiting = waitingMessage('alone');
+    const rows = [textRow(1, { author: waiting.author, sentAt: waiting.sentAt })];
+    const trailingProtocol = protocolRun(2, 2);
+    const shown = conversationOf(rows, { trailingProtocol });
+    show({ snapshot: snapshot({ conversation: shown, pending: [waiting] }) });
+    const row = (await screen.findByText('alone')).closest('article');
+    expect(row.querySelector('.row-author')).not.toBeNull();
+  });
+
   test('a long message is collapsed, and can be expanded and collapsed again', async () => {
     const long = textRow(1, { text: `${'word '.repeat(1000)}end` });
     show({ snapshot: snapshot({ conversation: conversationOf([long]) }) });

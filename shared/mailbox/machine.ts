@@ -523,8 +523,7 @@ export class MailMachine {
       unwelcomed: new Set(unwelcomed.filter(({ publishedBy }) => publishedBy === self)).size,
       deliveries: this.deliveries.report(others, needs),
       unposted: unposted.length,
-      reposting: unposted.filter((one) => one.deliveredTo.length > 0 || needs.hasExpired(one.id))
-        .length,
+      reposting: unposted.filter((one) => one.deliveredTo.length > 0).length,
     };
   }
 }

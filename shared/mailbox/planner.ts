@@ -144,7 +144,7 @@ export class Planner {
 
   #welcome(): Job | null {
     const { group, needs, pacing } = this.#parts;
-    const { canWelcome, now, relays } = this.#situation;
+    const { canWelcome, isPoster, now, relays } = this.#situation;
     const unwelcomed = canWelcome ? needs.unwelcomed : [];
     // Skip a welcome to relays other than the group's while none of them has a rate-limit token: it would block all later posts.
     const postable = unwelcomed.filter(
@@ -163,7 +163,7 @@ export class Planner {
     // Devices that are online together start at different positions, so that they welcome different joining peers.
     const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
     const next = own ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
-    const excessMs = Math.max(0, staggerMsOf(group) - WELCOME_STAGGER_MS_MAX);
+    const excessMs = isPoster ? Math.max(0, staggerMsOf(group) - WELCOME_STAGGER_MS_MAX) : 0;
     const delayMs = own !== undefined || this.#isLastChance ? 0 : this.#sharedDelayMs - excessMs;
     if (!this.#isReady('welcome', next !== undefined, delayMs) || next === undefined) return null;
     return { kind: 'welcome', task: 'welcome', device: next.device, relays: next.relays };
@@ -244,7 +244,7 @@ export class Planner {
     return this.#situation.relays.some(({ state }) => state === 'read');
   }
 
-  /** In a hidden tab the poster skips the shared delay, because the tab may be frozen first. At worst, two devices post the same. */
+  /** In a hidden tab the poster skips the shared delay, because the tab may be frozen first. At worst, several devices post the same. */
   get #isLastChance(): boolean {
     return this.#parts.pacing.isPageHidden && this.#situation.isPoster;
   }

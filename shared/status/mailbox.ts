@@ -90,7 +90,7 @@ export interface MailboxStatus {
    * Files that are still being uploaded to the file servers count too.
    */
   readonly unposted: number;
-  /** Those of `unposted` that were sent before: another device has them, or their letter has expired. */
+  /** Those of `unposted` that another device already has. */
   readonly reposting?: number;
   /** The number of devices that this device has admitted by mail, and whose welcome it has yet to post. */
   readonly unwelcomed?: number;

@@ -37,7 +37,7 @@ export function hasRecipients({ diverged, key: self, members }: PeerStatus): boo
   return isAwaited && !isOut;
 }
 
-/** Counts a group's unreplicated messages. With a mailbox, these are the ones that have never been posted. */
+/** Counts a group's unreplicated messages. With a mailbox, these are the ones that are neither posted nor on another device. */
 export function unreplicatedMessagesOf({
   openGroup,
   settings,

@@ -31,6 +31,8 @@ test('a banner counts the guests who are still being let in', async () => {
   const waiting = (unwelcomed) => status({ mailbox: { ...mailbox, unwelcomed } });
   const fake = createFakeBridge({ snapshot: snapshot({ status: waiting(12) }) });
   renderApp(fake);
+  await screen.findByRole('textbox', { name: t.composer.field });
+  expect(screen.queryByText(t.mailbox.admitting(12))).toBeNull();
   await screen.findByText(t.mailbox.admitting(12), {}, { timeout: 10_000 });
   act(() => fake.emit('status-changed', waiting(1)));
   await screen.findByText(t.mailbox.admitting(1));

@@ -153,10 +153,11 @@ export class WaitingGuests {
     const { onChange, relays } = this.#deps;
     const isDone = (relay: string): boolean =>
       this.#synced.has(relay) || isRelayUnavailable(relays.statusOf(relay));
-    if (this.#synced.size === 0 || !this.#filter.relays.every(isDone)) return;
+    if (this.#synced.size === 0) return;
     const waiting = this.#unwelcomed;
     const tags = [this.#rendezvous.tag, ...waiting.map(({ welcomeTag }) => welcomeTag)];
     if (tags.every((tag) => this.#filter.tags.includes(tag))) {
+      if (!this.#filter.relays.every(isDone)) return;
       this.#waiting = waiting;
       this.#onRead?.();
       onChange();

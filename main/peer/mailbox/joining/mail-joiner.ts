@@ -28,7 +28,7 @@ import { listsRefusal } from './refusal-notice.ts';
 
 /** A member that is online gets this long to answer the join request before the join push is sent. */
 const JOIN_PUSH_DELAY_MS = 5_000;
-/** A slow relay delays the join push this long at most, while it is asked whether another guest has rung. */
+/** After the invite preview, a slow relay gets this long to list the other guests. */
 const GUESTS_READ_MS = 1_500;
 /** A guest does not ring the members if another has done so during its visit, or this long before: for a first visit, and a later one. */
 const QUIET_MS = { first: HOUR_MS, later: 12 * HOUR_MS };
@@ -59,6 +59,7 @@ export class MailJoiner {
   readonly #invite: ParsedInviteLink | null;
   readonly #previewReader: InvitePreviewReader | null;
   readonly #otherGuests: WaitingGuests | null;
+  readonly #relaysRead: Promise<void>;
   readonly #pushAlarm = new Alarm(() => void this.#sendJoinPush());
   /** No request was posted before this startup, so no welcome can be waiting on the relays. */
   readonly #isFirstRequest: boolean;
@@ -83,6 +84,7 @@ export class MailJoiner {
     const self = deps.keys.identity.publicKey;
     const isShared = invite !== null && invite.ticket.invite.uses !== 1;
     this.#otherGuests = isShared ? new WaitingGuests({ invite, onChange, relays, self }) : null;
+    this.#relaysRead = this.#whenRelaysRead();
     const requestedAt = mailStore.data.joining?.requestedAt ?? 0;
     this.#isFirstRequest = requestedAt === 0;
     // Allow another join push if the last request is older than `REPOST_MS` and this peer is still waiting.
@@ -197,11 +199,15 @@ export class MailJoiner {
     ]);
   }
 
+  /** Resolves once the join pushes are known, and whether another guest has rung. */
+  async #whenRelaysRead(): Promise<void> {
+    await this.#previewReader?.whenRead();
+    if (this.#otherGuests !== null) await withTimeout(this.#otherGuests.whenRead(), GUESTS_READ_MS);
+  }
+
   /** Sends the join pushes once. If all fail, they are retried after the next startup. */
   async #sendJoinPush(): Promise<void> {
-    if (this.#maySendJoinPush) await this.#previewReader?.whenRead();
-    if (this.#maySendJoinPush && this.#otherGuests !== null)
-      await withTimeout(this.#otherGuests.whenRead(), GUESTS_READ_MS);
+    if (this.#maySendJoinPush) await this.#relaysRead;
     const pushes = this.#previewReader?.joinPushes ?? [];
     if (this.#maySendJoinPush && !this.#hasOtherGuestRung && pushes.length > 0)
       this.#pushing ??= this.#ring(pushes);
