@@ -158,7 +158,7 @@ test.each([
 ])('%s', async (_, daysOld, daysLeft, made) => {
   const [madeAt, until] = [-daysOld, daysLeft].map((days) => Date.now() + days * 86_400_000);
   const fake = await inviteElsewhere({ link: onSite, madeAt, until });
-  await screen.findByText(t.invite.more);
-  await waitFor(() => expect(screen.queryByLabelText(t.invite.link)).not.toBeNull());
+  await screen.findByText(t.invite.all(1 + made));
+  await act(async () => undefined);
   expect(asked(fake, 'makeInvite')).toHaveLength(made);
 });
