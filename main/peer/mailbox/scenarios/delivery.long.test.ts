@@ -2,6 +2,7 @@
 import { DEFAULT_SETTINGS } from '../../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../../shared/model.ts';
 import { PresenceTracker } from '../../../groups/presence/presence.ts';
+import { ReceiptSender } from '../../../groups/reading/receipt-sender.ts';
 import { fakeSession } from '../../../groups/testing/fake-session.ts';
 import type { Peer } from '../../assembly/peer.ts';
 import { until, valueOf } from '../../testing/peers.ts';
@@ -181,14 +182,15 @@ test.each([true, false])(
         peer: { sendEphemeral: (frame) => started.peer?.sendEphemeral(frame) },
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
+      const receipts = new ReceiptSender(session);
       const sessionHooks = {
         sharedReadMark: () => 0,
-        pendingReads: () => tracker.pendingReads,
+        pendingReads: () => receipts.pendingReads,
         onEphemeral: (who, frame) => tracker.receive(who, frame),
       };
       const peer = (started.peer = await person.start({ sessionHooks }));
       session.selfPerson = peer.status().key;
-      return { key: session.selfPerson, peer, tracker };
+      return { key: session.selfPerson, peer, receipts, tracker };
     };
     const writer = await visit(ada);
     const text = valueOf(await writer.peer.messages.sendText({ text: 'at nine' }));
@@ -199,7 +201,7 @@ test.each([true, false])(
     // The receipt is out before Ben looks at the message.
     await reader.peer.mailbox.flush();
     readPending[writer.key] = text;
-    reader.tracker.applySettings();
+    reader.receipts.sendIfChanged();
     await quit(reader.peer);
 
     const { peer, tracker } = await visit(ada);
