@@ -302,10 +302,10 @@ test.each([
   expect(plan(given).task).toBe('messages');
 });
 
-test('entries without a message hide no due ones', () => {
+test('entries without a message hide no due ones, and go along with them', () => {
   const log = chain(epoch(1, 1), ['leader', messageOf(1, 1), 'leader']);
   const { selection } = adaWith({ commit: 3 }).plan({}, log);
-  expect(selection.entries.map(({ seq }) => seq)).toEqual([1, 2]);
+  expect(selection.entries.map(({ seq }) => seq)).toEqual([1, 2, 3]);
 });
 
 test.each([

@@ -42,7 +42,8 @@ export interface Selection {
 
 /**
  * Takes the due items, and then the newest repeats. `entries` must be consecutive, and so is their selection. Entries without
- * a message, such as a leader's first one, are no reason to post. Null if nothing is due.
+ * a message, such as a leader's first one, are no reason to post, but they go along: a reader whose log ends below the letter's receipt
+ * has to assume that it lacks messages. Null if nothing is due.
  */
 export function selectMail(
   entries: readonly Planned<Entry>[],
@@ -67,6 +68,10 @@ export function selectMail(
   const isFull = !tryAddAll(messages.filter(isDue), space.bytes) || to <= last;
   const dueBytes = used;
   if (dueBytes === 0) return null;
+  for (const next of from < to ? entries.slice(to) : []) {
+    if (next.item.kind === 'message' || !tryReserve(next, space.bytes)) break;
+    to++;
+  }
   // Reduced pictures are skipped: they exceed the budget for repeats, and would block the older messages.
   const repeats = messages.filter(
     ({ item, urgency }) => urgency === 'repeat' && recordTypeOf(item.body) !== REDUCED_PICTURE,

@@ -70,7 +70,10 @@ test.each([
     await quit(peer);
   }
 
-  await quit(await ada.startAndRead());
+  // Ada's first letter follows her leader entry, so her receipt reports an entry that is no message.
+  const returned = await ada.start();
+  await expect.poll(() => returned.status().established, { interval: 1 }).toBe(true);
+  await quit(returned);
   peer = await ben.start();
   expect(peer.status().mailbox.isFetching).toBe(true);
   await until(async () => expect((await numberedTexts(peer)).flat()).toContain('early'));
