@@ -191,7 +191,9 @@ export class HeadlessPeer {
       case 'final':
         this.#onFinal(event.entries);
         return;
+      case 'ephemeral':
       case 'file-holders':
+      case 'read-by-mail':
         return;
       case 'fork-announced':
         this.#announcedFork = event.roots;

@@ -10,7 +10,10 @@ import type { StopMode, Peer } from '../peer/assembly/peer.ts';
 import type { ForkRequest } from '../peer/peer-options.ts';
 
 /** Events that an interface shows. Final entries arrive separately, through `showFinal`. */
-export type ShownEvent = Exclude<PeerEvent, { kind: 'closed' | 'file-holders' | 'final' }>;
+export type ShownEvent = Exclude<
+  PeerEvent,
+  { kind: 'closed' | 'ephemeral' | 'file-holders' | 'final' | 'read-by-mail' }
+>;
 
 export interface HeadlessInterface {
   readonly show: (event: ShownEvent) => void;

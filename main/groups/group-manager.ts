@@ -251,9 +251,9 @@ export class GroupManager {
 }
 
 function isOnlyAdmitter(session: GroupSession): boolean {
-  const { openGroup, phase, statusIfOpen } = session;
+  const { openGroup, phase, lastStatus } = session;
   if (phase.kind !== 'open' || session.hasMembershipEnded || session.hasConnectedPeer) return false;
-  if (usesMailbox(statusIfOpen)) return false;
-  const isUnreachable = isLoopbackHost(phase.self) && statusIfOpen?.anywhere === 'off';
+  if (usesMailbox(lastStatus)) return false;
+  const isUnreachable = isLoopbackHost(phase.self) && lastStatus?.anywhere === 'off';
   return !isUnreachable && (openGroup?.invites.getInvites() ?? []).length > 0;
 }

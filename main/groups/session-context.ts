@@ -73,11 +73,6 @@ export class SessionContext {
     return this.#lastStatus;
   }
 
-  /** {@link lastStatus} while the group is open; otherwise null. */
-  get statusIfOpen(): PeerStatus | null {
-    return this.phase.kind === 'open' ? this.#lastStatus : null;
-  }
-
   /** Others may have final messages that this peer lacks. */
   get isBehind(): boolean {
     return this.#isBehind;

@@ -79,7 +79,7 @@ export class UserServices implements GroupListener, DraftListener {
    * and a direct chat's partner.
    */
   async announceAndLeave(session: GroupSession): Promise<void> {
-    const isDirect = session.statusIfOpen?.direct !== undefined;
+    const isDirect = session.phase.kind === 'open' && session.lastStatus?.direct !== undefined;
     const toDevices = this.devices.loaded?.announceLeaving(session.ref);
     const toPartner = isDirect
       ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(session))

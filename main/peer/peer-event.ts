@@ -1,5 +1,6 @@
 /** The events that a peer emits to its host (app or CLI), in order. */
 import type { PeerError, PeerId, PeerKey, PersonKey, Seq } from '../../shared/model.ts';
+import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { PendingMessage } from '../../shared/record/payload.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
@@ -27,6 +28,10 @@ export type PeerEvent =
   | { readonly kind: 'status'; readonly status: PeerStatus }
   /** The mail delivery state of the user's last 200 records. Supersedes the previous event. */
   | { readonly kind: 'mail-deliveries'; readonly deliveries: readonly MailDelivery[] }
+  /** A member's frame that is never stored: a read receipt, a typing indicator or trace events. */
+  | { readonly kind: 'ephemeral'; readonly from: PeerKey; readonly frame: EphemeralFrame }
+  /** A member's letter had a read receipt. `postedAt` is by that member's clock. */
+  | { readonly kind: 'read-by-mail'; readonly from: PeerKey; readonly postedAt: number }
   | { readonly kind: 'progress'; readonly at: Seq; readonly target: Seq }
   /** The group has forked without this peer, which may follow the fork. */
   | {

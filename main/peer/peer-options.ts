@@ -10,7 +10,6 @@ import {
   PEER_ID_MAX,
   type PeerError,
   type PeerId,
-  type PeerKey,
   type Rejection,
   type Seq,
 } from '../../shared/model.ts';
@@ -20,8 +19,7 @@ import {
   type ProtocolConfig,
   validateConfig,
 } from '../../shared/protocol/config.ts';
-import type { EphemeralFrame } from '../../shared/protocol/ephemeral.ts';
-import type { PendingReads } from '../../shared/protocol/pending-reads.ts';
+import type { ReadReceipt } from '../../shared/protocol/ephemeral.ts';
 import { decodeUtf8, encodeUtf8 } from '../../shared/protocol/wire/utf8.ts';
 import type { PushTransport } from '../../shared/push/transport.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
@@ -121,8 +119,8 @@ export interface PeerOptions {
   readonly logger: Logger;
   /** Local discovery (mDNS), which finds members whose addresses have changed. Off if left out. */
   readonly nearby?: Pick<LocalDiscovery, 'seek'> | null;
-  /** A headless peer has none. */
-  readonly sessionHooks?: SessionHooks;
+  /** How far the user has read, for receipts and to avoid needless pushes. A headless peer reads nothing. */
+  readonly readPosition?: () => ReadPosition;
 }
 
 export type ForkRequest =
@@ -137,18 +135,11 @@ export interface EarlyMessageStore {
   readonly write: (messages: readonly EarlyMessage[]) => void;
 }
 
-/** The peer's callbacks into the app's session, for state outside the log: read marks, ephemeral frames, and the times of letters. */
-export interface SessionHooks {
-  /** The user's read mark, sent to each peer that connects; 0 to keep it private. */
-  readonly sharedReadMark: () => Seq;
-  /** The read receipt for pending messages, sent together with the read mark; undefined if none are read, or receipts are private. */
-  readonly pendingReads?: () => PendingReads | undefined;
-  /** The user's read mark, also if it is not shared. */
-  readonly localReadMark?: () => Seq;
-  /** Receives another member's presence and trace frames. */
-  readonly onEphemeral: (who: PeerKey, frame: EphemeralFrame) => void;
-  /** Another member has posted a letter at this time, by that member's clock. */
-  readonly onLetter?: (who: PeerKey, at: number, hasReadMark: boolean) => void;
+export interface ReadPosition {
+  /** The user's read mark, also if read receipts are off. */
+  readonly readTo: Seq;
+  /** What the other members are told. It is empty if read receipts are off. */
+  readonly receipt: ReadReceipt;
 }
 
 export interface MailboxOptions {

@@ -325,7 +325,7 @@ const openPeer: PeerOpener<Peer> = async (options, onEvent) => {
     },
     files: NO_FILES,
     notes: NO_NOTES,
-    push: { notifyDirect: () => {} },
+    pushSender: { notifyDirect: () => {} },
     devices: NO_DEVICES,
     direct: NOT_DIRECT,
     mailbox: UNUSED_MAILBOX,

@@ -13,8 +13,8 @@ export function linkRoutesOf({
 }: DeviceServiceDeps): readonly LinkRoute[] {
   const open = manager
     .list()
-    .filter((session) => session.statusIfOpen !== null && !session.hasMembershipEnded);
-  const withMailbox = open.filter(({ statusIfOpen }) => statusIfOpen?.mailbox?.state === 'on');
+    .filter((session) => session.phase.kind === 'open' && !session.hasMembershipEnded);
+  const withMailbox = open.filter(({ lastStatus }) => lastStatus?.mailbox?.state === 'on');
   const onSite: LinkRoute[] = site() !== null && withMailbox.length > 0 ? ['site'] : [];
   if (open.length === 0 || (kind !== 'computer' && onSite.length === 0)) return [];
   const inWifi: LinkRoute[] = servePage === undefined ? [] : ['wifi'];

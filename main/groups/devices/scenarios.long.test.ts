@@ -295,7 +295,7 @@ describe('linking', () => {
         .openGroup.run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: urls })),
     );
     await laptop.say('Choir', 'Before the link');
-    await until(() => expect(laptop.group('Choir').statusIfOpen?.mailbox?.state).toBe('on'));
+    await until(() => expect(laptop.group('Choir').lastStatus?.mailbox?.state).toBe('on'));
     await laptop.link(desktop);
     await until(() => expect(desktop.texts('Choir')).toEqual(['Before the link']));
     expect(desktop.status('Choir').peers.filter(({ connected }) => connected)).toEqual([]);

@@ -65,7 +65,7 @@ export class SyncedGroups {
   #of(ref: GroupRef): SyncedGroup | null {
     const { deviceStore, manager, store } = this.#deps;
     const session = manager.get(ref);
-    const [running, stored] = [activeGroupOf(session, session?.statusIfOpen), store.group(ref)];
+    const [running, stored] = [activeGroupOf(session, session?.lastStatus), store.group(ref)];
     if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);

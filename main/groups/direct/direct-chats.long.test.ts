@@ -39,7 +39,7 @@ test('who deletes a chat while the other is away tells them in their group, and 
   valueOf(await answer(ben, 'accept'));
   await untilChatting(ada, ben, ['first']);
   const [old, chat] = [ada.group('Ben').ref, ada.card('Ben').sharedId];
-  const hasLeft = () => partnerOf(ada.manager.get(old).statusIfOpen)?.departed === true;
+  const hasLeft = () => partnerOf(ada.manager.get(old).lastStatus)?.departed === true;
 
   const to = [ada.status('Choir').key];
   await writeNote(peerIn(cleo, 'Choir'), 'direct', { kind: 'withdrawal', chat }, to);

@@ -30,7 +30,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
   for (const page of pages) {
     const target = await service.newTarget();
     names.set(target.endpoint, page.name);
-    await peerIn(page, 'Choir').push.publish({
+    await peerIn(page, 'Choir').ownSubscription.publish({
       target,
       navigate: 'https://site.invalid/#group=g',
       tag: 'g',

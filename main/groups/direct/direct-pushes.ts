@@ -34,7 +34,7 @@ export class DirectPushes {
       if (monotonicNow() - (this.#invitedAt.get(device) ?? -Infinity) < NOTIFY_INTERVAL_MS)
         continue;
       this.#invitedAt.set(device, monotonicNow());
-      carrier.peer.push.notifyDirect(device, {
+      carrier.peer.pushSender.notifyDirect(device, {
         news: { kind: 'invited', chat: chat.origin },
         note,
         isDue,
@@ -64,7 +64,7 @@ export class DirectPushes {
         text === undefined ? { kind: 'accepted' as const } : { kind: 'answered' as const, text };
       if (step.kind === pushed || !isDue()) continue;
       invitation.pushed = step.kind;
-      carrier.peer.push.notifyDirect(author, { news: { ...step, chat }, isDue });
+      carrier.peer.pushSender.notifyDirect(author, { news: { ...step, chat }, isDue });
     }
   }
 }

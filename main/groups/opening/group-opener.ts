@@ -12,7 +12,7 @@ import type { StopMode } from '../../peer/assembly/peer.ts';
 import { forkDecisionOf } from '../../peer/data-folder/fork.ts';
 import { randomJoinerId } from '../../peer/data-folder/ids.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
-import type { ForkRequest, SessionHooks } from '../../peer/peer-options.ts';
+import type { ForkRequest, ReadPosition } from '../../peer/peer-options.ts';
 import type { Logger } from '../../util/logger.ts';
 import { OpeningAttempt, type PeerReadyEvent } from '../attempt/attempt.ts';
 import { isByMail, joinRouteOf, peerOptionsOf } from '../attempt/join-route.ts';
@@ -32,20 +32,24 @@ import type { WritableContext } from '../session-context.ts';
 import { type OpenFailure, openFailureOf } from './open-failure.ts';
 import { rememberGroup } from './remember-group.ts';
 
+/** A peer that knows its group. */
+export interface ReadyPeer {
+  readonly peer: PeerHandle;
+  readonly origin: string;
+  readonly selfPerson: PersonKey;
+  /** Ends the attempt. */
+  readonly onFailed: (error: PeerError) => void;
+}
+
 export interface GroupOpenerDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
   readonly logger: Logger;
   readonly earlyMessages: EarlyMessages;
-  /** Called once the peer knows its group. The result lives as long as the attempt; `fail` ends the attempt. */
-  readonly createOpenGroup: (
-    peer: PeerHandle,
-    identity: { readonly origin: string; readonly selfPerson: PersonKey },
-    fail: (error: PeerError) => void,
-  ) => OpenGroup;
+  /** The result lives as long as the attempt. */
+  readonly createOpenGroup: (ready: ReadyPeer) => OpenGroup;
   /** A new group could not be opened: see {@link GroupOpener.failure}. */
   readonly onOpenFailed: () => void;
-  /** Passed to each peer that is opened. */
-  readonly sessionHooks: SessionHooks;
+  readonly readPosition: () => ReadPosition;
 }
 
 /** The peer events that do not affect the phase. */
@@ -159,7 +163,7 @@ export class GroupOpener {
 
   async #start(attempt: OpeningAttempt): Promise<Result<null, FormError>> {
     const { anywhere, fork, groupName, profile, route } = attempt.params;
-    const { earlyMessages, logger, openPeerHandle, sessionHooks } = this.#deps;
+    const { earlyMessages, logger, openPeerHandle, readPosition } = this.#deps;
     const { ref, store } = this.#context;
     const data = store.folderOf(ref);
     const opened = await openPeerHandle(
@@ -170,7 +174,7 @@ export class GroupOpener {
         groupName,
         ...peerOptionsOf(route),
         logger,
-        sessionHooks,
+        readPosition,
         staysReadable: true,
         ...(route.kind === 'invite' && { early: earlyMessages }),
         ...(fork && { fork }),
@@ -328,11 +332,13 @@ export class GroupOpener {
       return;
     }
     const selfPerson = (this.#context.selfPerson = ready.person ?? ready.key);
-    const openGroup = this.#deps.createOpenGroup(
+    const onFailed = (error: PeerError): void => this.#onFatal(attempt, error);
+    const openGroup = this.#deps.createOpenGroup({
       peer,
-      { origin: ready.group, selfPerson },
-      (error) => this.#onFatal(attempt, error),
-    );
+      origin: ready.group,
+      selfPerson,
+      onFailed,
+    });
     attempt.stage = { kind: 'loading', peer, openGroup };
     await openGroup.load(stored?.topic);
     if (hasEnded()) return;

@@ -91,14 +91,13 @@ test('what a leader has committed stays known if it goes before its next heartbe
 test.each([
   ['a letter of an hour ago', {}, -3_600_000, -3_600_000],
   ['a letter from a clock that is ahead', {}, 3_600_000, 0],
-  ['a letter of a member without read receipts', { hasReadMark: false }, 0, null],
   ['a letter to a user without read receipts', { showReading: false }, 0, null],
-])('last seen by mail: %s', (_, { hasReadMark = true, showReading = true }, sent, seen) => {
+])('last seen by mail: %s', (_, { showReading = true }, sent, seen) => {
   const changed = vi.fn();
   const presence = trackerOf({ settings: { showReading } }, changed);
-  presence.trackLetter('ben', Date.now() + sent, hasReadMark);
+  presence.trackReadByMail('ben', Date.now() + sent);
   // Mail arrives in any order.
-  presence.trackLetter('ben', Date.now() - 86_400_000, hasReadMark);
+  presence.trackReadByMail('ben', Date.now() - 86_400_000);
   expect(presence.view.lastSeen['ben']?.activeAt).toBe(
     seen === null ? undefined : Date.now() + seen,
   );

@@ -203,12 +203,10 @@ export class PresenceTracker {
     this.#deps.onViewChanged();
   }
 
-  /**
-   * Records activity from a member's mailbox letter. Its timestamp reveals when the sender was reading, so it is used only if both
-   * sides share read receipts.
-   */
-  trackLetter(who: PeerKey, at: number, hasReadMark: boolean): void {
-    if (hasReadMark && this.#context.store.settings().showReading) this.trackActivityAt(who, at);
+  /** Counts a read receipt in a letter as activity. Its time reveals when the sender was reading, so the user must share receipts too. */
+  trackReadByMail(who: PeerKey, postedAt: number): void {
+    if (this.#context.store.settings().showReading)
+      this.trackActivityAt(who, postedAt - this.#deps.clockOffsetOf(who));
   }
 
   /** Records that a member has these pending messages of the user, or the log up to `seq`. */

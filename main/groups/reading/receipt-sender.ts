@@ -3,9 +3,9 @@
  * connection and in each letter (main/peer/services/read-receipts.ts).
  */
 import { runtime, type Timer } from '#platform/runtime';
-import type { Seq } from '../../../shared/model.ts';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
-import { type PendingReads, pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
+import { pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
+import type { ReadPosition } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
 
 /** Minimum interval between the user's read receipts. */
@@ -22,19 +22,15 @@ export class ReceiptSender {
     this.#context = context;
   }
 
-  /** The read position that may be shared; 0 if read receipts are off. */
-  get sharedReadMark(): Seq {
-    return this.#context.store.settings().showReading ? (this.#context.settings?.readTo ?? 0) : 0;
-  }
-
-  /** The read marks of other people's pending messages; undefined if there are none, or read receipts are off. */
-  get pendingReads(): PendingReads | undefined {
+  get position(): ReadPosition {
     const { selfPerson, settings, store } = this.#context;
+    const readTo = settings?.readTo ?? 0;
+    if (!store.settings().showReading) return { readTo, receipt: readReceiptOf(0) };
     const others = Object.entries(settings?.readPending ?? {}).filter(
       ([author]) => author !== selfPerson,
     );
-    const isShared = store.settings().showReading && others.length > 0;
-    return isShared ? pendingReadsOf(Object.fromEntries(others)) : undefined;
+    const pending = others.length > 0 ? pendingReadsOf(Object.fromEntries(others)) : undefined;
+    return { readTo, receipt: readReceiptOf(readTo, pending) };
   }
 
   sendSoon(): void {
@@ -45,7 +41,7 @@ export class ReceiptSender {
   sendIfChanged(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    const receipt = readReceiptOf(this.sharedReadMark, this.pendingReads);
+    const { receipt } = this.position;
     if (JSON.stringify(receipt) === this.#sent) return;
     this.#sent = JSON.stringify(receipt);
     this.#sentAt = performance.now();

@@ -4,22 +4,16 @@ import { notificationLevelAt } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ConversationListener } from '../conversation/conversation.ts';
 import type { NotifiableMessage, Notifier } from '../notifier.ts';
-import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { newestMessageOf } from './group-card.ts';
-import type { GroupListPreferences } from './group-list-preferences.ts';
-
-export interface ConversationListenerDeps {
-  readonly notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>;
-  readonly groupListPreferences: GroupListPreferences;
-  readonly readTracker: ReadTracker;
-}
+import type { SessionParts } from './peer-event-handler.ts';
 
 /** The listener for the session's current attempt. */
 export function createConversationListener(
   context: SessionContext,
-  { notifier, groupListPreferences, readTracker }: ConversationListenerDeps,
+  { groupListPreferences, readTracker }: SessionParts,
+  notifier: Pick<Notifier, 'onCorrection' | 'onListNotice' | 'onMessage'>,
 ): ConversationListener {
   const { attempt, emit, ref } = context;
   return {

@@ -8,8 +8,9 @@ import type {
   PresenceView,
 } from '../../../shared/ipc/contract.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
-import { isLive, type PeerError, requiresRejoin, type PersonKey } from '../../../shared/model.ts';
+import { isLive, requiresRejoin } from '../../../shared/model.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
+import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import type { ViewClient } from '../../view/view-client.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -19,7 +20,7 @@ import { EarlyMessages } from '../drafts/early-messages.ts';
 import { MailboxSetup, type MailboxSetupDeps } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import { OpenGroup } from '../open-group/open-group.ts';
-import { GroupOpener, type GroupOpenerDeps } from '../opening/group-opener.ts';
+import { GroupOpener, type GroupOpenerDeps, type ReadyPeer } from '../opening/group-opener.ts';
 import { ReachabilityRequests } from '../opening/reachability.ts';
 import type { PeerHandle, PeerOpener } from '../peer-handle/peer-handle.ts';
 import { ClockOffsets } from '../presence/clock-offsets.ts';
@@ -39,7 +40,6 @@ import { openConversation } from './open-conversation.ts';
 import { PeerEventHandler } from './peer-event-handler.ts';
 import { TurnedAwayList } from './turned-away.ts';
 import { hasRecipients, type UnreplicatedCounts, unreplicatedMessagesOf } from './unreplicated.ts';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export interface GroupSessionDeps extends SessionContextDeps {
   readonly openPeerHandle: PeerOpener<PeerHandle>;
@@ -101,7 +101,7 @@ export class GroupSession {
       onOpenFailed,
       openPeerHandle,
       earlyMessages: this.earlyMessages,
-      sessionHooks: this.#events.sessionHooks(),
+      readPosition: () => this.readTracker.receipts.position,
       createOpenGroup: this.#createOpenGroup.bind(this),
     };
     this.opener = new GroupOpener(context, openerDeps, this.#events);
@@ -110,10 +110,6 @@ export class GroupSession {
 
   get phase(): SessionContext['phase'] {
     return this.#context.phase;
-  }
-
-  get statusIfOpen(): SessionContext['statusIfOpen'] {
-    return this.#context.statusIfOpen;
   }
 
   get openGroup(): OpenGroup | null {
@@ -128,7 +124,7 @@ export class GroupSession {
     return this.#context.peerHandle;
   }
 
-  /** The peer's current status, which may be newer than {@link statusIfOpen}. Null without a peer. */
+  /** The peer's current status, which may be newer than {@link lastStatus}. Null without a peer. */
   currentStatus(): PeerStatus | null {
     return this.peerHandle && this.#context.completeStatus(this.peerHandle.status());
   }
@@ -213,7 +209,7 @@ export class GroupSession {
     const { bookmarks } = this.groupListPreferences;
     return {
       phase: this.phase,
-      status: this.statusIfOpen,
+      status: isOpen ? this.lastStatus : null,
       conversation: conversation?.shown ?? NO_CONVERSATION_ROWS,
       pending: conversation?.pending ?? [],
       presence: this.#presenceView,
@@ -241,7 +237,8 @@ export class GroupSession {
   /** Call when a note reports that the partner of this direct chat has left it. */
   trackPartnerLeft(): void {
     this.#context.store.updateGroupNow(this.ref, { hasPartnerLeft: true });
-    if (this.statusIfOpen !== null) this.#events.onStatus(this.statusIfOpen);
+    if (this.phase.kind === 'open' && this.lastStatus !== null)
+      this.#events.onStatus(this.lastStatus);
   }
 
   /** Runs the connectivity diagnostics, outbound and inbound. Also works while joining. */
@@ -254,32 +251,14 @@ export class GroupSession {
     if (this.openGroup !== null) this.#events.onPolledStatus(this.openGroup.peer.status());
   }
 
-  #createOpenGroup(
-    peer: PeerHandle,
-    { origin, selfPerson }: { readonly origin: string; readonly selfPerson: PersonKey },
-    onFailed: (error: PeerError) => void,
-  ): OpenGroup {
+  #createOpenGroup(ready: ReadyPeer): OpenGroup {
     const { notifier, site, views } = this.#deps;
-    const { clockOffsets, groupListPreferences, readTracker } = this;
-    const listener = createConversationListener(this.#context, {
-      notifier,
-      groupListPreferences,
-      readTracker,
-    });
+    const listener = createConversationListener(this.#context, this, notifier);
     return new OpenGroup({
-      peer,
-      origin,
+      peer: ready.peer,
+      origin: ready.origin,
       site,
-      conversation: openConversation(this.#context, {
-        clockOffsets,
-        listener,
-        onFailed,
-        origin,
-        peer,
-        readTracker,
-        selfPerson,
-        views,
-      }),
+      conversation: openConversation(this.#context, this, ready, { listener, views }),
       saveVerifiedKeys: (verifiedKeys) => this.#context.updateSettings({ verifiedKeys }),
     });
   }

@@ -1,39 +1,23 @@
 /** Opens a session's `Conversation` on its peer's log, with the read state from the group's settings. */
-import type { PersonKey } from '../../../shared/model.ts';
 import { ownMemberOf, personOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { pendingOrderOf } from '../../../shared/view/pending-order.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
 import { Conversation, type ConversationDeps } from '../conversation/conversation.ts';
-import type { PeerHandle } from '../peer-handle/peer-handle.ts';
+import type { ReadyPeer } from '../opening/group-opener.ts';
 import type { ClockOffsets } from '../presence/clock-offsets.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
 import type { SessionContext } from '../session-context.ts';
-
-export interface OpenConversationDeps extends Pick<
-  ConversationDeps,
-  'listener' | 'onFailed' | 'views'
-> {
-  readonly clockOffsets: ClockOffsets;
-  readonly origin: string;
-  readonly peer: PeerHandle;
-  readonly readTracker: ReadTracker;
-  readonly selfPerson: PersonKey;
-}
 
 export function openConversation(
   context: SessionContext,
   {
     clockOffsets,
-    listener,
-    onFailed,
-    origin,
-    peer,
     readTracker,
-    selfPerson,
-    views,
-  }: OpenConversationDeps,
+  }: { readonly clockOffsets: ClockOffsets; readonly readTracker: ReadTracker },
+  { onFailed, origin, peer, selfPerson }: ReadyPeer,
+  { listener, views }: Pick<ConversationDeps, 'listener' | 'views'>,
 ): Conversation {
   const status = (): PeerStatus => context.lastStatus ?? peer.status();
   const { activeAt, readPending, readTo = null } = context.settings ?? {};

@@ -1,16 +1,15 @@
 /** Passes the events of one group's peer to the session's parts, and on to the windows. */
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { ownMemberOf } from '../../../shared/persons.ts';
+import type { EphemeralFrame } from '../../../shared/protocol/ephemeral.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
-import type { SessionHooks } from '../../peer/peer-options.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opening/group-opener.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
-import type { ClockOffsets } from '../presence/clock-offsets.ts';
 import type { PresenceTracker } from '../presence/presence.ts';
 import type { TraceSharing } from '../presence/trace-sharing.ts';
 import type { ReadTracker } from '../reading/read-tracker.ts';
@@ -22,7 +21,6 @@ import type { TurnedAwayList } from './turned-away.ts';
 
 /** The session's parts that handle its peer's events. */
 export interface SessionParts {
-  readonly clockOffsets: ClockOffsets;
   readonly directChatColours: DirectChatColours;
   readonly mailboxSetup: MailboxSetup;
   readonly groupListPreferences: GroupListPreferences;
@@ -46,23 +44,6 @@ export class PeerEventHandler implements GroupOpenerListener {
     this.#context = context;
     this.#parts = parts;
     this.#notifier = notifier;
-  }
-
-  sessionHooks(): SessionHooks {
-    const { clockOffsets, presence, readTracker, traceSharing } = this.#parts;
-    return {
-      sharedReadMark: () => readTracker.receipts.sharedReadMark,
-      pendingReads: () => readTracker.receipts.pendingReads,
-      localReadMark: () => this.#context.settings?.readTo ?? 0,
-      onEphemeral: (who, frame) => {
-        if (frame.kind === 'has-read') readTracker.sync.onReadReceipt(who, frame.seq);
-        if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
-          traceSharing.receive(who, frame);
-        else presence.receive(who, frame);
-      },
-      onLetter: (who, at, hasReadMark) =>
-        presence.trackLetter(who, at - clockOffsets.of(who), hasReadMark),
-    };
   }
 
   onStarted(peer: PeerHandle): void {
@@ -121,6 +102,10 @@ export class PeerEventHandler implements GroupOpenerListener {
       case 'accepted':
       case 'pending':
         return this.#onPending(event);
+      case 'ephemeral':
+        return this.#onEphemeral(event.from, event.frame);
+      case 'read-by-mail':
+        return this.#parts.presence.trackReadByMail(event.from, event.postedAt);
       case 'mail-deliveries':
         return this.#context.emit({ kind: 'deliveries-changed', payload: event.deliveries });
       case 'file':
@@ -132,6 +117,14 @@ export class PeerEventHandler implements GroupOpenerListener {
         // Progress reaches the renderer through the polled status.
         return;
     }
+  }
+
+  #onEphemeral(from: PeerKey, frame: EphemeralFrame): void {
+    const { presence, readTracker, traceSharing } = this.#parts;
+    if (frame.kind === 'has-read') readTracker.sync.onReadReceipt(from, frame.seq);
+    if (frame.kind === 'trace-subscribe' || frame.kind === 'trace-events')
+      traceSharing.receive(from, frame);
+    else presence.receive(from, frame);
   }
 
   #onFinal(entries: readonly Entry[]): void {

@@ -101,7 +101,7 @@ export class FakePeer {
         pending: () => [],
       },
       notes: NO_NOTES,
-      push: { notifyDirect: () => {} },
+      pushSender: { notifyDirect: () => {} },
       devices: NO_DEVICES,
       direct: NOT_DIRECT,
       files: NO_FILES,

@@ -164,9 +164,13 @@ export class WindowController
     const before = manager.get(ref);
     await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
     this.#events.flush();
-    const { openGroup = null, statusIfOpen = null } = manager.get(ref) ?? {};
-    if (statusIfOpen !== null && openGroup?.conversation.shown.topic === undefined)
-      this.drafts.moveOrphanedDrafts(ref, statusIfOpen.topics);
+    const { openGroup = null, lastStatus = null } = manager.get(ref) ?? {};
+    if (
+      openGroup !== null &&
+      lastStatus !== null &&
+      openGroup.conversation.shown.topic === undefined
+    )
+      this.drafts.moveOrphanedDrafts(ref, lastStatus.topics);
     const warning = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);

@@ -37,7 +37,8 @@ import { Mailbox } from '../mailbox/mailbox.ts';
 import { Notes } from '../notes/notes.ts';
 import type { PeerEvent } from '../peer-event.ts';
 import type { CheckedOptions, PeerOptions } from '../peer-options.ts';
-import { Push } from '../push/push.ts';
+import { LazyPushSender } from '../push/lazy-push-sender.ts';
+import { OwnSubscription } from '../push/own-subscription.ts';
 import { CoreRunner } from '../runtime/core-runner.ts';
 import { Lifecycle } from '../runtime/lifecycle.ts';
 import { Outbox } from '../runtime/outbox.ts';
@@ -79,7 +80,7 @@ export interface AssembledPeer extends FeatureParts {
 // oxlint-disable-next-line max-lines-per-function -- one list in dependency order is easier to follow than several
 export function assemble(inputs: PeerInputs): AssembledPeer {
   const { checkedOptions, onEvent, options, store } = inputs;
-  const { data: folder, holdCatchUp, logger, sessionHooks } = options;
+  const { data: folder, holdCatchUp, logger } = options;
   const identity = identityFromPrivateKey(inputs.metadata.privateKey);
   const nonce = createNonce();
   const metadata = new MetadataStore(inputs.metadata, store);
@@ -202,7 +203,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     diagnostics: new Diagnostics({ ...groupParts, seeds: checkedOptions.seeds }),
     featureAnnouncer: new FeatureAnnouncer({ ...groupParts, features }),
     forkAnnouncements: new ForkAnnouncements(groupParts),
-    readReceipts: new ReadReceipts(group.self, sessionHooks),
+    readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler({ ...groupParts, invite }),
   };
 
@@ -218,6 +219,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     additions,
     isMailedWhole: (message) => mailbox.carriesFile(message),
   });
+  const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
+  const pushSender = new LazyPushSender({ ...services, transport });
   const mailbox: Mailbox = new Mailbox({
     ...services,
     folder,
@@ -225,12 +228,10 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     invite: checkedOptions.invite,
     options: options.mailbox ?? null,
     join: (learned) => startup.joinByMail(learned),
-    openRinging: (ringingHost) => push.openRinging(ringingHost),
+    loadPushSender: pushSender.load,
   });
   status.register(infoIndex);
   status.register(mailbox);
-  const transport = options.pushTransport === undefined ? pushTransport() : options.pushTransport;
-  const push: Push = new Push({ ...services, mailbox, transport });
   const parts: FeatureParts = {
     ...services,
     additions,
@@ -239,7 +240,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     listIndex,
     mailbox,
     membership,
-    push,
+    pushSender,
     topics,
     deviceDeletions: new DeviceDeletions(services),
     devices: new DeviceCommands({ ...services, membership }),
@@ -248,6 +249,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     lists: new ListCommands({ ...services, additions, listIndex }),
     messages: new MessageCommands({ ...services, additions, listIndex, reduced, topics }),
     notes: new Notes(services),
+    ownSubscription: new OwnSubscription({ ...services, mailbox, transport }),
   };
 
   // assembly/

@@ -133,7 +133,7 @@ function onEphemeral(deps: IncomingDeps, from: PeerKey, frame: EphemeralFrame): 
   if (frame.kind === 'has-read') deps.readReceipts.receive(from, frame);
   else if (frame.kind === 'clock') deps.clockMonitor.receiveTime(from, frame.at);
   else if (!deps.diagnostics.handleEphemeral(from, frame))
-    deps.options.sessionHooks?.onEphemeral(from, frame);
+    deps.lifecycle.emit({ kind: 'ephemeral', from, frame });
 }
 
 function onRefused(

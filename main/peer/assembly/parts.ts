@@ -13,7 +13,8 @@ import type { InfoCommands } from '../group-info/info-commands.ts';
 import type { InfoIndex } from '../group-info/info-index.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
 import type { Notes } from '../notes/notes.ts';
-import type { Push } from '../push/push.ts';
+import type { LazyPushSender } from '../push/lazy-push-sender.ts';
+import type { OwnSubscription } from '../push/own-subscription.ts';
 import type { ServiceParts } from '../services/parts.ts';
 
 /** Adds the user's commands and the features. Startup, shutdown and the routing of records and events build on this layer. */
@@ -31,6 +32,7 @@ export interface FeatureParts extends ServiceParts {
   readonly membership: MembershipCommands;
   readonly messages: MessageCommands;
   readonly notes: Notes;
-  readonly push: Push;
+  readonly pushSender: LazyPushSender;
+  readonly ownSubscription: OwnSubscription;
   readonly topics: TopicCommands;
 }

@@ -89,7 +89,7 @@ type Only<Part extends keyof AssembledPeer, Members extends keyof AssembledPeer[
 /** The command classes in full, and the subset of each other component that the app or the CLI may call. */
 interface PublicParts extends Pick<
   AssembledPeer,
-  'devices' | 'direct' | 'info' | 'lists' | 'membership' | 'messages' | 'topics'
+  'devices' | 'direct' | 'info' | 'lists' | 'membership' | 'messages' | 'notes' | 'topics'
 > {
   readonly greetings: Only<'greetings', 'whenStored'>;
   readonly history: Only<
@@ -118,11 +118,11 @@ interface PublicParts extends Pick<
     | 'setHidden'
     | 'setOptedOut'
   >;
-  readonly push: Only<
-    'push',
-    'isJoinSubscriptionDue' | 'notifyDirect' | 'publish' | 'revokedInvites'
+  readonly pushSender: Only<'pushSender', 'notifyDirect'>;
+  readonly ownSubscription: Only<
+    'ownSubscription',
+    'isJoinSubscriptionDue' | 'publish' | 'revokedInvites'
   >;
-  readonly notes: AssembledPeer['notes'];
   readonly files: Only<
     'files',
     | 'createTemporaryCopy'
@@ -150,7 +150,8 @@ function publicApiOf(parts: AssembledPeer) {
     devices: parts.devices,
     history: parts.history,
     mailbox: parts.mailbox,
-    push: parts.push,
+    pushSender: parts.pushSender,
+    ownSubscription: parts.ownSubscription,
     notes: parts.notes,
     direct: parts.direct,
     files: parts.files,

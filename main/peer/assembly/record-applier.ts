@@ -60,7 +60,8 @@ export class RecordApplier {
    * are emitted, because their handlers read that state. The mailbox and push run last, because they need the new status.
    */
   apply(ready: Ready): void {
-    const { clockMonitor, infoIndex, lifecycle, mailbox, push, status } = this.#deps;
+    const { clockMonitor, infoIndex, lifecycle, mailbox, ownSubscription, pushSender, status } =
+      this.#deps;
     const { committed, events } = ready;
     clockMonitor.tick();
     // Events first: an author sees `accepted` before `final`.
@@ -72,7 +73,8 @@ export class RecordApplier {
       lifecycle.emit({ kind: 'final', entries: committed });
     const hasStatusChanged = status.flush(ready.status);
     mailbox.afterTurn(ready, hasStatusChanged);
-    push.afterTurn(ready);
+    ownSubscription.afterTurn(ready);
+    pushSender.afterTurn(ready);
   }
 
   #applyFinal(entry: Entry, isReplay: boolean): void {

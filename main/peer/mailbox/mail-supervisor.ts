@@ -7,7 +7,7 @@ import { withTimeout } from '../../util/with-timeout.ts';
 import type { MailServiceDeps, MailContext } from './mail-parts.ts';
 import type { MailService } from './mail-service.ts';
 import type { MailStore } from './mail-store.ts';
-import type { OpenRinging } from './ringing.ts';
+import type { Ringing, RingingOwner } from './ringing.ts';
 import type { ServerCommands } from './server-commands.ts';
 import type { VoterCheckpoints } from './voter-checkpoints.ts';
 
@@ -15,7 +15,7 @@ import type { VoterCheckpoints } from './voter-checkpoints.ts';
 const FLUSH_TIMEOUT_MS = 2_000;
 
 export interface MailboxDeps extends MailServiceDeps {
-  readonly openRinging: OpenRinging;
+  readonly loadPushSender: (owner: RingingOwner) => Promise<Ringing>;
 }
 
 interface MailSupervisorContext extends Omit<MailContext, 'mailStore' | 'relays' | 'ringing'> {
@@ -144,7 +144,7 @@ export class MailSupervisor {
     const [{ MailService }, relays, ringing] = await Promise.all([
       import('./mail-service.ts'),
       must(this.#deps.options, 'an active mailbox has options').relays(),
-      this.#deps.openRinging({
+      this.#deps.loadPushSender({
         mail: mailStore.data,
         topology,
         isActive: () => this.isOn && this.takesPart,

@@ -26,8 +26,8 @@ import { VoterCheckpoints } from './voter-checkpoints.ts';
 
 export class Mailbox implements StatusExtension {
   readonly servers: ServerCommands;
+  readonly topology: MailTopology;
   readonly #deps: MailboxDeps;
-  readonly #topology: MailTopology;
   readonly #checkpoints: VoterCheckpoints;
   readonly #supervisor: MailSupervisor;
   #backlogTimer: Timer | null = null;
@@ -41,13 +41,13 @@ export class Mailbox implements StatusExtension {
 
   constructor(deps: MailboxDeps) {
     this.#deps = deps;
-    this.#topology = new MailTopology(deps);
+    this.topology = new MailTopology(deps);
     this.#checkpoints = new VoterCheckpoints(deps);
-    this.servers = new ServerCommands(deps, this.#topology);
+    this.servers = new ServerCommands(deps, this.topology);
     this.#supervisor = new MailSupervisor(deps, {
       checkpoints: this.#checkpoints,
       servers: this.servers,
-      topology: this.#topology,
+      topology: this.topology,
       subscription: () => this.#pushSubscription,
       onChange: () => this.#report(),
       onBacklogApplied: () => this.#onBacklogApplied(),
@@ -77,7 +77,7 @@ export class Mailbox implements StatusExtension {
     await this.#supervisor.startOrStop();
   }
 
-  /** See `Push.publish`. */
+  /** See `OwnSubscription.publish`. */
   setSubscription(subscription: Subscription | null): void {
     this.#pushSubscription = subscription;
     this.#supervisor.service?.renewSubscription();
@@ -97,7 +97,7 @@ export class Mailbox implements StatusExtension {
 
   /** Like {@link probeRelays}, for the group's file servers. */
   async probeFileServers(): Promise<readonly ServerProbe[]> {
-    const urls = this.#supervisor.service === null ? [] : this.#topology.fileServers;
+    const urls = this.#supervisor.service === null ? [] : this.topology.fileServers;
     if (urls.length === 0) return [];
     const { probeFileServer } = await import('./file-servers/blossom-client.ts');
     const allowed = this.#deps.options?.fileServers?.allowed ?? [];
@@ -111,7 +111,7 @@ export class Mailbox implements StatusExtension {
   #deliveryReport(): DeliveryReport {
     const machine = this.#supervisor.mailStore?.machine;
     if (machine === undefined) return { deliveries: [], reposting: 0, unposted: 0, unwelcomed: 0 };
-    return machine.deliveryReport(this.#topology.view, wallNow());
+    return machine.deliveryReport(this.topology.view, wallNow());
   }
 
   /** A hidden browser tab may be stopped at any moment, so its messages are posted without the usual delays. */
@@ -142,7 +142,7 @@ export class Mailbox implements StatusExtension {
 
   /** Resolves once each upload that is due has succeeded or failed. */
   async finishUploads(): Promise<void> {
-    if (this.#topology.fileServers.length === 0) return;
+    if (this.topology.fileServers.length === 0) return;
     await this.flush();
     await this.#supervisor.service?.transfers.flush();
   }
@@ -264,7 +264,7 @@ export class Mailbox implements StatusExtension {
   #currentStatus(due: Omit<DeliveryReport, 'deliveries'>): MailboxStatus | null {
     const { isOn, mailStore, service, shouldRun, takesPart } = this.#supervisor;
     if (mailStore === null || !(isOn || shouldRun)) return null;
-    const parts = { ...this.#deps, topology: this.#topology, mailStore, service };
+    const parts = { ...this.#deps, topology: this.topology, mailStore, service };
     return mailboxStatusOf({ ...parts, isOn, takesPart, isFetching: this.#isFetching, ...due });
   }
 }

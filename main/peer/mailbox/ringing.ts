@@ -59,5 +59,3 @@ export interface RingingOwner {
   /** Call when the claim urgency may have changed. */
   readonly wake: () => void;
 }
-
-export type OpenRinging = (owner: RingingOwner) => Promise<Ringing>;

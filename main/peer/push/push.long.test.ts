@@ -10,7 +10,7 @@ import { finalAt, SILENT, startPeer, until, valueOf } from '../testing/peers.ts'
 import { ringsAt, subscriptionAt, subscriptionOf } from './testing/phones.ts';
 import { expect, onTestFinished, test, vi } from 'vitest';
 
-async function startGroup(sessionHooks?: PeerOptions['sessionHooks']) {
+async function startGroup(readPosition?: PeerOptions['readPosition']) {
   const [relay, service] = await Promise.all([startTestRelay(), MockPushService.start()]);
   onTestFinished(() => relay.close());
   // Each peer has a rate limit of its own.
@@ -22,7 +22,7 @@ async function startGroup(sessionHooks?: PeerOptions['sessionHooks']) {
   const pools = [];
   onTestFinished(() => Promise.all(pools.map((pool) => pool.close())));
   const mailbox = { relays, choose: [relay.url] };
-  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, sessionHooks });
+  const host = await startPeer(3, { name: 'Ada', groupName: 'Lake', mailbox, readPosition });
   const ada = host.peer;
   const folders = new Map([[ada, host.data]]);
   // The subscription may come with the join request, before the phone's mail keys. Closed then, the phone would get no mail.
@@ -44,7 +44,7 @@ async function startGroup(sessionHooks?: PeerOptions['sessionHooks']) {
     subscribe(owner === undefined ? await join(id, true) : await link(id, owner, true), wishes);
   const subscribe = async (peer: Peer, wishes: Partial<Subscription> = {}) => {
     const target = await service.newTarget();
-    await peer.push.publish(subscriptionOf(target, wishes));
+    await peer.ownSubscription.publish(subscriptionOf(target, wishes));
     await until(() => expect(knows(ada, peer)).toBe(true));
     const bodies = () => ringsAt(service, target);
     return { peer, bodies, target };
@@ -77,7 +77,7 @@ test('one of two computers notifies the closed pages that want to hear of a mess
     await ada.mailbox.flush();
     for (const { peer } of [closed, open, quiet, removed]) expect(knows(ben, peer)).toBe(true);
   });
-  await withdrawn.peer.push.publish(null);
+  await withdrawn.peer.ownSubscription.publish(null);
   await until(async () => expect([ada, ben].some((one) => knows(one, withdrawn.peer))).toBe(false));
   await Promise.all([closed, quiet, withdrawn, removed].map(({ peer }) => peer.close()));
   await finalAt(ben, ada.membership.removeMember({ who: removed.peer.status().key }));
@@ -129,12 +129,8 @@ test('a restarted computer without a quorum still notifies', async () => {
 
 test('a phone stays silent if its person has read the message on another device, also without read receipts', async () => {
   let localReadMark = 0;
-  const sessionHooks = {
-    sharedReadMark: () => 0,
-    localReadMark: () => localReadMark,
-    onEphemeral: () => {},
-  };
-  const { ada, join, joinPhone, knows, service } = await startGroup(sessionHooks);
+  const readPosition = () => ({ readTo: localReadMark, receipt: { kind: 'has-read', seq: 0 } });
+  const { ada, join, joinPhone, knows, service } = await startGroup(readPosition);
   const [ben, cleo, dora] = [await join(1, false), await join(2, false), await join(14, true)];
   const phones = [
     await joinPhone(11, {}, ada),

@@ -10,33 +10,31 @@ import type { PushTransport } from '../../../shared/push/transport.ts';
 import { encodeSealedSubscription, type SealedSubscription } from '../../../shared/record/push.ts';
 import { PUSH } from '../../../shared/record/record-types.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
-import { hmac, type Identity } from '../keys/identity.ts';
+import type { GroupParts } from '../group/parts.ts';
+import { hmac } from '../keys/identity.ts';
 import { Sealer } from '../sealing/envelope.ts';
 import { mailIdentityOf } from '../sealing/mail-identity.ts';
-import { MailTopology, type MailTopologyDeps } from '../mailbox/mail-topology.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
-import type { Outbox } from '../runtime/outbox.ts';
 
 /** The subscription is sealed for this many computers at most, the oldest members first. */
 const RECIPIENTS_MAX = 32;
 
-export interface PushRecordPublisherDeps extends MailTopologyDeps {
-  readonly identity: Identity;
-  readonly mailbox: Pick<Mailbox, 'readsSubscriptions'>;
-  readonly outbox: Pick<Outbox, 'trySendAutomatic'>;
+export interface PushRecordPublisherDeps extends Pick<
+  GroupParts,
+  'directories' | 'group' | 'identity' | 'memberDescriber' | 'outbox' | 'status'
+> {
+  readonly mailbox: Pick<Mailbox, 'readsSubscriptions' | 'topology'>;
   readonly transport: PushTransport | null;
 }
 
 export class PushRecordPublisher {
   readonly #deps: PushRecordPublisherDeps;
-  readonly #topology: MailTopology;
   /** The encoded subscription to publish; null if there is none. */
   #encodedSubscription: Uint8Array | null = null;
   #isWriting = false;
 
   constructor(deps: PushRecordPublisherDeps) {
     this.#deps = deps;
-    this.#topology = new MailTopology(deps);
   }
 
   setSubscription(subscription: Subscription | null): void {
@@ -54,7 +52,7 @@ export class PushRecordPublisher {
     const older = new Set(
       membersWithout(FEATURE.ringing, status.current().members).map(({ key }) => key),
     );
-    const computers = this.#topology.others
+    const computers = mailbox.topology.others
       .filter(
         ({ member: { key } }) =>
           !memberDescriber.isLearner(key) &&

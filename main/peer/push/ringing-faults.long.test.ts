@@ -104,9 +104,9 @@ test('a request that nobody answers rings the inviter’s phone once, and her op
   expect(ben.rings()).toEqual(['Somebody is waiting']);
 
   // The page replaces its subscription for each of these.
-  expect(back.push.revokedInvites()).toEqual([]);
+  expect(back.ownSubscription.revokedInvites()).toEqual([]);
   valueOf(await back.membership.revokeInvite({ invite: key }));
-  await until(() => expect(back.push.revokedInvites()).toEqual([key]));
+  await until(() => expect(back.ownSubscription.revokedInvites()).toEqual([key]));
 });
 
 test('for an inviter without a phone, a member who wants every notification is rung, and admits', async () => {
@@ -123,7 +123,7 @@ test('for an inviter without a phone, a member who wants every notification is r
 
   const { key } = valueOf(parseInvite(asPhone.invite)).ticket.invite;
   valueOf(await (await openLaptop()).membership.revokeInvite({ invite: key }));
-  await until(() => expect(admitter.push.revokedInvites()).toEqual([key]));
+  await until(() => expect(admitter.ownSubscription.revokedInvites()).toEqual([key]));
 });
 
 test('a join request’s subscription is kept only while an invite with an expiry is open', async () => {
@@ -139,7 +139,7 @@ test('a join request’s subscription is kept only while an invite with an expir
     const { link: invite } = valueOf(await laptop.membership.makeInvite(one));
     guests.push(await world.person(at + 1, `Guest ${at}`).start({ invite, learner: true }));
   }
-  const due = () => [laptop, ...guests].map(({ push }) => push.isJoinSubscriptionDue());
+  const due = () => [laptop, ...guests].map((peer) => peer.ownSubscription.isJoinSubscriptionDue());
   await until(() => expect(due()).toEqual([false, false, true, true]));
   letPass(2 * DAY_MS);
   expect(due()).toEqual([false, true, true, true]);
@@ -184,7 +184,7 @@ test('waiting guests ring each other once for a greeting, unless they want only 
   const wait = async (id, name, choices = {}) => {
     const target = await service.newTarget();
     const peer = await world.person(id, name).start(asPhone);
-    await peer.push.publish(subscriptionOf(target, choices));
+    await peer.ownSubscription.publish(subscriptionOf(target, choices));
     await until(() => expect(peer.status().mailbox?.isRequestPosted).toBe(true));
     await peer.stop();
     return () => ringsAt(service, target);
@@ -192,7 +192,7 @@ test('waiting guests ring each other once for a greeting, unless they want only 
   const [ben, cleo] = [await wait(1, 'Ben'), await wait(2, 'Cleo', { level: 'calls' })];
   const mia = await world.person(3, 'Mia').start({ ...asPhone, early: earlyStore('Hello') });
   await until(() => expect(ben()).toEqual(['Mia (guest): Hello']));
-  await mia.push.publish(subscriptionOf(await service.newTarget()));
+  await mia.ownSubscription.publish(subscriptionOf(await service.newTarget()));
   await mia.mailbox.flush();
   await mia.stop();
   expect([ben(), cleo()]).toEqual([['Mia (guest): Hello'], []]);

@@ -2,38 +2,42 @@
 import type { Letter } from '../../../shared/mailbox/letter.ts';
 import type { PeerKey, Seq } from '../../../shared/model.ts';
 import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
-import type { SessionHooks } from '../peer-options.ts';
+import type { GroupParts } from '../group/parts.ts';
+
+type ReadReceiptsDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'options'>;
 
 export class ReadReceipts {
-  readonly #self: PeerKey;
-  readonly #hooks: SessionHooks | undefined;
+  readonly #deps: ReadReceiptsDeps;
   readonly #readTo = new Map<PeerKey, Seq>();
 
-  constructor(self: PeerKey, hooks: SessionHooks | undefined) {
-    this.#self = self;
-    this.#hooks = hooks;
+  constructor(deps: ReadReceiptsDeps) {
+    this.#deps = deps;
   }
 
   /** The user's receipt. It is empty if receipts are private, and on a headless peer. */
   get own(): ReadReceipt {
-    return readReceiptOf(this.#hooks?.sharedReadMark() ?? 0, this.#hooks?.pendingReads?.());
+    return this.#deps.options.readPosition?.().receipt ?? readReceiptOf(0);
   }
 
   /** How far a device's user has read, as far as this peer knows. For this device, also if receipts are private. */
   readBy(device: PeerKey): Seq {
-    return (device === this.#self ? this.#hooks?.localReadMark?.() : this.#readTo.get(device)) ?? 0;
+    const { group, options } = this.#deps;
+    return (
+      (device === group.self ? options.readPosition?.().readTo : this.#readTo.get(device)) ?? 0
+    );
   }
 
   receive(from: PeerKey, receipt: ReadReceipt): void {
     this.#readTo.set(from, Math.max(receipt.seq, this.#readTo.get(from) ?? 0));
-    this.#hooks?.onEphemeral(from, receipt);
+    this.#deps.lifecycle.emit({ kind: 'ephemeral', from, frame: receipt });
   }
 
   /** Call with a member's newest letter. `postedAt` is by that member's clock. */
   onLetter({ pendingReads, receipt, sender }: Letter, postedAt: number): void {
     const read = readReceiptOf(receipt.readTo, pendingReads);
-    this.#hooks?.onLetter?.(sender.key, postedAt, !isEmptyReceipt(read));
-    if (!isEmptyReceipt(read)) this.receive(sender.key, read);
+    if (isEmptyReceipt(read)) return;
+    this.#deps.lifecycle.emit({ kind: 'read-by-mail', from: sender.key, postedAt });
+    this.receive(sender.key, read);
   }
 }
 

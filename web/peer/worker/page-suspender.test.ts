@@ -58,7 +58,7 @@ test.each([
   const status = { id: 7, voters: [1], pending: 0, progress: null, ...part };
   const group = {
     phase: { kind: 'open' },
-    statusIfOpen: status,
+    lastStatus: status,
     hasConnectedPeer,
     undeliveredFiles: 0,
   };

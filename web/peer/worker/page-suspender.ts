@@ -15,11 +15,11 @@ export type BackgroundDemand = 'none' | 'unfinished' | 'needed';
 
 type GroupActivity = Pick<
   GroupSession,
-  'hasConnectedPeer' | 'phase' | 'statusIfOpen' | 'undeliveredFiles'
+  'hasConnectedPeer' | 'phase' | 'lastStatus' | 'undeliveredFiles'
 >;
 
 export function demandOf(group: GroupActivity): BackgroundDemand {
-  const { hasConnectedPeer, phase, statusIfOpen: status } = group;
+  const { hasConnectedPeer, phase, lastStatus: status } = group;
   // The answer to the join request may arrive, and the messages that the user has written meanwhile must then be sent.
   if (phase.kind === 'joining') return 'needed';
   if (phase.kind !== 'open' || status === null) return 'none';

@@ -17,7 +17,7 @@ export class PushSubscriptions implements GroupListener {
   readonly #post: (news: NotificationNews) => void;
   readonly #hasForwarder: boolean;
   /** The peers by data folder, each with the JSON of the subscription that it was last given. */
-  readonly #peers = new Map<string, { readonly push: Peer['push']; given: string }>();
+  readonly #peers = new Map<string, { readonly peer: Peer; given: string }>();
   readonly #reported = new Set<string>();
   /**
    * The page's push target. Null until the page has checked it; nothing is published then, so the previous subscription is not withdrawn.
@@ -30,8 +30,8 @@ export class PushSubscriptions implements GroupListener {
     this.#post = post;
   }
 
-  attach(folder: string, { push }: Peer): void {
-    this.#peers.set(folder, { push, given: '' });
+  attach(folder: string, peer: Peer): void {
+    this.#peers.set(folder, { peer, given: '' });
     this.onGroupsChanged();
   }
 
@@ -41,9 +41,14 @@ export class PushSubscriptions implements GroupListener {
   }
 
   /** Whether the user expects notifications for this group, but no member can send them by push, so the page has to keep running. */
-  needsPage({ ref, statusIfOpen: status }: Pick<GroupSession, 'ref' | 'statusIfOpen'>): boolean {
+  needsPage({
+    lastStatus: status,
+    phase,
+    ref,
+  }: Pick<GroupSession, 'lastStatus' | 'phase' | 'ref'>): boolean {
+    if (phase.kind !== 'open' || status === null) return false;
     const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
-    if (this.#page?.isAllowed !== true || level === 'off' || status === null) return false;
+    if (this.#page?.isAllowed !== true || level === 'off') return false;
     const others = status.members.filter((one) => one.key !== status.key && !isFormerMember(one));
     const canBeRung =
       this.#page.target !== null && ringAvailabilityOf(status, this.#hasForwarder) !== 'never';
@@ -78,17 +83,17 @@ export class PushSubscriptions implements GroupListener {
       const given = JSON.stringify(subscription);
       if (known === undefined || known.given === given) continue;
       known.given = given;
-      void known.push.publish(subscription);
+      void known.peer.ownSubscription.publish(subscription);
     }
   }
 
   onGroupEvent(ref: GroupRef, { kind, payload }: GroupEvent): void {
     if (kind !== 'status-changed') return;
     const gone = payload.members.filter(({ departed, removed }) => (removed ?? departed) === true);
-    const push = this.#peers.get(this.#store.folderOf(ref))?.push;
+    const own = this.#peers.get(this.#store.folderOf(ref))?.peer.ownSubscription;
     // Rotate the VAPID key that the join request exposed, but not while its invite is open: the invite preview's join pushes need that key.
-    const joined = push?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
-    this.#report([...gone.map(({ key }) => key), ...(push?.revokedInvites() ?? []), ...joined]);
+    const joined = own?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
+    this.#report([...gone.map(({ key }) => key), ...(own?.revokedInvites() ?? []), ...joined]);
   }
 
   onRemoved(ref: GroupRef): void {

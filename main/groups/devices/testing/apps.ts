@@ -141,7 +141,7 @@ export class TestApp {
   get #groups(): readonly GroupSession[] {
     return this.manager
       .list()
-      .filter((group) => group.statusIfOpen !== null && !group.hasMembershipEnded);
+      .filter((group) => group.phase.kind === 'open' && !group.hasMembershipEnded);
   }
 
   group(name: string): GroupSession {

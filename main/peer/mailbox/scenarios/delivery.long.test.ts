@@ -183,14 +183,16 @@ test.each([true, false])(
       });
       const tracker = new PresenceTracker(session, { onViewChanged: () => undefined });
       const receipts = new ReceiptSender(session);
-      const sessionHooks = {
-        sharedReadMark: () => 0,
-        pendingReads: () => receipts.pendingReads,
-        onEphemeral: (who, frame) => tracker.receive(who, frame),
+      const readPosition = () => receipts.position;
+      const peer = (started.peer = await person.start({ readPosition }));
+      const { events } = person;
+      const readOwnTo = () => {
+        for (const { frame, from } of events.filter(({ kind }) => kind === 'ephemeral'))
+          tracker.receive(from, frame);
+        return tracker.view.readOwnTo;
       };
-      const peer = (started.peer = await person.start({ sessionHooks }));
       session.selfPerson = peer.status().key;
-      return { key: session.selfPerson, peer, receipts, tracker };
+      return { key: session.selfPerson, peer, readOwnTo, receipts };
     };
     const writer = await visit(ada);
     const text = valueOf(await writer.peer.messages.sendText({ text: 'at nine' }));
@@ -204,12 +206,10 @@ test.each([true, false])(
     reader.receipts.sendIfChanged();
     await quit(reader.peer);
 
-    const { peer, tracker } = await visit(ada);
+    const { peer, readOwnTo } = await visit(ada);
     const mail = () => peer.mailbox.deliveries().find(({ message }) => message === text);
     await until(() => expect(mail()?.deliveredTo).toEqual([reader.key]));
-    await until(() =>
-      expect(tracker.view.readOwnTo[reader.key]).toBe(showReading ? text : undefined),
-    );
+    await until(() => expect(readOwnTo()[reader.key]).toBe(showReading ? text : undefined));
     expect(pendingIds(peer)).toContain(text);
   },
 );

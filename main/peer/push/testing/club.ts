@@ -27,7 +27,7 @@ export async function startClub() {
   async function addPhone(name: string, choices: Partial<Subscription> = {}) {
     const [person, target] = [world.person(++phones, name), await service.newTarget()];
     const asking = await person.start({ ...asPhone, pushTransport: null });
-    await asking.push.publish(subscriptionOf(target, choices));
+    await asking.ownSubscription.publish(subscriptionOf(target, choices));
     await until(async () => {
       await asking.mailbox.flush();
       expect(asking.status().mailbox?.isRequestPosted).toBe(true);

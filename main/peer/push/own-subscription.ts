@@ -1,25 +1,20 @@
-/** The API of a peer's Web Push (README.md). Its parts are loaded once the group uses the mailbox. */
+/** This device's push subscription: how it reaches the other members, and when it has to be replaced. */
 import { isInviteUsable, type PeerKey } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import type { Subscription } from '../../../shared/push/subscription.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Mailbox } from '../mailbox/mailbox.ts';
-import type { OpenRinging } from '../mailbox/ringing.ts';
-import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
 import type { PushRecordPublisher, PushRecordPublisherDeps } from './record-publisher.ts';
 
-export type PushDeps = PushRecordPublisherDeps &
-  Omit<PushSenderDeps, 'startedAt'> & {
-    readonly mailbox: Pick<Mailbox, 'setSubscription'>;
-  };
+export type OwnSubscriptionDeps = PushRecordPublisherDeps & {
+  readonly mailbox: Pick<Mailbox, 'setSubscription'>;
+};
 
-export class Push {
-  readonly #deps: PushDeps;
-  readonly #startedAt = wallNow();
+export class OwnSubscription {
+  readonly #deps: OwnSubscriptionDeps;
   #publisher: Promise<PushRecordPublisher> | null = null;
-  #sender: Promise<PushSender> | null = null;
 
-  constructor(deps: PushDeps) {
+  constructor(deps: OwnSubscriptionDeps) {
     this.#deps = deps;
   }
 
@@ -58,27 +53,8 @@ export class Push {
     );
   }
 
-  /** Sends a push notification about a direct chat with this user to a member's browser whose tab is closed. */
-  notifyDirect(device: PeerKey, push: DirectPush): void {
-    void this.#sender?.then((sender) => sender.notifyDirect(device, push));
-  }
-
-  readonly openRinging: OpenRinging = (owner) =>
-    (this.#sender ??= import('./push-sender.ts').then(
-      ({ PushSender }) => new PushSender({ ...this.#deps, startedAt: this.#startedAt }, owner),
-    ));
-
-  /** Called after each turn of the replica. */
   afterTurn({ committed, events, status }: Ready): void {
-    if (committed.length === 0 && events.length === 0 && status === null) return;
-    void this.#publisher?.then((publisher) => publisher.reconcile());
-    if (this.#deps.directories.push.all.size === 0) return;
-    const pending = events.flatMap((event) =>
-      event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'
-        ? [event.message]
-        : [],
-    );
-    const final = committed.filter((entry) => entry.kind === 'message');
-    void this.#sender?.then((sender) => sender.handleReplicaRecords([...final, ...pending]));
+    if (committed.length > 0 || events.length > 0 || status !== null)
+      void this.#publisher?.then((publisher) => publisher.reconcile());
   }
 }

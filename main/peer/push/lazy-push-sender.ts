@@ -1,0 +1,37 @@
+/** Loads the `PushSender`, with its cryptography, once the mailbox starts. Until then this peer sends no pushes. */
+import type { PeerKey } from '../../../shared/model.ts';
+import type { Ready } from '../../../shared/protocol/ready.ts';
+import { wallNow } from '../../util/clock.ts';
+import type { RingingOwner } from '../mailbox/ringing.ts';
+import type { DirectPush, PushSender, PushSenderDeps } from './push-sender.ts';
+
+export class LazyPushSender {
+  readonly #deps: PushSenderDeps;
+  #sender: Promise<PushSender> | null = null;
+
+  constructor(deps: Omit<PushSenderDeps, 'startedAt'>) {
+    this.#deps = { ...deps, startedAt: wallNow() };
+  }
+
+  readonly load = (owner: RingingOwner): Promise<PushSender> =>
+    (this.#sender ??= import('./push-sender.ts').then(
+      ({ PushSender }) => new PushSender(this.#deps, owner),
+    ));
+
+  /** Sends a push notification about a direct chat with this user to a member's browser whose tab is closed. */
+  notifyDirect(device: PeerKey, push: DirectPush): void {
+    void this.#sender?.then((sender) => sender.notifyDirect(device, push));
+  }
+
+  afterTurn({ committed, events, status }: Ready): void {
+    if (committed.length === 0 && events.length === 0 && status === null) return;
+    if (this.#deps.directories.push.all.size === 0) return;
+    const pending = events.flatMap((event) =>
+      event.kind === 'accepted' || event.kind === 'provisional' || event.kind === 'mailed'
+        ? [event.message]
+        : [],
+    );
+    const final = committed.filter((entry) => entry.kind === 'message');
+    void this.#sender?.then((sender) => sender.handleReplicaRecords([...final, ...pending]));
+  }
+}
