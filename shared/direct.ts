@@ -10,7 +10,7 @@ export function partnerOf(
   chat: Pick<PeerStatus, 'key' | 'members' | 'person'>,
 ): MemberDevice | null {
   const self = personKeyOf(chat);
-  return personsOf(chat.members).find((one) => one.key !== self && isMember(one)) ?? null;
+  return personsOf(chat.members).find((person) => person.key !== self && isMember(person)) ?? null;
 }
 
 export function currentDevicesOf(

@@ -45,7 +45,7 @@ export const FEATURE = {
 
 /** The features of this build. */
 export const OWN_FEATURES =
-  Object.values(FEATURE).reduce<number>((all, one) => all | (1 << one), 0) >>> 0;
+  Object.values(FEATURE).reduce<number>((all, bit) => all | (1 << bit), 0) >>> 0;
 
 /** The features that can be assumed of any app that has mail keys or runs in a browser. Don't add later features here. */
 export const FEATURES_OF_MAIL_APPS = [

@@ -155,10 +155,10 @@ export function seniorNamesakeOf(
 ): MemberDevice | null {
   const name = plainName(who);
   const [namesake = null, ...others] = personsOf(members).filter(
-    (one) =>
-      one.key !== who.key &&
-      one.removed !== true &&
-      skeletonOf(plainName(one)) === skeletonOf(name),
+    (other) =>
+      other.key !== who.key &&
+      other.removed !== true &&
+      skeletonOf(plainName(other)) === skeletonOf(name),
   );
   if (namesake === null || others.length > 0 || isFormerMember(namesake)) return null;
   return windowNamesOf(members).get(who.key) === name ? null : namesake;
@@ -217,13 +217,15 @@ function mentionAt(text: string, from: number, names: readonly MentionCandidate[
     end += char.length;
     ends.set(plain.length, end);
   }
-  const matching = names.filter((one) => plain.startsWith(one.plain) && ends.has(one.plain.length));
+  const matching = names.filter(
+    (known) => plain.startsWith(known.plain) && ends.has(known.plain.length),
+  );
   for (const { plain: wanted } of matching) {
     const to = ends.get(wanted.length) ?? from;
     const name = text.slice(from, to);
     if (!endsAt(text, to) || encodeUtf8(name).length > MENTION_BYTES_MAX) continue;
-    const alike = matching.filter((one) => one.plain === wanted);
-    const { who = null } = alike.find((one) => one.name === name) ?? alike[0] ?? {};
+    const alike = matching.filter((known) => known.plain === wanted);
+    const { who = null } = alike.find((known) => known.name === name) ?? alike[0] ?? {};
     return { name, who };
   }
   return null;

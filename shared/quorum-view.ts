@@ -84,7 +84,7 @@ function canHelp(id: PeerId, { connected, absent, voterSets }: VoterPresence): b
   return [others, others.toReversed()].some((order) => {
     let kept = others;
     for (const other of order) {
-      const fewer = kept.filter((one) => one !== other);
+      const fewer = kept.filter((voter) => voter !== other);
       if (completes([...fewer, id])) kept = fewer;
     }
     return completes([...kept, id]) && !completes(kept);

@@ -38,8 +38,8 @@ export function reworded<Part>(part: Part, rules: readonly Rule[]): Part {
   }
   // The other parts of a sentence are React elements.
   if (Array.isArray(part)) {
-    return part.map((each: unknown) =>
-      typeof each === 'string' ? reworded(each, rules) : each,
+    return part.map((item: unknown) =>
+      typeof item === 'string' ? reworded(item, rules) : item,
     ) as Part;
   }
   if (typeof part !== 'object' || part === null) return part;

@@ -69,7 +69,7 @@ export class BlobDirectory {
     return [...(this.#pointers.get(message)?.values() ?? [])]
       .reverse()
       .sort((a, b) => Number(b.record.author === first) - Number(a.record.author === first))
-      .filter((one) => (one.isValid ??= this.#hasValidSignature(one.record)))
+      .filter((candidate) => (candidate.isValid ??= this.#hasValidSignature(candidate.record)))
       .slice(0, POINTERS_MAX);
   }
 }

@@ -46,13 +46,13 @@ export class Deliveries {
   }
 
   committed({ id, seq }: Entry): void {
-    const record = this.#records.findLast((one) => one.id === id);
+    const record = this.#records.findLast((own) => own.id === id);
     if (record !== undefined) record.seq = seq;
   }
 
   /** Applies a member's receipt. It acknowledges the user's entries up to `commit`, and the user's pending records in the range `head`. */
   received(member: PeerKey, commit: Seq, head: AckRange | null): void {
-    const indexOf = (id: MessageId): number => this.#records.findIndex((one) => one.id === id);
+    const indexOf = (id: MessageId): number => this.#records.findIndex((own) => own.id === id);
     const to = head === null ? -1 : indexOf(head.last);
     // If `head.first` is not among the tracked records, it is older than all of them.
     const from = head?.first ? indexOf(head.first) : -1;
@@ -82,7 +82,7 @@ export class Deliveries {
   undelivered(members: readonly PeerKey[]): readonly MessageId[] {
     const recipients = members.map(recipientOf);
     return this.#records
-      .filter(({ deliveredTo }) => recipients.some((one) => !deliveredTo.includes(one)))
+      .filter(({ deliveredTo }) => recipients.some((device) => !deliveredTo.includes(device)))
       .map(({ id }) => id);
   }
 

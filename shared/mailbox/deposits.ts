@@ -82,27 +82,27 @@ export class Deposits {
       this.#add({ ...letter.contents, relay, event: first.id, createdAt: first.createdAt });
   }
 
-  #mayMerge(one: Deposit, added: Deposit): boolean {
+  #mayMerge(known: Deposit, added: Deposit): boolean {
     const hasSameRoute =
-      one.relay === added.relay &&
-      one.from === added.from &&
-      one.isWelcome === added.isWelcome &&
-      one.to.join() === added.to.join();
+      known.relay === added.relay &&
+      known.from === added.from &&
+      known.isWelcome === added.isWelcome &&
+      known.to.join() === added.to.join();
     if (!hasSameRoute || added.relay === null) return hasSameRoute;
-    if (Math.floor(one.createdAt / DAY_MS) !== Math.floor(added.createdAt / DAY_MS)) return false;
-    if (added.isWelcome && one.event !== added.event) return false;
+    if (Math.floor(known.createdAt / DAY_MS) !== Math.floor(added.createdAt / DAY_MS)) return false;
+    if (added.isWelcome && known.event !== added.event) return false;
     // A merged deposit is checked through its oldest event (`toCheck`). Switch to an older event only if the relay is known to have
     // served the current event since startup; otherwise the current event's loss would go unnoticed.
-    const isServed = this.#events.get(one.event)?.relays.has(added.relay) === true;
-    if (added.createdAt < one.createdAt && !isServed) return false;
+    const isServed = this.#events.get(known.event)?.relays.has(added.relay) === true;
+    if (added.createdAt < known.createdAt && !isServed) return false;
     // The letters before a device's refill request must stay apart from the letters that answer it.
-    const isBetween = (mark: number): boolean => one.sentAt > mark !== added.sentAt > mark;
+    const isBetween = (mark: number): boolean => known.sentAt > mark !== added.sentAt > mark;
     return !Object.values(this.#state.members).some(({ missedUpTo }) => isBetween(missedUpTo));
   }
 
   #add(added: Deposit): void {
     const { deposits } = this.#state;
-    const alike = deposits.findLast((one) => this.#mayMerge(one, added));
+    const alike = deposits.findLast((known) => this.#mayMerge(known, added));
     if (alike === undefined) {
       if (deposits.push(added) > DEPOSITS_MAX) deposits.shift();
       return;
@@ -117,15 +117,16 @@ export class Deposits {
   /** Forgets the records that no device can still be missing, and merges the expired deposits. */
   prune(isKept: (id: MessageId) => boolean, firstSeq: Seq, wall: number): void {
     const all = this.#state.deposits;
-    for (const one of all) {
-      one.ids = one.ids.filter(isKept);
-      one.runs = one.runs.filter(([, last]) => last >= firstSeq);
+    for (const deposit of all) {
+      deposit.ids = deposit.ids.filter(isKept);
+      deposit.runs = deposit.runs.filter(([, last]) => last >= firstSeq);
     }
     const hasRecords = ({ ids, runs }: Deposit): boolean => ids.length + runs.length > 0;
     this.#state.deposits = all.filter(
-      (one) => isOnRelay(one, wall) && (one.isWelcome || hasRecords(one)),
+      (deposit) => isOnRelay(deposit, wall) && (deposit.isWelcome || hasRecords(deposit)),
     );
-    for (const one of all) if (!isOnRelay(one, wall) && hasRecords(one)) this.assumePosted(one);
+    for (const deposit of all)
+      if (!isOnRelay(deposit, wall) && hasRecords(deposit)) this.assumePosted(deposit);
   }
 
   /**
@@ -134,12 +135,14 @@ export class Deposits {
    */
   toCheck(relay: string, now: Now): string | null {
     const live = this.#state.deposits.filter(
-      (one) => one.relay === relay && isOnRelay(one, now.wall),
+      (deposit) => deposit.relay === relay && isOnRelay(deposit, now.wall),
     );
     const [oldest] = live.toSorted((a, b) => a.createdAt - b.createdAt);
     const isDue = (event: string): boolean =>
       now.monotonic - (this.#checkedAt.get(relay)?.get(event) ?? -Infinity) >= RECHECK_INTERVAL_MS;
-    const event = [live[0]?.event, oldest?.event].find((one) => one !== undefined && isDue(one));
+    const event = [live[0]?.event, oldest?.event].find(
+      (candidate) => candidate !== undefined && isDue(candidate),
+    );
     if (event === undefined) return null;
     this.#trackChecked(relay, event, now.monotonic);
     return event;
@@ -153,8 +156,8 @@ export class Deposits {
 
   trackLost(relay: string, event: string): void {
     this.#events.get(event)?.relays.delete(relay);
-    for (const one of this.#state.deposits)
-      if (one.relay === relay && one.event === event) one.relay = null;
+    for (const deposit of this.#state.deposits)
+      if (deposit.relay === relay && deposit.event === event) deposit.relay = null;
   }
 }
 

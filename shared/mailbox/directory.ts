@@ -139,7 +139,9 @@ export class MailDirectory {
   }
 
   #inEffect(rights: Rights): readonly Chosen[] {
-    const newest = new Map(this.#pendingOfAdmins(rights).map((one) => [one.record.author, one]));
+    const newest = new Map(
+      this.#pendingOfAdmins(rights).map((choice) => [choice.record.author, choice]),
+    );
     return newest.size > 0 ? [...newest.values()] : this.#committed.slice(-1);
   }
 
@@ -157,17 +159,17 @@ export class MailDirectory {
     const [inEffect, used] = [this.#inEffect(rights), new Set(this.relays(rights))];
     if (used.size === 0) return [];
     const past = [...this.#committed, ...this.#pendingOfAdmins(rights)].filter(
-      (one) => !inEffect.includes(one),
+      (choice) => !inEffect.includes(choice),
     );
     const replaced: ReplacedRelays[] = [];
     let next = inEffect;
     // While several choices are in effect, a device may hold only one of them, so each also counts as a replaced list.
-    for (const one of [...past, ...(inEffect.length > 1 ? inEffect : [])].reverse()) {
-      for (const relay of one.relays) used.add(relay);
-      const relays = used.size > RELAYS_IN_USE_MAX ? [] : one.relays;
+    for (const choice of [...past, ...(inEffect.length > 1 ? inEffect : [])].reverse()) {
+      for (const relay of choice.relays) used.add(relay);
+      const relays = used.size > RELAYS_IN_USE_MAX ? [] : choice.relays;
       replaced.unshift({ relays, by: next.map((chosen) => changeOf(chosen, pending)) });
       if (relays.length === 0) break;
-      if (!inEffect.includes(one)) next = [one];
+      if (!inEffect.includes(choice)) next = [choice];
     }
     return replaced;
   }

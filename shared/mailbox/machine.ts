@@ -179,9 +179,13 @@ export class MailMachine {
     if (progress.isIn || createdAt <= progress.askedAt) return;
     Object.assign(progress, { askedAt: createdAt, askedOn: [relay], heardAt: wall });
     const recipient = recipientOf(device.member.key);
-    for (const one of this.#state.deposits) {
-      if (one.isWelcome && one.to.includes(recipient) && one.createdAt < wall - WELCOME_LOST_MS)
-        one.relay = null;
+    for (const deposit of this.#state.deposits) {
+      if (
+        deposit.isWelcome &&
+        deposit.to.includes(recipient) &&
+        deposit.createdAt < wall - WELCOME_LOST_MS
+      )
+        deposit.relay = null;
     }
   }
 
@@ -231,7 +235,7 @@ export class MailMachine {
     const progress = deviceProgressOf(state, sender.key, seen);
     const current = new Set(this.#group.devices.map(({ member }) => recipientOf(member.key)));
     const { knows, letterAt } = progress;
-    progress.knows = [...new Set([...knows.filter((one) => current.has(one)), ...recipients])];
+    progress.knows = [...new Set([...knows.filter((known) => current.has(known)), ...recipients])];
     if (sentAt <= letterAt && letterAt <= now.wall + 2 * CLOCK_ERROR_MS) return false;
     const update = { letterAt: sentAt, commit, seen, heads, heardAt: now.wall, isIn: true };
     Object.assign(progress, update);
@@ -339,7 +343,7 @@ export class MailMachine {
     const group = this.#group;
     const { now, relays } = situation;
     this.#prune(situation);
-    if (relays.some((one) => one.state === 'read')) this.#trackAbsence(situation);
+    if (relays.some((relay) => relay.state === 'read')) this.#trackAbsence(situation);
     const hasConnection = group.absent.length < group.devices.length - 1;
     if (hasConnection) [state.returnedAt, this.#lastContactAt] = [0, now.wall];
     if (this.#lastMailedPendingId !== null) this.#reading.lastMailedSeq = group.commit;
@@ -405,12 +409,12 @@ export class MailMachine {
   #dueSubscriptions(wall: number): DueSubscriptions {
     const group = this.#group;
     const absent = group.devices.filter(({ member }) => member.key !== group.self);
-    const lacked = subscriptionsOf(this.#state, group).filter((one) =>
-      absent.some((device) => lacksSubscription(this.#progressOf(device), one)),
+    const lacked = subscriptionsOf(this.#state, group).filter((subscription) =>
+      absent.some((device) => lacksSubscription(this.#progressOf(device), subscription)),
     );
     if (lacked.length === 0) return { fresh: [], repair: [] };
     const needs = new Needs(this.#state, { ...group, absent }, wall);
-    const kinds = lacked.map((one) => needs.ofSubscription(one).kind);
+    const kinds = lacked.map((subscription) => needs.ofSubscription(subscription).kind);
     return {
       fresh: lacked.filter((_, index) => kinds[index] === 'fresh'),
       repair: lacked.filter((_, index) => kinds[index] === 'repair'),
@@ -424,7 +428,7 @@ export class MailMachine {
     const due =
       job.task === 'subscriptions' ? [...fresh, ...repair] : job.task === 'copy' ? [] : fresh;
     return {
-      held: all.map((one) => shortIdOf(subscriptionIdOf(one))),
+      held: all.map((subscription) => shortIdOf(subscriptionIdOf(subscription))),
       subscriptions: subscriptionsWithin(SUBSCRIPTIONS_BYTES, job.kind === 'welcome' ? all : due),
     };
   }
@@ -438,7 +442,7 @@ export class MailMachine {
       ...Object.values(this.#state.subscriptions).map(subscriptionIdOf),
       ...this.deliveries.undelivered(others.map(({ member }) => member.key)),
     ]);
-    const seen = Math.min(commit, ...others.map((one) => this.#progressOf(one).seen));
+    const seen = Math.min(commit, ...others.map((device) => this.#progressOf(device).seen));
     const firstSeq = Math.max(seen + 1, commit - REFILL_ENTRIES_MAX);
     this.#deposits.prune((id) => kept.has(id) || detached.has(id), firstSeq, now.wall);
   }
@@ -518,12 +522,14 @@ export class MailMachine {
     const needs = new Needs(this.#state, group, wall);
     const others = devices.map(({ member }) => member.key).filter((key) => key !== self);
     const unwelcomed = needs.unwelcomed.map(({ device }) => device);
-    const unposted = this.#state.own.filter((one) => one.isContent && needs.isUnposted(one));
+    const unposted = this.#state.own.filter(
+      (record) => record.isContent && needs.isUnposted(record),
+    );
     return {
       unwelcomed: new Set(unwelcomed.filter(({ publishedBy }) => publishedBy === self)).size,
       deliveries: this.deliveries.report(others, needs),
       unposted: unposted.length,
-      reposting: unposted.filter((one) => one.deliveredTo.length > 0).length,
+      reposting: unposted.filter((record) => record.deliveredTo.length > 0).length,
     };
   }
 }

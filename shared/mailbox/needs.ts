@@ -136,22 +136,25 @@ export class Needs {
     const isJoining = device.publishedBy !== key && !progress.isIn;
     const askedOn = isJoining && progress.askedOn.length > 0 ? progress.askedOn : relays;
     const live = sealedDeposits.filter(
-      (one) =>
-        isOnRelay(one, wall) &&
-        (isOnList(one, relays) || (one.isWelcome && isOnList(one, askedOn))) &&
-        one.sentAt > progress.missedUpTo &&
-        (one.from === null
-          ? one.isWelcome
-          : one.from === this.#self || this.#senders.has(one.from)),
+      (deposit) =>
+        isOnRelay(deposit, wall) &&
+        (isOnList(deposit, relays) || (deposit.isWelcome && isOnList(deposit, askedOn))) &&
+        deposit.sentAt > progress.missedUpTo &&
+        (deposit.from === null
+          ? deposit.isWelcome
+          : deposit.from === this.#self || this.#senders.has(deposit.from)),
     );
     const hasWelcomeOn = (list: readonly string[]): boolean =>
-      live.some((one) => one.isWelcome && isOnList(one, list));
+      live.some((deposit) => deposit.isWelcome && isOnList(deposit, list));
     const lacksWelcome = isJoining && !hasWelcomeOn(askedOn);
     const fetchableDeposits = new Set(
       lacksWelcome ? [] : this.#fromKnownSenders(device, progress, live, wall),
     );
     const sufficientDeposits = new Set(
-      live.filter((one) => fetchableDeposits.has(one) || one.isWelcome || one.from === this.#self),
+      live.filter(
+        (deposit) =>
+          fetchableDeposits.has(deposit) || deposit.isWelcome || deposit.from === this.#self,
+      ),
     );
     const wasHeardLately = progress.heardAt > 0 && wall - progress.heardAt < REPOST_WINDOW_MS;
     const wasActiveLately = wasHeardLately || wall - device.publishedAt < REPOST_WINDOW_MS;
@@ -182,7 +185,9 @@ export class Needs {
     // A device accepts a welcome from an unknown sender only while joining. Assume that it is still joining only if its join request is
     // recent: otherwise it may have joined, and its first letter may have expired before this peer read it.
     const isWaiting = !progress.isIn && wall - progress.askedAt < CLOCK_ERROR_MS;
-    let unknownSenders = this.#group.devices.filter((one) => !knowsSender(device, progress, one));
+    let unknownSenders = this.#group.devices.filter(
+      (sender) => !knowsSender(device, progress, sender),
+    );
     for (;;) {
       const unknown = new Set<number | null>(
         unknownSenders.map(({ member }) => recipientOf(member.key)),
@@ -192,7 +197,8 @@ export class Needs {
           (isWelcome && isWaiting) || (this.#senders.has(from) && !unknown.has(from)),
       );
       const remaining = unknownSenders.filter(
-        ({ record, seq }) => !fetched.some((one) => one.ids.includes(record) || hasSeq(one, seq)),
+        ({ record, seq }) =>
+          !fetched.some((deposit) => deposit.ids.includes(record) || hasSeq(deposit, seq)),
       );
       if (remaining.length === unknownSenders.length) return fetched;
       unknownSenders = remaining;
@@ -213,7 +219,7 @@ export class Needs {
       // Plan only copies for replaced relays, never a repair: those relays may be gone permanently, and a repair would wait for them.
       const isCurrent = relays === this.#group.relays;
       if (isCurrent && addresses.length === 0) {
-        if (isRenewed || !deposits.some((one) => sealedDeposits.has(one)))
+        if (isRenewed || !deposits.some((deposit) => sealedDeposits.has(deposit)))
           return { kind: 'repair' };
       } else if (addresses.length < (isResponsible ? COPIES : 1) && (isCurrent || isRenewed)) {
         for (const relay of relays)
@@ -251,13 +257,18 @@ export class Needs {
 
   ofSubscription(subscription: SignedSubscription): Need {
     const id = subscriptionIdOf(subscription);
-    const lacking = this.#absent.filter((one) => lacksSubscription(one.progress, subscription));
+    const lacking = this.#absent.filter((absent) =>
+      lacksSubscription(absent.progress, subscription),
+    );
     return this.#needOf(lacking, this.#byId.get(id) ?? [], false);
   }
 
   /** The lowest seq that may be posted. */
   get firstSeq(): Seq {
-    return Math.min(this.#group.commit + 1, ...this.#absent.map((one) => this.#firstSeqOf(one)));
+    return Math.min(
+      this.#group.commit + 1,
+      ...this.#absent.map((absent) => this.#firstSeqOf(absent)),
+    );
   }
 
   #firstSeqOf({ progress: { refillAt, seen } }: AbsentRecipient): Seq {
@@ -279,7 +290,7 @@ export class Needs {
     }
     return bySeq.map((deposits, index) => {
       const seq = first + index;
-      const lacking = this.#absent.filter((one) => seq >= this.#firstSeqOf(one));
+      const lacking = this.#absent.filter((absent) => seq >= this.#firstSeqOf(absent));
       const need = this.#needOf(lacking, deposits, own.has(seq));
       // An old entry outside the window counts as a repair, so that the daily budget for repairs limits it.
       return need.kind === 'fresh' && seq <= commit - WINDOW_ENTRIES ? { kind: 'repair' } : need;
@@ -296,10 +307,11 @@ export class Needs {
   /** Whether an absent device lacks this record of the user, and the record is not on enough relays yet. */
   isUnposted({ deliveredTo, id, seq }: OwnRecord): boolean {
     const lacking = this.#absent.filter(
-      (one) => (seq ?? Infinity) > one.progress.seen && !deliveredTo.includes(one.recipient),
+      (absent) =>
+        (seq ?? Infinity) > absent.progress.seen && !deliveredTo.includes(absent.recipient),
     );
     if (lacking.length === 0) return false;
-    const asEntry = this.#state.deposits.filter((one) => hasSeq(one, seq));
+    const asEntry = this.#state.deposits.filter((deposit) => hasSeq(deposit, seq));
     // A message can be on the relays as a pending record or as a log entry, and either copy delivers it. The message is posted if both
     // kinds of copy together suffice, or if the entry alone needs no further post, since only the entry is ever reposted.
     const either = [...(this.#byId.get(id) ?? []), ...asEntry];
@@ -307,7 +319,7 @@ export class Needs {
       const need = this.#needOf(lacking, some, true);
       // Ignore a missing copy on a replaced relay, because relays are usually replaced after they have stopped working.
       if (need.kind === 'under-replicated')
-        return need.relays.some((one) => this.#group.relays.includes(one));
+        return need.relays.some((relay) => this.#group.relays.includes(relay));
       return need.kind !== 'stored';
     });
   }
@@ -317,7 +329,7 @@ export class Needs {
     const deposits = this.#byId.get(record.id) ?? [];
     const waiting = this.#absent.filter(({ recipient }) => !record.deliveredTo.includes(recipient));
     const canFetch = ({ fetchableDeposits }: AbsentRecipient): boolean =>
-      deposits.some((one) => fetchableDeposits.has(one));
+      deposits.some((deposit) => fetchableDeposits.has(deposit));
     return waiting.length > 0 && !waiting.some(canFetch) && !this.isUnposted(record);
   }
 

@@ -148,20 +148,22 @@ export class Planner {
     const unwelcomed = canWelcome ? needs.unwelcomed : [];
     // Skip a welcome to relays other than the group's while none of them has a rate-limit token: it would block all later posts.
     const postable = unwelcomed.filter(
-      (one) =>
-        one.relays === group.relays ||
-        relays.some(({ tokens, url }) => tokens > 0 && one.relays.includes(url)),
+      (welcome) =>
+        welcome.relays === group.relays ||
+        relays.some(({ tokens, url }) => tokens > 0 && welcome.relays.includes(url)),
     );
     if (postable.length < unwelcomed.length) this.#wakeBy(now.monotonic + TOKEN_POLL_INTERVAL_MS);
     // A device may have several candidate relay lists. Use its first list, or its last if the previous post of a welcome failed.
     const neighbour = pacing.hasFailed('welcome') ? 1 : -1;
-    const all = postable.filter((one, index) => one.device !== postable[index + neighbour]?.device);
+    const all = postable.filter(
+      (welcome, index) => welcome.device !== postable[index + neighbour]?.device,
+    );
     const isNew = ({ device }: { readonly device: MailPeer }): boolean =>
       Math.abs(now.wall - device.publishedAt) < ADMITTER_HEAD_START_MS;
-    const own = all.find((one) => one.device.publishedBy === group.self && isNew(one));
+    const own = all.find((welcome) => welcome.device.publishedBy === group.self && isNew(welcome));
     if (all.some(isNew)) this.#wakeBy(now.monotonic + ADMITTER_HEAD_START_MS / 10);
     // Devices that are online together start at different positions, so that they welcome different joining peers.
-    const others = this.#isAnyRead ? all.filter((one) => !isNew(one)) : [];
+    const others = this.#isAnyRead ? all.filter((welcome) => !isNew(welcome)) : [];
     const next = own ?? others[(staggerMsOf(group) / STAGGER_MS) % Math.max(1, others.length)];
     const excessMs = isPoster ? Math.max(0, staggerMsOf(group) - WELCOME_STAGGER_MS_MAX) : 0;
     const delayMs = own !== undefined || this.#isLastChance ? 0 : this.#sharedDelayMs - excessMs;

@@ -58,9 +58,9 @@ export function selectMail(
   };
   const chosen = new Set<Planned<Message>>();
   const tryAddAll = (planned: readonly Planned<Message>[], limit: number): boolean =>
-    planned.every((one) => tryReserve(one, limit) && chosen.add(one));
+    planned.every((message) => tryReserve(message, limit) && chosen.add(message));
   const isDue = ({ urgency }: Planned<Message>): boolean => urgency === 'due';
-  const last = entries.findLastIndex((one) => isDue(one) && one.item.kind === 'message');
+  const last = entries.findLastIndex((entry) => isDue(entry) && entry.item.kind === 'message');
   let from = last < 0 ? 0 : entries.findIndex(isDue);
   let to = from;
   while (to <= last && tryReserve(must(entries[to], 'the entry index is in range'), space.bytes))
@@ -88,7 +88,7 @@ export function selectMail(
   }
   return {
     entries: entries.slice(from, to).map(({ item }) => item),
-    messages: messages.filter((one) => chosen.has(one)).map(({ item }) => item),
+    messages: messages.filter((message) => chosen.has(message)).map(({ item }) => item),
     dueBytes,
     isFull,
   };

@@ -27,7 +27,7 @@ export function pendingReadsOf(marks: Readonly<Record<PersonKey, MessageId>>): P
 }
 
 export function lastReadOf(reads: PendingReads, author: PersonKey): MessageId | undefined {
-  return reads.find((one) => one.author === prefixOf(author))?.last;
+  return reads.find((read) => read.author === prefixOf(author))?.last;
 }
 
 export function pendingReadsBytes(reads: PendingReads): number {

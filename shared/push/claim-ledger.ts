@@ -69,6 +69,6 @@ export class ClaimLedger<Text extends { readonly id: MessageId; readonly sentAt:
     const released = texts.map(({ id }) => shortIdOf(id));
     this.apply({ claimed: [], released });
     for (const id of released) this.toRelease.add(id);
-    this.#texts = this.#texts.filter((one) => !texts.includes(one));
+    this.#texts = this.#texts.filter((text) => !texts.includes(text));
   }
 }

@@ -194,7 +194,10 @@ export class Ringer {
     for (const subscriber of this.#rungBy('claimant')) {
       const key = `${subscriber.key} text`;
       const batch = this.#batches.get(key);
-      if (batch?.isThrottled === true && !batch.alerts.some((one) => isMention(one, subscriber)))
+      if (
+        batch?.isThrottled === true &&
+        !batch.alerts.some((alert) => isMention(alert, subscriber))
+      )
         this.#batches.delete(key);
     }
   }
@@ -205,9 +208,11 @@ export class Ringer {
     if (toRelease.size > 0) return 'own';
     const wanted = (unclaimed.length === 0 ? [] : this.#rungBy('claimant'))
       .filter(({ isConnected }) => !isConnected)
-      .flatMap((one) => {
-        const unmuted = unclaimed.filter(({ sentAt }) => !isMutedForNow(one.subscription, sentAt));
-        return wantedBy(one, unmuted, wall);
+      .flatMap((subscriber) => {
+        const unmuted = unclaimed.filter(
+          ({ sentAt }) => !isMutedForNow(subscriber.subscription, sentAt),
+        );
+        return wantedBy(subscriber, unmuted, wall);
       });
     if (wanted.length === 0) return 'none';
     return wanted.some(({ author }) => author === self) ? 'own' : 'shared';
@@ -228,9 +233,11 @@ export class Ringer {
     const subscribers = this.#rungBy('claimant');
     // Throttling is decided now, not in `onStored`, so that two concurrent letters can't throttle each other.
     const throttled = new Set(subscribers.filter(({ key }) => this.#isThrottled(key, now)));
-    const ringsNow = (one: PushSubscriber): boolean =>
-      !one.isConnected &&
-      wantedBy(one, texts, now.wall).some((text) => isMention(text, one) || !throttled.has(one));
+    const ringsNow = (subscriber: PushSubscriber): boolean =>
+      !subscriber.isConnected &&
+      wantedBy(subscriber, texts, now.wall).some(
+        (text) => isMention(text, subscriber) || !throttled.has(subscriber),
+      );
     const claimed = texts.map(({ id }) => shortIdOf(id));
     const repeated = records.filter((id) => this.#ledger.isClaimed(id)).map(shortIdOf);
     const released = scope === 'none' ? [] : [...this.#ledger.toRelease];
@@ -238,8 +245,8 @@ export class Ringer {
     const onStored = (storedAt: Now): void => {
       this.#ledger.apply({ claimed, released: [] });
       for (const id of released) this.#ledger.toRelease.delete(id);
-      for (const one of subscribers)
-        this.#enqueue(one.key, texts, storedAt, { isThrottled: throttled.has(one) });
+      for (const subscriber of subscribers)
+        this.#enqueue(subscriber.key, texts, storedAt, { isThrottled: throttled.has(subscriber) });
       const served = new Set(subscribers.map(({ key }) => key));
       if (texts.length > 0)
         this.#ownClaims = [...this.#ownClaims, { texts, at: storedAt.monotonic, served }];
@@ -260,8 +267,9 @@ export class Ringer {
     this.#batches.delete(`${device} text`);
     const subscriber = this.#subscribers().find(({ key }) => key === device);
     const personal = waited.filter(
-      (one) =>
-        one.author === alert.author || (subscriber !== undefined && isMention(one, subscriber)),
+      (queued) =>
+        queued.author === alert.author ||
+        (subscriber !== undefined && isMention(queued, subscriber)),
     );
     this.#enqueue(device, personal, now, {});
   }
@@ -271,7 +279,9 @@ export class Ringer {
    * a welcome, and the delay before a trailing push.
    */
   takeDue(now: Now, isStopping: boolean, mayFreeze = false): readonly Ring[] {
-    const subscribers = new Map(this.#subscribers().map((one) => [one.key, one]));
+    const subscribers = new Map(
+      this.#subscribers().map((subscriber) => [subscriber.key, subscriber]),
+    );
     const rings: Ring[] = [];
     for (const [key, batch] of this.#batches) {
       const { device, failures, firstAt, isThrottled, lastAt, notBefore } = batch;
@@ -287,7 +297,7 @@ export class Ringer {
           this.#batches.delete(key);
         continue;
       }
-      const mention = alerts.findLast((one) => isMention(one, subscriber));
+      const mention = alerts.findLast((alert) => isMention(alert, subscriber));
       const isTrailing = isThrottled && mention === undefined;
       const dueAt = Math.max(
         notBefore,
@@ -313,7 +323,7 @@ export class Ringer {
   /** Call it when the push service has ended a subscription. The messages are queued again if the device's new one arrives soon. */
   onSubscriptionGone({ alerts, subscriber }: Ring, now: Now): void {
     for (const { served, texts } of this.#ownClaims)
-      if (texts.some((one) => alerts.includes(one))) served.delete(subscriber.key);
+      if (texts.some((text) => alerts.includes(text))) served.delete(subscriber.key);
     this.#enqueueForLateSubscribers(now);
   }
 
@@ -324,15 +334,15 @@ export class Ringer {
   onFailed({ alerts, failures, subscriber }: Ring, now: Now, isStopping: boolean): void {
     this.#rungAt.delete(recipientOf(subscriber.key));
     const givesUp = subscriber.rungBy === 'claimant' && (failures > 0 || isStopping);
-    const isReleased = (one: Alert): one is TextAlert =>
-      givesUp && one.kind === 'text' && !this.#sent.has(one);
+    const isReleased = (alert: Alert): alert is TextAlert =>
+      givesUp && alert.kind === 'text' && !this.#sent.has(alert);
     this.#ledger.release(alerts.filter(isReleased));
     const waitMs = RETRIES_MS[failures];
     if (waitMs === undefined) return;
     const retry = { notBefore: now.monotonic + waitMs, failures: failures + 1 };
     this.#enqueue(
       subscriber.key,
-      alerts.filter((one) => !isReleased(one)),
+      alerts.filter((alert) => !isReleased(alert)),
       now,
       retry,
     );
@@ -369,7 +379,9 @@ export class Ringer {
     if (alert.kind !== 'text') return false;
     return (
       [device, alert.author].every((key) => wasGuestAt(key, alert.sentAt)) &&
-      !this.#subscribers().some((one) => one.key === device && isMention(alert, one))
+      !this.#subscribers().some(
+        (subscriber) => subscriber.key === device && isMention(alert, subscriber),
+      )
     );
   }
 
@@ -379,7 +391,7 @@ export class Ringer {
     now: Now,
     { failures = 0, isThrottled = false, notBefore = 0 }: Partial<Batch>,
   ): void {
-    const alerts = all.filter((one) => !this.#hasRungAsGuest(device, one));
+    const alerts = all.filter((alert) => !this.#hasRungAsGuest(device, alert));
     if (alerts[0] === undefined) return;
     const key = `${device} ${alerts[0].kind}`;
     const before = this.#batches.get(key);

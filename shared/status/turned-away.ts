@@ -28,8 +28,8 @@ export function isWorthAdding(
   list: readonly TurnedAway[],
   { invite, who }: Pick<TurnedAway, 'invite' | 'who'>,
 ): boolean {
-  const same = list.filter((one) => one.invite === invite);
-  return same.length < TURNED_AWAY_PER_INVITE_MAX && same.every((one) => one.who !== who);
+  const same = list.filter((listed) => listed.invite === invite);
+  return same.length < TURNED_AWAY_PER_INVITE_MAX && same.every((listed) => listed.who !== who);
 }
 
 /** Keeps only the entries of the newest invites. */
@@ -44,9 +44,9 @@ export function withTurnedAway(
   reported: readonly TurnedAway[],
 ): readonly StoredTurnedAway[] {
   const all = [...stored];
-  for (const one of reported) {
-    const isMuted = all.some(({ invite, state }) => invite === one.invite && state === 'muted');
-    if (!isMuted && isWorthAdding(all, one)) all.push({ ...one, state: 'new' });
+  for (const guest of reported) {
+    const isMuted = all.some(({ invite, state }) => invite === guest.invite && state === 'muted');
+    if (!isMuted && isWorthAdding(all, guest)) all.push({ ...guest, state: 'new' });
   }
   return all.length === stored.length ? stored : ofLatestInvites(all);
 }

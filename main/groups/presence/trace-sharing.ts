@@ -170,7 +170,7 @@ export class TraceSharing {
     // A member may report only its own events.
     const own = events.filter(({ peer }) => peer === id);
     // Clamped to now: the inspector would hold back an event from the future.
-    this.#window(own.map((each) => ({ ...each, at: Math.min(each.at + behind, now) })));
+    this.#window(own.map((event) => ({ ...event, at: Math.min(event.at + behind, now) })));
     clearTimeout(this.#sharing.get(id));
     this.#sharing.set(
       id,

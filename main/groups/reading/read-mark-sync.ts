@@ -109,8 +109,10 @@ export class ReadMarkSync {
   lastSentElsewhereIn(entries: readonly Entry[]): Entry | undefined {
     const devices = this.#devicesImplyingRead();
     return entries.findLast(
-      (one) =>
-        one.kind === 'message' && devices.has(one.author) && payloadOf(one.body).kind === 'text',
+      (entry) =>
+        entry.kind === 'message' &&
+        devices.has(entry.author) &&
+        payloadOf(entry.body).kind === 'text',
     );
   }
 

@@ -18,7 +18,9 @@ export class TurnedAwayList {
   }
 
   dismissTurnedAway({ state }: GroupArgs<'dismissTurnedAway'>): null {
-    this.#update((stored) => stored.map((one) => (one.state === 'new' ? { ...one, state } : one)));
+    this.#update((stored) =>
+      stored.map((guest) => (guest.state === 'new' ? { ...guest, state } : guest)),
+    );
     return null;
   }
 

@@ -32,8 +32,9 @@ export interface ReplicationState {
 
 /** Whether any other member could still receive the user's messages. */
 export function hasRecipients({ diverged, key: self, members }: PeerStatus): boolean {
-  const isAwaited = members.some((one) => one.key !== self && isCurrentMember(one));
-  const isOut = diverged || members.some((one) => one.key === self && one.removed === true);
+  const isAwaited = members.some((member) => member.key !== self && isCurrentMember(member));
+  const isOut =
+    diverged || members.some((member) => member.key === self && member.removed === true);
   return isAwaited && !isOut;
 }
 
@@ -60,7 +61,7 @@ export function countUnreplicated({ people, rows, status, pending }: Replication
   const { peers } = status;
   if (!hasRecipients(status) || peers.some(({ connected }) => connected)) return 0;
   const partedAt = Math.max(0, ...people.map(({ at }) => at));
-  const storedTo = Math.max(0, ...people.map((one) => one.storedTo));
+  const storedTo = Math.max(0, ...people.map((member) => member.storedTo));
   // This peer has never been connected to a member, so it cannot know what they have.
   if (partedAt === 0) return 0;
   const isNew = ({ author, sentAt }: Pick<Row, 'author' | 'sentAt'>): boolean =>

@@ -94,7 +94,7 @@ export function blobStateAfterFork({ deletions, files, histories }: BlobState): 
   return v.parse(BLOB_STATE, {
     deletions,
     files,
-    histories: histories.map((one) => ({ ...one, to: [] })),
+    histories: histories.map((history) => ({ ...history, to: [] })),
   });
 }
 

@@ -75,7 +75,7 @@ export class LetterApplier {
     access.applyRemovals(this.#ordered(valid.flatMap(({ letter }) => recordsIn(letter))));
     const kept = valid
       .filter(({ letter }) => !group.roster.removed.has(letter.sender.key))
-      .map((one) => ({ ...one, letter: withSignedCheckpoints(one.letter) }))
+      .map((mail) => ({ ...mail, letter: withSignedCheckpoints(mail.letter) }))
       .sort((a, b) => a.letter.sentAt - b.letter.sentAt);
     const letters = kept.map(({ letter }) => letter);
     const fresh = await this.#unknownAmong(letters.flatMap(recordsIn));
@@ -86,7 +86,7 @@ export class LetterApplier {
     // Pass the letters to the state machine before the next await. Otherwise a plan could see the records without their deposits, and post
     // them again.
     this.#deps.mailStore.machine.onGroup(this.#deps.topology.view);
-    for (const one of kept) this.#trackLetter(one);
+    for (const mail of kept) this.#trackLetter(mail);
     await Promise.all([this.#deps.runner.whenDurable(), this.#deps.detached.flush()]);
     await this.#requestRefillIfNeeded(letters, fresh);
   }
@@ -112,7 +112,7 @@ export class LetterApplier {
     const bucket = this.#rates.get(key) ?? new TokenBucket(NON_VOTER_RATE, monotonicNow());
     this.#rates.set(key, bucket);
     return bucket.tryTake(
-      recordsIn(letter).reduce((sum, one) => sum + sizeOf(one), 0),
+      recordsIn(letter).reduce((sum, record) => sum + sizeOf(record), 0),
       monotonicNow(),
     );
   }
@@ -256,8 +256,8 @@ export class LetterApplier {
   #applyRecords(letters: readonly Letter[]): void {
     const { detached, group } = this.#deps;
     const commit = this.#deps.runner.commitIndex;
-    const isOpen = (one: Message | Entry): boolean =>
-      (!('seq' in one) || one.seq > commit) && group.hasValidSignature(one);
+    const isOpen = (record: Message | Entry): boolean =>
+      (!('seq' in record) || record.seq > commit) && group.hasValidSignature(record);
     const [partial, whole] = [true, false].map((isPartial) =>
       letters
         .filter(({ welcome }) => (welcome?.hasHistory === false) === isPartial)
@@ -300,8 +300,12 @@ export class LetterApplier {
 }
 
 function withSignedCheckpoints(letter: Letter): Letter {
-  const checkpoints = letter.checkpoints.filter((one) =>
-    verifySignature(one.by, checkpointSignedBytes(letter.groupId, one), one.signature),
+  const checkpoints = letter.checkpoints.filter((checkpoint) =>
+    verifySignature(
+      checkpoint.by,
+      checkpointSignedBytes(letter.groupId, checkpoint),
+      checkpoint.signature,
+    ),
   );
   return { ...letter, checkpoints };
 }

@@ -192,7 +192,8 @@ export class LetterComposer {
     const [segment, last] = [await this.segmentOf(entries), entries.at(-1)];
     if (segment === null || last === undefined) return letter;
     const own = this.checkpointsAt(letter.groupId, last).filter(
-      ({ by, seq }) => !letter.checkpoints.some((one) => one.by === by && one.seq === seq),
+      ({ by, seq }) =>
+        !letter.checkpoints.some((carried) => carried.by === by && carried.seq === seq),
     );
     return { ...letter, segment, checkpoints: [...letter.checkpoints, ...own] };
   }

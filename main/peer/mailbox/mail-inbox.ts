@@ -112,19 +112,19 @@ export class MailInbox {
     )
       return;
     this.#letters = [];
-    const welcomes = batch.flatMap((one) => {
-      const learned = groupOfWelcome(one.letter, sought);
-      return learned === null ? [] : [{ one, learned }];
+    const welcomes = batch.flatMap((received) => {
+      const learned = groupOfWelcome(received.letter, sought);
+      return learned === null ? [] : [{ received, learned }];
     });
     if (group.knownGroup === null && welcomes[0] !== undefined) await join(welcomes[0].learned);
     if (runner.replica === null) return;
     const letters = batch.filter(
-      (one) =>
-        one.letter.welcome === null &&
-        applier.isFromMember(one) &&
-        !topology.isForbiddenBrowser(one.letter.sender.key),
+      (received) =>
+        received.letter.welcome === null &&
+        applier.isFromMember(received) &&
+        !topology.isForbiddenBrowser(received.letter.sender.key),
     );
-    await applier.apply([...welcomes.map(({ one }) => one), ...letters]);
+    await applier.apply([...welcomes.map(({ received }) => received), ...letters]);
   }
 
   /** Saves the cursors, unless more letters have arrived meanwhile. `isSynced`: the relays have served all that they had stored. */

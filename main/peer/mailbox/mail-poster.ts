@@ -244,7 +244,7 @@ export class MailPoster {
       { ...composed, push, sentAt, receipt: { ...composed.receipt, wantsRefill } },
       job.task !== 'welcome' && job.task !== 'copy',
     );
-    const addressed = topology.others.filter((one) => isAddressed(letter, one));
+    const addressed = topology.others.filter((device) => isAddressed(letter, device));
     // Encrypt a welcome for all other members too, so that they know which records its recipient has.
     const devices = job.kind === 'welcome' ? topology.others : addressed;
     const box = job.kind === 'welcome' ? addressed[0]?.box : null;
@@ -268,7 +268,7 @@ export class MailPoster {
     const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);
     if (boxes.length === 0 || topology.relays.length === 0) return null;
     const ccRecipients = new Set(
-      devices.filter((one) => !isAddressed(letter, one)).map(({ box }) => box),
+      devices.filter((device) => !isAddressed(letter, device)).map(({ box }) => box),
     );
     // The envelope is also sealed for its sender, so that a peer whose data folder was restored can read back what it has lost.
     const fragment = must(fragments[index], 'the fragment index is in range');

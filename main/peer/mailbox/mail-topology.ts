@@ -90,7 +90,7 @@ export class MailTopology {
     const pending = () => history.snapshot()?.uncommitted ?? [];
     const wall = wallNow();
     const open = [...roster.invites.values()].filter(
-      (one) => isUsableWithinGrace(one, wall) && roster.isMakerEntitled(one),
+      (invite) => isUsableWithinGrace(invite, wall) && roster.isMakerEntitled(invite),
     );
     return {
       replaced: directories.mail.replaced(roster, pending),

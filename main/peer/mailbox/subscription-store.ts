@@ -42,13 +42,13 @@ export class PushSubscriptionStore {
   merge(received: readonly SignedSubscription[]): void {
     const { group, mailStore } = this.#deps;
     const { subscriptions } = mailStore.data;
-    for (const one of received) {
-      const { owner, signature, version } = one;
+    for (const signed of received) {
+      const { owner, signature, version } = signed;
       const hasRoom =
         group.roster.isMember(owner) || Object.keys(subscriptions).length < DEVICES_MAX;
       if (!hasRoom || version <= (subscriptions[owner]?.version ?? 0)) continue;
-      if (!verifySignature(owner, subscriptionSignedBytes(one), bytesOfHex(signature))) continue;
-      subscriptions[owner] = one;
+      if (!verifySignature(owner, subscriptionSignedBytes(signed), bytesOfHex(signature))) continue;
+      subscriptions[owner] = signed;
       mailStore.scheduleSave();
     }
   }

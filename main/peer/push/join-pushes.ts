@@ -73,11 +73,17 @@ export function createJoinPushes({
       return chosen.length === 0 ? null : JSON.stringify([chosen, status.current().groupName]);
     },
     make: (inviteUntil) =>
-      addressees().flatMap((one) => seal(one, status.current().groupName, inviteUntil) ?? []),
+      addressees().flatMap(
+        (addressee) => seal(addressee, status.current().groupName, inviteUntil) ?? [],
+      ),
     ring: async (pushes) => (await client?.ring(pushes.slice(0, JOIN_PUSHES_MAX))) ?? [],
     async ringGuests(guests, greeting) {
-      const wanting = guests.filter((one) => one.level === 'all' && !isMutedForNow(one, wallNow()));
-      await client?.send(wanting.map((one) => pushRequestFor(one, greetingPush(one, greeting))));
+      const wanting = guests.filter(
+        (guest) => guest.level === 'all' && !isMutedForNow(guest, wallNow()),
+      );
+      await client?.send(
+        wanting.map((guest) => pushRequestFor(guest, greetingPush(guest, greeting))),
+      );
     },
   };
 }

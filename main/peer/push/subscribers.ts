@@ -76,17 +76,23 @@ export class Subscribers {
     const person = group.personOf(key);
     const siblings = group
       .everyDeviceOf(key)
-      .filter((one) => one !== key && group.roster.isMember(one));
+      .filter((device) => device !== key && group.roster.isMember(device));
     const commit = status.current().peers.find((peer) => peer.key === key)?.commit ?? 0;
     const { heads = [], seen = 0 } = mail.members[key] ?? {};
-    const knownTo = Math.max(commit, seen, ...siblings.map((one) => readReceipts.readBy(one)));
+    const knownTo = Math.max(
+      commit,
+      seen,
+      ...siblings.map((sibling) => readReceipts.readBy(sibling)),
+    );
     return {
       key,
       person,
       subscription,
       rungBy: key in mail.subscriptions ? 'claimant' : this.#elect(key, siblings),
       isConnected: this.#isOnline(key),
-      isOnlineElsewhere: siblings.some((one) => one === group.self || this.#isOnline(one)),
+      isOnlineElsewhere: siblings.some(
+        (sibling) => sibling === group.self || this.#isOnline(sibling),
+      ),
       knows: ({ author, id }) =>
         id !== null &&
         (group.personOf(author) === person ||
@@ -104,11 +110,11 @@ export class Subscribers {
    */
   #elect(key: PeerKey, siblings: readonly PeerKey[]): PushSubscriber['rungBy'] {
     const { directories, group } = this.#deps;
-    const rank = (one: PeerKey): string => `${siblings.includes(one) ? 0 : 1}${one}`;
-    const isAhead = (one: PeerKey): boolean =>
-      rank(one) < rank(group.self) &&
-      directories.mail.deviceOf(one) !== null &&
-      this.#isOnline(one);
+    const rank = (computer: PeerKey): string => `${siblings.includes(computer) ? 0 : 1}${computer}`;
+    const isAhead = (computer: PeerKey): boolean =>
+      rank(computer) < rank(group.self) &&
+      directories.mail.deviceOf(computer) !== null &&
+      this.#isOnline(computer);
     return directories.push.all.get(key)?.recipients.some(isAhead) === false
       ? 'this-computer'
       : 'another-computer';

@@ -73,7 +73,7 @@ function knownMembers(s: ReplicaState, which: (peer: KnownPeer) => boolean): rea
 /** The voters followed by `others`, deduplicated by id and without this peer. */
 function votersAnd(s: ReplicaState, others: readonly Member[]): readonly Member[] {
   const voters = (newestVoterSet(s)?.voters ?? []).map(
-    (one) => s.knownPeers.get(one.key)?.member ?? one,
+    (listed) => s.knownPeers.get(listed.key)?.member ?? listed,
   );
   const all = new Map<PeerId, Member>();
   for (const member of [...voters, ...others]) if (!all.has(member.id)) all.set(member.id, member);

@@ -68,7 +68,9 @@ function mayGo(s: ReplicaState): boolean {
 function isKnownAsFinal(s: ReplicaState, { seq, voters }: VoterSet): boolean {
   const knows = (voter: Member): boolean =>
     hasKeyOf(s, voter) && (s.peers.get(voter.id)?.commitIndex ?? 0) >= seq;
-  return isQuorum(voters, knows) || voters.every((one) => knows(one) || !isVoterConnected(s, one));
+  return (
+    isQuorum(voters, knows) || voters.every((voter) => knows(voter) || !isVoterConnected(s, voter))
+  );
 }
 
 /** True if the leader has ordered all pending messages of this peer, or if this peer follows no leader that could. */

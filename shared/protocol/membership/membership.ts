@@ -341,7 +341,7 @@ function votersToRemove(
   const lost = old
     .filter((voter) => isFormerOrRenumbered(s, voter) || hasResigned(s, voter))
     .map(({ id }) => id);
-  const replaced = old.filter(({ id }) => added.some((one) => one.id === id));
+  const replaced = old.filter(({ id }) => added.some((newcomer) => newcomer.id === id));
   const away = old.filter(({ id }) => hasLeftOrTimedOut(s, id));
   const silent =
     added.length > 0 && isVoterLeaving(s, old) ? old.filter(({ id }) => isUnheard(s, id)) : [];
