@@ -195,10 +195,7 @@ export class AdmissionControl {
   /** Verifies that the chain ends at `who`. `inviteChain` is a result of {@link #unknownSuffixOf}. */
   #isValidChainTo(who: PeerKey, inviteChain: readonly Admission[]): boolean {
     const start = inviteChain[0]?.invite.maker;
-    return (
-      start !== undefined &&
-      verifyInviteChain((key) => key === start, inviteChain, who, verifySignature)
-    );
+    return start !== undefined && verifyInviteChain(start, inviteChain, who, verifySignature);
   }
 
   /**

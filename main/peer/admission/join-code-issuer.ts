@@ -4,7 +4,6 @@ import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { type Invite, inviteSignedBytes } from '../../../shared/record/membership.ts';
 import { wallNow } from '../../util/clock.ts';
 import { type Identity, identityFromPrivateKey } from '../keys/identity.ts';
-import type { Ticket } from '../keys/invite.ts';
 import { createJoinCode, deriveJoinCodeKeys, parseJoinCode } from '../keys/join-code.ts';
 
 /** The lifetime of a join code. */
@@ -13,7 +12,7 @@ const JOIN_CODE_MS = 10 * 60_000;
 /** A join code made by this peer, and the invite derived from it. */
 interface IssuedJoinCode {
   readonly knock: Uint8Array;
-  readonly ticket: Ticket;
+  readonly invite: Invite;
 }
 
 export class JoinCodeIssuer {
@@ -31,18 +30,18 @@ export class JoinCodeIssuer {
     };
     const signature = maker.sign(inviteSignedBytes(terms));
     const invite = { maker: maker.publicKey, ...terms, signature };
-    this.#codes = [...this.#codes, { knock, ticket: { invite, privateKey } }];
+    this.#codes = [...this.#codes, { knock, invite }];
     return { key: terms.key, code, until: terms.until };
   }
 
   /** Forgets the expired codes, and returns the KNOCK keys of the others. */
   knockKeys(): readonly Uint8Array[] {
-    this.#codes = this.#codes.filter(({ ticket }) => ticket.invite.until > wallNow());
+    this.#codes = this.#codes.filter(({ invite }) => invite.until > wallNow());
     return this.#codes.map(({ knock }) => knock);
   }
 
   /** The invite of the code with this KNOCK key. The caller checks its expiry. */
   inviteFor(knock: Uint8Array): Invite | null {
-    return this.#codes.find((one) => bytesEqual(one.knock, knock))?.ticket.invite ?? null;
+    return this.#codes.find((one) => bytesEqual(one.knock, knock))?.invite ?? null;
   }
 }

@@ -6,12 +6,10 @@
 import { network } from '#platform/network';
 import type { PeerId } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
-import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
 import { createNonce } from '../keys/identity.ts';
 import type { LimiterSlot } from './connection-limiter.ts';
-import { HEADER_BYTES, sealFrame } from './connection/frame-codec.ts';
-import { FRAME } from './connection/handshake.ts';
+import { buildFrame, FRAME } from './connection/handshake.ts';
 import { RELAY_CALLS_A_SECOND, CRYPTO_HANDSHAKE_MS } from './limits.ts';
 import { type RelaySegment, RelayedStream } from './relayed-stream.ts';
 import type { TransportOwner, Channel } from './transport.ts';
@@ -153,8 +151,7 @@ export class CircuitRelay {
 
   #forward(from: PeerId, call: Call, segment: RelaySegment): void {
     const isCall = segment.kind === 'call' && call.isCaller;
-    const isWithinRateLimit = (): boolean => !isCall || this.#mayCall(from, call.peer);
-    if (this.#owner.hasRoom(call.peer) && isWithinRateLimit()) {
+    if (this.#owner.hasRoom(call.peer) && (!isCall || this.#mayCall(from, call.peer))) {
       this.#owner.send(call.peer, relayFrame(FRAME.passed, { ...call, peer: from }, segment));
     } else if (segment.kind !== 'cut') {
       this.#owner.send(from, relayFrame(FRAME.passed, reversed(call), { kind: 'cut' }));
@@ -186,33 +183,22 @@ export function relayFrame(
   { peer, number, isCaller }: Call,
   segment: RelaySegment,
 ): Uint8Array {
-  const w = new ByteWriter();
-  w.reset(HEADER_BYTES);
-  w.u8(kind);
-  w.peer(peer);
-  w.u32(number);
-  w.u8(isCaller ? 1 : 0);
-  w.u8(SEGMENT_KINDS.indexOf(segment.kind));
-  if (segment.kind === 'data') w.bytes(segment.bytes);
-  if (segment.kind === 'more') w.u32(segment.count);
-  return sealFrame(w.take());
+  return buildFrame(kind, (w) => {
+    w.peer(peer);
+    w.u32(number);
+    w.u8(isCaller ? 1 : 0);
+    w.u8(SEGMENT_KINDS.indexOf(segment.kind));
+    if (segment.kind === 'data') w.bytes(segment.bytes);
+    if (segment.kind === 'more') w.u32(segment.count);
+  });
 }
 
 /** Null for an unknown kind. */
 function readSegment(r: ByteReader): RelaySegment | null {
   const kind = SEGMENT_KINDS[r.u8()];
-  switch (kind) {
-    case 'data':
-      return { kind, bytes: r.bytes(r.remaining) };
-    case 'more':
-      return { kind, count: r.u32() };
-    case 'call':
-    case 'end':
-    case 'cut':
-      return { kind };
-    default:
-      return null;
-  }
+  if (kind === 'data') return { kind, bytes: r.bytes(r.remaining) };
+  if (kind === 'more') return { kind, count: r.u32() };
+  return kind === undefined ? null : { kind };
 }
 
 function relayedChannel(

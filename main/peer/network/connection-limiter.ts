@@ -169,8 +169,9 @@ function sourceNameOf(address: string): string {
   const mapped = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i.exec(address)?.[1];
   if (mapped !== undefined) return mapped;
   if (!isIPv6(address)) return address;
-  const [before, after] = address.split('::').map((part) => part.split(':').filter(Boolean));
-  const [first = [], last = []] = [before, after];
+  const [first = [], last = []] = address
+    .split('::')
+    .map((half) => half.split(':').filter(Boolean));
   const zeros = Array<string>(Math.max(0, 8 - first.length - last.length)).fill('0');
   return [...first, ...zeros, ...last].slice(0, 4).join(':');
 }

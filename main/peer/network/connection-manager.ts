@@ -54,13 +54,14 @@ import {
 } from './outbound-connections.ts';
 import { type ReadTraffic, ReadBudgetShare } from './read-budget.ts';
 import { SharedTimer } from './shared-timer.ts';
-import type { Transport, Channel, Listening, Route } from './transport.ts';
+import type { Transport, Channel, Listening, Route, TransportOwner } from './transport.ts';
 
 /** How often connections are checked for idle timeouts. */
 const IDLE_CHECK_INTERVAL_MS = 1_000;
 const watches = new SharedTimer(IDLE_CHECK_INTERVAL_MS);
 /** Size of the cache of encoded messages. */
 const ENCODED_KEPT = 4;
+const DUPLICATE: Refusal = { code: 'DUPLICATE', message: 'these peers are already connected' };
 
 interface ThrottledConnection extends EstablishedConnection {
   /** The connection's share of the read budget. It applies only while the peer is a stranger: never a voter, and no learner. */
@@ -82,6 +83,14 @@ export class ConnectionManager {
   readonly #authorised = new WeakSet<Connection>();
   readonly #established = new Map<PeerId, ThrottledConnection>();
   readonly #owner: ConnectionOwner;
+  /** Takes inbound channels, from the transport, a relay or the page server. */
+  readonly #inbound: Pick<TransportOwner, 'enter' | 'accepted'> = {
+    enter: (from, close) => (this.#closing === null ? this.#limiter.enter(from, close) : null),
+    accepted: (channel, slot) => {
+      const connection = this.#connect(channel, 'acceptor');
+      if (connection !== null) this.#slots.set(connection, slot);
+    },
+  };
   #group: GroupIdentity | null;
   #listening: Listening | null = null;
   #stopWatching: () => void = () => undefined;
@@ -98,8 +107,7 @@ export class ConnectionManager {
     this.#transport = transport;
     this.#group = options.group;
     this.#relay = new CircuitRelay({
-      enter: (from, close) => this.#enter(from, close),
-      accepted: (channel, slot) => this.#accept(channel, slot),
+      ...this.#inbound,
       send: (to, frame) => this.#established.get(to)?.connection.send(frame),
       hasRoom: (to) => this.#established.has(to) && this.queuedBytes(to) < RELAY_BUFFER_BYTES_MAX,
     });
@@ -148,8 +156,7 @@ export class ConnectionManager {
     const at = { host, port: this.#deps.port };
     const { onHostMissing } = this.#deps.handlers;
     const listening = await this.#transport.listen(at, {
-      enter: (from, close) => this.#enter(from, close),
-      accepted: (channel, slot) => this.#accept(channel, slot),
+      ...this.#inbound,
       onDhtReachability: (isFound, missing) => this.#onDhtReachability(isFound, missing),
       onAddressChanged: (address) => this.#onAddressChanged(address),
       failed: (why) => this.#deps.logger.error('listener-failed', { why }),
@@ -161,7 +168,7 @@ export class ConnectionManager {
     this.#stopWatching = watches.add(() => this.#checkIdle());
     this.#detachFromPages = this.#deps.pages?.({
       keys: () => this.#keys('acceptor'),
-      accepted: (channel, slot) => this.#accept(channel, slot),
+      accepted: this.#inbound.accepted,
     });
     this.#outbound.start();
     return ok(this.#listening);
@@ -190,15 +197,13 @@ export class ConnectionManager {
    * was dropped.
    */
   sendFrameAndWait(to: PeerId, feature: number, content: Uint8Array): Promise<boolean> {
-    return (
-      this.#connectionWithFeature(feature, to)?.sendFrameAndWait(feature, content) ??
-      Promise.resolve(false)
-    );
+    const connection = this.#connectionWithFeature(feature, to);
+    return connection?.sendFrameAndWait(feature, content) ?? Promise.resolve(false);
   }
 
   #connectionWithFeature(feature: number, peer: PeerId): Connection | null {
     const connection = this.#established.get(peer)?.connection;
-    return hasFeature(connection?.hello?.features ?? 0, feature) ? (connection ?? null) : null;
+    return connection !== undefined && hasFeature(connection.features, feature) ? connection : null;
   }
 
   /** The round-trip time to a connected peer, milliseconds, including the send queue; null if it does not answer. */
@@ -343,15 +348,6 @@ export class ConnectionManager {
     return isJoining ? Promise.resolve([]) : this.#deps.keys();
   }
 
-  #enter(from: string, close: () => void): LimiterSlot | null {
-    return this.#closing === null ? this.#limiter.enter(from, close) : null;
-  }
-
-  #accept(channel: Channel, slot: LimiterSlot): void {
-    const connection = this.#connect(channel, 'acceptor');
-    if (connection !== null) this.#slots.set(connection, slot);
-  }
-
   /** Returns null, and closes the channel, during shutdown. */
   #connect(channel: Channel, side: HandshakeSide): Connection | null {
     if (this.#closing !== null) {
@@ -363,7 +359,6 @@ export class ConnectionManager {
     return connection;
   }
 
-  /** Releases the connection's limiter slot. */
   #releaseSlot(connection: Connection): void {
     this.#slots.get(connection)?.release();
     this.#slots.delete(connection);
@@ -374,26 +369,23 @@ export class ConnectionManager {
     const { self, nonce } = this.#deps;
     const isSelf = hello.key === self.identity.publicKey && hello.nonce === nonce;
     this.#outbound.onHello(isSelf ? null : hello.id, connection);
-    if (isSelf) {
-      return { code: 'SELF', message: 'this peer dialled itself' };
-    }
+    if (isSelf) return { code: 'SELF', message: 'this peer dialled itself' };
     const existing = this.#established.get(hello.id);
     const isUp =
       existing !== undefined &&
       this.#outbound.isConnectedWithoutRelay(hello.id) &&
       sameProcess(existing.peer, hello);
-    if (connection.side === 'dialler' && isUp) {
-      return { code: 'DUPLICATE', message: 'these peers are already connected' };
-    }
+    if (connection.side === 'dialler' && isUp) return DUPLICATE;
     return this.#group === null && hello.groupId === null ? JOINING_REFUSAL : null;
   }
 
   /** The authenticated remote peer with its credentials; null until both have arrived. */
-  #authenticatedPeerOf({ credentials, hello, knock, peer }: Connection): AuthenticatedPeer | null {
+  #authenticatedPeerOf(connection: Connection): AuthenticatedPeer | null {
+    const { credentials, features, hello, knock, peer } = connection;
     const remoteGroupId = hello?.groupId ?? null;
     const groupId = this.#group?.id ?? remoteGroupId;
     if (credentials === null || groupId === null || knock === null || peer === null) return null;
-    return { peer, credentials, features: hello?.features ?? 0, knock, groupId, remoteGroupId };
+    return { peer, credentials, features, knock, groupId, remoteGroupId };
   }
 
   /**
@@ -423,17 +415,17 @@ export class ConnectionManager {
   /** Refuses a member whose protocol versions are incompatible, or that is on the other side of a fork. */
   #versionOrForkRefusal({ hello }: Connection): Refusal | null {
     if (hello === null) return null;
-    const versionMismatch = versionRefusal(VERSIONS, hello.versions);
-    const [ownGroupId, remoteGroupId] = [this.#group?.id ?? null, hello.groupId];
-    if (
-      versionMismatch !== null ||
-      ownGroupId === null ||
-      remoteGroupId === null ||
-      bytesEqual(ownGroupId, remoteGroupId)
-    ) {
-      return versionMismatch;
-    }
-    return this.#deps.forkRefusalFor(remoteGroupId);
+    const forkId = this.#otherForkIdIn(hello);
+    return (
+      versionRefusal(VERSIONS, hello.versions) ?? (forkId && this.#deps.forkRefusalFor(forkId))
+    );
+  }
+
+  /** The group id in a HELLO if it differs from this peer's; null if they are equal, or either peer is joining. */
+  #otherForkIdIn(hello: Hello | null): Uint8Array | null {
+    const groupId = hello?.groupId ?? null;
+    if (this.#group === null || groupId === null) return null;
+    return bytesEqual(this.#group.id, groupId) ? null : groupId;
   }
 
   /**
@@ -519,11 +511,8 @@ export class ConnectionManager {
    */
   #identityRefusal(connection: Connection, peer: ConnectedPeer): Refusal | 'yield' | null {
     const { self } = this.#deps;
-    const ownGroupId = this.#group?.id ?? null;
-    const remoteGroupId = connection.hello?.groupId ?? null;
     // The other side is about to report that its group has forked.
-    if (ownGroupId !== null && remoteGroupId !== null && !bytesEqual(ownGroupId, remoteGroupId))
-      return 'yield';
+    if (this.#otherForkIdIn(connection.hello) !== null) return 'yield';
     const hasOwnKey = self.identity.publicKey === peer.key;
     if (peer.id !== self.id && !hasOwnKey) return this.#deps.refusalFor(peer);
     const keepsId = hasOwnKey ? connection.hasLongerUptime : connection.side === 'acceptor';
@@ -567,7 +556,7 @@ export class ConnectionManager {
       this.#deps.handlers.onGroupLearned(this.#group);
     }
     this.#deps.logger.info('link-up', { peer: peer.id, address: connection.address });
-    this.#deps.handlers.onConnected(peer, connection.hello?.features ?? 0);
+    this.#deps.handlers.onConnected(peer, connection.features);
   }
 
   /** Throttles a stranger (never a voter, and no learner): returns how long to pause reading from it, milliseconds. */
@@ -642,10 +631,7 @@ export class ConnectionManager {
   }
 }
 
-interface Process {
-  readonly key: PeerKey;
-  readonly nonce: number;
-}
+type Process = Pick<ConnectedPeer, 'key' | 'nonce'>;
 
 function sameProcess(a: Process, b: Process): boolean {
   return a.nonce === b.nonce && a.key === b.key;
@@ -660,11 +646,8 @@ function clash(
   if (there.key !== newcomer.key) {
     return { code: 'ID_CLASH', message: `somebody else has id ${id}` };
   }
-  if (there.nonce === newcomer.nonce) {
-    return { code: 'DUPLICATE', message: 'these peers are already connected' };
-  }
-  const message = `another process runs peer ${id}`;
-  return { code: 'ID_IN_USE', message };
+  if (there.nonce === newcomer.nonce) return DUPLICATE;
+  return { code: 'ID_IN_USE', message: `another process runs peer ${id}` };
 }
 
 /** Explanations of errno codes. */

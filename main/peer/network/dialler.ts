@@ -100,11 +100,8 @@ export class Dialler {
     }
     for (const { id, address } of members) {
       const addresses = this.#addressesOf(id, parseAddressList(address));
-      this.#setPeer(
-        this.#peers,
-        id,
-        addresses.filter((each) => !isDhtAddress(each)),
-      );
+      const tcpAddresses = addresses.filter((address) => !isDhtAddress(address));
+      this.#setPeer(this.#peers, id, tcpAddresses);
       this.#setPeer(this.#dhtPeers, id, addresses.filter(isDhtAddress));
     }
   }
@@ -267,16 +264,12 @@ export class Dialler {
 
   #dial(state: DialState): void {
     const address = state.addresses[state.attempts % Math.max(1, state.addresses.length)];
-    const listed =
-      state.seed &&
-      state.id !== null &&
-      (this.#peers.has(state.id) || this.#dhtPeers.has(state.id));
-    if (
-      address === undefined ||
-      listed ||
-      (state.id !== null && this.#owner.isConnectedOrRedialling(state.id))
-    )
-      return;
+    if (address === undefined) return;
+    const { id, seed } = state;
+    if (id !== null) {
+      const isListedSeed = seed && (this.#peers.has(id) || this.#dhtPeers.has(id));
+      if (isListedSeed || this.#owner.isConnectedOrRedialling(id)) return;
+    }
     state.busy = true;
     this.#owner.open(state, address);
   }

@@ -31,6 +31,13 @@ export const BENIGN_REFUSALS: ReadonlySet<RefusalCode> = new Set([
   'WAIT',
 ]);
 
+const REDIAL_OUTCOMES: Readonly<Record<DialFailure['kind'], RedialOutcome>> = {
+  refused: 'gone',
+  cut: 'cut',
+  foreign: 'unknown',
+  silent: 'unknown',
+};
+
 /** A connection whose handshake is complete. */
 export interface EstablishedConnection {
   readonly connection: Connection;
@@ -201,10 +208,7 @@ export class OutboundConnections {
   /** The transport could not open a channel. */
   #onDialFailed({ address, redial, target }: DialAttempt, { kind, why }: DialFailure): void {
     this.#owner.options.logger.debug('not-reached', { address: formatAddress(address), kind, why });
-    if (redial !== null) {
-      const found = kind === 'refused' ? 'gone' : kind === 'cut' ? 'cut' : 'unknown';
-      this.#liveness.redialled(redial, found);
-    }
+    if (redial !== null) this.#liveness.redialled(redial, REDIAL_OUTCOMES[kind]);
     if (target === null) return;
     if (target.seed)
       this.#reportJoinFailure(address, kind === 'foreign' ? 'no-peer' : 'silent', why);

@@ -6,6 +6,7 @@
  */
 import { runtime, type Timer } from '#platform/runtime';
 import { FEATURE, hasFeature } from '../../../../shared/features.ts';
+import type { Features } from '../../../../shared/model.ts';
 import {
   decodeEphemeral,
   type EphemeralFrame,
@@ -167,15 +168,12 @@ export class Connection {
         return payload[0] === FRAME.feature;
       },
       onActivity: () => owner.onActivity(this),
-      pause: (traffic) => {
-        return owner.throttle(this, { ...traffic, sentBytes: this.#writer.takeSentBytes() });
-      },
+      pause: (traffic) =>
+        owner.throttle(this, { ...traffic, sentBytes: this.#writer.takeSentBytes() }),
       onFramingError: (why) => this.refuse(badFrame(why)),
       onFlood: () => this.destroy('flooded with small chunks'),
     });
-    this.#stream.on('error', (error) => {
-      this.#finish({ why: error.code ?? error.message });
-    });
+    this.#stream.on('error', (error) => this.#finish({ why: error.code ?? error.message }));
     this.#stream.on('end', () => this.#finish({ why: 'closed by the other side' }));
     this.#stream.on('close', () => this.#finish({ why: 'closed' }));
     // The acceptor's first frame may be a long REFUSE.
@@ -253,11 +251,7 @@ export class Connection {
     if (this.#ownHello !== null || this.#knock === null || this.#isEnded()) return;
     this.#ownHello = this.#owner.hello();
     const frame = helloFrame(this.#ownHello);
-    const proven = {
-      side: this.side,
-      binding: this.#binding,
-      hello: frame.subarray(HEADER_BYTES),
-    };
+    const proven = { side: this.side, binding: this.#binding, hello: frame.subarray(HEADER_BYTES) };
     this.#write(frame);
     this.#write(proofFrame(this.#owner.identity, proven));
     this.#write(credentialsFrame(this.#owner.credentials(this.#knock)));
@@ -275,13 +269,13 @@ export class Connection {
     if (this.#state !== 'proven') return;
     this.#state = 'up';
     this.#reader.open();
-    if (this.#remoteHasFeature(FEATURE.padding)) this.#writer.pad();
+    if (hasFeature(this.features, FEATURE.padding)) this.#writer.pad();
     this.#setTimer(null);
   }
 
-  /** Whether the other side has announced a feature. */
-  #remoteHasFeature(feature: number): boolean {
-    return hasFeature(this.#hello?.features ?? 0, feature);
+  /** The features that the other side has announced. */
+  get features(): Features {
+    return this.#hello?.features ?? 0;
   }
 
   /** Queues a sealed frame; those of one tick are written together. Dropped unless the connection is up. */
@@ -299,7 +293,7 @@ export class Connection {
    * memory is reused: a file has thousands of frames, and allocating each would cause garbage-collection pauses.
    */
   async sendFrameAndWait(feature: number, content: Uint8Array): Promise<boolean> {
-    const frame = this.#remoteHasFeature(FEATURE.padding)
+    const frame = hasFeature(this.features, FEATURE.padding)
       ? paddedFrame(feature, content, this.#reusableFrame)
       : featureFrame(feature, content);
     this.#reusableFrame = null;
@@ -332,7 +326,7 @@ export class Connection {
   #refuseFrame(refusal: Refusal): Uint8Array {
     const frame = refuseFrame(refusal);
     const acceptsLongRefusal =
-      this.#ownHello !== null || this.#remoteHasFeature(FEATURE.longRefusals);
+      this.#ownHello !== null || hasFeature(this.features, FEATURE.longRefusals);
     if (acceptsLongRefusal || frame.length <= HEADER_BYTES + UNAUTHENTICATED_FRAME_BYTES_MAX)
       return frame;
     const { code, message } = refusal;

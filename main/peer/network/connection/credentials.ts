@@ -77,12 +77,13 @@ export function encodeCredentials(credentials: Credentials): Uint8Array {
 export function decodeCredentials(payload: Uint8Array): Result<Credentials, string> {
   const r = new ByteReader(payload);
   r.u8();
-  const credentials = readCredentials(r, KINDS[r.u8()]);
-  if (credentials === null) r.fail('unknown kind of credentials');
-  return r.error === null && credentials !== null ? ok(credentials) : err(r.error ?? '');
+  const kind = KINDS[r.u8()];
+  if (kind === undefined) return err(r.error ?? 'unknown kind of credentials');
+  const credentials = readCredentials(r, kind);
+  return r.error === null ? ok(credentials) : err(r.error);
 }
 
-function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): Credentials | null {
+function readCredentials(r: ByteReader, kind: Credentials['kind']): Credentials {
   switch (kind) {
     case 'member': {
       const [roots, seq, length] = [readRoots(r), r.u53(), r.u8()];
@@ -98,8 +99,6 @@ function readCredentials(r: ByteReader, kind: Credentials['kind'] | undefined): 
     }
     case 'join-code':
       return { kind, signature: r.bytes(SIGNATURE_BYTES) };
-    case undefined:
-      return null;
   }
 }
 
@@ -110,25 +109,23 @@ export function verifyMemberCredentials(
   who: PeerKey,
   verify: Verify,
 ): boolean {
-  const isFounder = (key: PeerKey): boolean => key === roots.founder;
-  return (
-    bytesEqual(groupOf(roots).id, groupId) && verifyInviteChain(isFounder, inviteChain, who, verify)
-  );
+  if (!bytesEqual(groupOf(roots).id, groupId)) return false;
+  return verifyInviteChain(roots.founder, inviteChain, who, verify);
 }
 
 /**
- * Whether an invite chain leads from a known member to `who`. Signatures are verified from the known end, so a long
+ * Whether an invite chain leads from the known member `start` to `who`. Signatures are verified from the known end, so a long
  * forged chain fails at its first step.
  */
 export function verifyInviteChain(
-  isKnown: (key: PeerKey) => boolean,
+  start: PeerKey,
   inviteChain: readonly Admission[],
   who: PeerKey,
   verify: Verify,
 ): boolean {
-  const from = inviteChain.findLastIndex(({ invite }) => isKnown(invite.maker));
-  if (from < 0) return isKnown(who);
-  let at = (inviteChain[from] as Admission).invite.maker;
+  const from = inviteChain.findLastIndex(({ invite }) => invite.maker === start);
+  if (from < 0) return who === start;
+  let at = start;
   for (const admission of inviteChain.slice(from)) {
     if (admission.invite.maker !== at || !verifyAdmission(admission, verify)) return false;
     at = admission.who;

@@ -98,21 +98,20 @@ export interface Hello {
   readonly upMs: number;
 }
 
-function frame(kind: number, write: (writer: ByteWriter) => void): Uint8Array {
+/** Builds a sealed frame of this kind. `write` adds the rest of its payload. */
+export function buildFrame(kind: number, write?: (writer: ByteWriter) => void): Uint8Array {
   const writer = new ByteWriter();
   writer.reset(HEADER_BYTES);
   writer.u8(kind);
-  write(writer);
+  write?.(writer);
   return sealFrame(writer.take());
 }
 
-const nothing = (): void => undefined;
-
 /** Accepts the connection. */
-export const CONFIRM_FRAME = frame(FRAME.confirm, nothing);
+export const CONFIRM_FRAME = buildFrame(FRAME.confirm);
 /** Asks for a {@link PONG_FRAME} on an established connection. */
-export const PING_FRAME = frame(FRAME.ping, nothing);
-export const PONG_FRAME = frame(FRAME.pong, nothing);
+export const PING_FRAME = buildFrame(FRAME.ping);
+export const PONG_FRAME = buildFrame(FRAME.pong);
 
 /** Send it only to peers whose HELLO announces the feature: older ones would close the connection. */
 export function featureFrame(feature: number, content: Uint8Array): Uint8Array {
@@ -139,7 +138,7 @@ export function knockFrame(
   side: HandshakeSide,
   binding: Uint8Array,
 ): Uint8Array {
-  return frame(FRAME.knock, (w) => {
+  return buildFrame(FRAME.knock, (w) => {
     for (const key of keys.slice(0, KNOCK_KEYS_MAX)) w.bytes(knockOf(key, side, binding));
   });
 }
@@ -169,7 +168,7 @@ export function helloFrame(hello: Hello): Uint8Array {
 }
 
 function helloWith(hello: Hello, zeros: number): Uint8Array {
-  return frame(FRAME.hello, (w) => {
+  return buildFrame(FRAME.hello, (w) => {
     w.u16(hello.versions.lowest);
     w.u16(hello.versions.highest);
     w.u32(hello.features);
@@ -248,7 +247,7 @@ function provenBytes({ side, binding, hello }: ProofContent): Uint8Array {
 }
 
 export function proofFrame(identity: Identity, proven: ProofContent): Uint8Array {
-  return frame(FRAME.proof, (w) => w.bytes(identity.sign(provenBytes(proven))));
+  return buildFrame(FRAME.proof, (w) => w.bytes(identity.sign(provenBytes(proven))));
 }
 
 /** Whether a PROOF's payload shows that the holder of `key` sent this HELLO on this channel. */
@@ -258,7 +257,7 @@ export function verifyProof(payload: Uint8Array, key: PeerKey, proven: ProofCont
 }
 
 export function credentialsFrame(credentials: Credentials): Uint8Array {
-  return frame(FRAME.credentials, (w) => writeCredentials(w, credentials));
+  return buildFrame(FRAME.credentials, (w) => writeCredentials(w, credentials));
 }
 
 /** The index is the wire value, and must never change. */
@@ -286,7 +285,7 @@ const CODES: readonly RefusalCode[] = [
 
 /** Truncates a message that is too long. */
 export function refuseFrame({ code, evidence, message }: Refusal): Uint8Array {
-  return frame(FRAME.refuse, (w) => {
+  return buildFrame(FRAME.refuse, (w) => {
     w.u8(CODES.indexOf(code));
     const reason = encodeUtf8(truncateToBytes(message, REASON_BYTES_MAX));
     w.u16(reason.length);

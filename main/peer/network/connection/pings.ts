@@ -12,7 +12,7 @@ export class PingTracker {
   /** The nth PONG answers the nth PING. */
   #pingsSent = 0;
   #pongsReceived = 0;
-  #probes: readonly Probe[] = [];
+  readonly #probes = new Set<Probe>();
 
   constructor(sendPing: () => void) {
     this.#sendPing = sendPing;
@@ -36,7 +36,7 @@ export class PingTracker {
       let timer: Timer;
       const settle = (isAnswered: boolean): void => {
         clearTimeout(timer);
-        this.#probes = this.#probes.filter((each) => each.settle !== settle);
+        this.#probes.delete(probe);
         resolve(isAnswered ? performance.now() - askedAt : null);
       };
       const checkSilence = (): void => {
@@ -44,7 +44,8 @@ export class PingTracker {
         if (silentMs >= limitMs) settle(false);
         else timer = setTimeout(checkSilence, limitMs - silentMs);
       };
-      this.#probes = [...this.#probes, { question, settle }];
+      const probe = { question, settle };
+      this.#probes.add(probe);
       checkSilence();
     });
   }
