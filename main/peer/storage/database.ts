@@ -17,7 +17,7 @@ import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { WalCheckpointer } from './wal-checkpointer.ts';
 import { Eraser } from './eraser.ts';
-import { checkChain, checkPages, checkRecent, checkRows, checkState } from './integrity-check.ts';
+import { checkAtOpening, checkChain } from './integrity-check.ts';
 import { type LogRow, MESSAGE, validLogRow } from './log-row.ts';
 import { type LogStatements, prepareLogStatements } from './log-statements.ts';
 import type {
@@ -32,7 +32,7 @@ import { PendingTable } from './pending-table.ts';
 import { RangeReader } from './range-reader.ts';
 import { stateChecksumOf, type StateRow } from './state-row.ts';
 import { corrupt, readingError, storageError } from './storage-errors.ts';
-import { loadStored, type PackedStoredState } from './stored-state.ts';
+import { loadLastSeq, loadStored, type PackedStoredState } from './stored-state.ts';
 import {
   bodyAt,
   crcOfKnown,
@@ -87,7 +87,7 @@ export class LogDatabase {
     this.#ranges = new RangeReader(db);
     this.#checkpointer = new WalCheckpointer(db);
     this.#state = db.prepare('SELECT * FROM state').get() as StateRow;
-    this.#lastSeq = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
+    this.#lastSeq = loadLastSeq(db);
     this.#pending = new PendingTable(db);
     if (this.#state.group_id !== null) {
       this.#eraser = new Eraser(db, this.#state.group_id, this.#pending);
@@ -115,7 +115,7 @@ export class LogDatabase {
       // that as corruption.
       db.pragma('wal_checkpoint(TRUNCATE)');
       migrate(db);
-      const damage = checkState(db) ?? checkRows(db) ?? checkRecent(db) ?? checkPages(db);
+      const damage = checkAtOpening(db);
       const opened =
         damage === null
           ? new LogDatabase(file, folder).#recover(file)
@@ -384,8 +384,7 @@ export class LogDatabase {
   }
 
   #deleteIfAsked(packed: Uint8Array, span: MessageSpan | EntrySpan): void {
-    if (span[3] === 0 || packed[bodyAt(span)] !== DELETION) return;
-    this.#delete(packed, span);
+    if (span[3] > 0 && packed[bodyAt(span)] === DELETION) this.#delete(packed, span);
   }
 
   #delete(packed: Uint8Array, span: MessageSpan | EntrySpan): void {

@@ -12,11 +12,11 @@ import { hexOf } from '../../util/bytes.ts';
 import { decodeRoots, groupOf } from '../keys/group-id.ts';
 import { sha256 } from '../keys/identity.ts';
 import { chainHash } from '../record/verification.ts';
-import { ENTRY_KINDS, isValidLogRow, type LogRow } from './log-row.ts';
+import { ENTRY_KINDS, isValidLogRow, LOG_COLUMNS, type LogRow } from './log-row.ts';
 import { IS_ACT } from './migrations/0006-indexes.ts';
 import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
 import { isUntouched, type RowCounts, stateChecksumOf, type StateRow } from './state-row.ts';
-import { loadKnown, loadPending } from './stored-state.ts';
+import { loadKnown, loadLastSeq, loadPending } from './stored-state.ts';
 import { crcOfKnown, crcOfMessage } from './write-codec.ts';
 
 /** Entries at the end of the log whose hash chain is verified at opening. */
@@ -25,23 +25,23 @@ export const CHECKED_AT_OPENING = 1_000;
 /** Databases up to this many pages, 64 MiB, get SQLite's `quick_check` at opening, which takes 0.2 s at most. */
 const CHECKED_PAGES_MAX = 16_384;
 
-interface EndRow {
-  readonly first: number | null;
-  readonly last: number | null;
+/** The checks that must pass before the peer relies on its log. */
+export function checkAtOpening(db: SqlDatabase): string | null {
+  return checkState(db) ?? checkPending(db) ?? checkKnown(db) ?? checkTail(db) ?? checkPages(db);
 }
 
 /**
  * Checks SQLite's page structure. A page with wrong free-space information is still readable, but the next entry would
  * overwrite others.
  */
-export function checkPages(db: SqlDatabase): string | null {
+function checkPages(db: SqlDatabase): string | null {
   if ((db.pragma('page_count', { simple: true }) as number) > CHECKED_PAGES_MAX) return null;
   const found = db.pragma('quick_check(1)', { simple: true }) as string;
   return found === 'ok' ? null : found;
 }
 
 /** Checks the `state` row against its checksum and against the log. */
-export function checkState(db: SqlDatabase): string | null {
+function checkState(db: SqlDatabase): string | null {
   const state = db.prepare('SELECT * FROM state').get() as StateRow | undefined;
   if (state === undefined) return 'the state is missing';
   const counts = db
@@ -54,11 +54,9 @@ export function checkState(db: SqlDatabase): string | null {
       ? isUntouched(state)
       : bytesEqual(state.seal, stateChecksumOf(state, counts));
   if (!holds) return 'the state fails its checksum';
-  const { first, last } = db
-    .prepare('SELECT (SELECT min(seq) FROM log) AS first, (SELECT max(seq) FROM log) AS last')
-    .get() as EndRow;
+  const first = db.prepare('SELECT min(seq) FROM log').pluck().get() as number | null;
   if (first !== null && first !== 1) return `the log begins at ${first}`;
-  const end = last ?? 0;
+  const end = loadLastSeq(db);
   if (state.mark < 0 || state.mark > end) return `final up to ${state.mark}, stored up to ${end}`;
   if (end > 0 && state.group_id === null) return 'a log without a group';
   if (state.group_id !== null && !isGroup(state)) return 'the group is unreadable';
@@ -83,11 +81,6 @@ function isGroup({ credentials, group_id: id, group_roots: roots }: StateRow): b
   return id !== null && bytesEqual(id, groupOf(decoded).origin);
 }
 
-/** Checks the CRCs of the pending messages and the known peers. */
-export function checkRows(db: SqlDatabase): string | null {
-  return checkPending(db) ?? checkKnown(db);
-}
-
 function checkPending(db: SqlDatabase): string | null {
   const rows = db.prepare('SELECT ord, crc FROM pending').raw().all() as [number, number][];
   for (const [i, message] of loadPending(db).entries()) {
@@ -110,9 +103,8 @@ function checkKnown(db: SqlDatabase): string | null {
   return null;
 }
 
-/** Checks the tail of the log. */
-export function checkRecent(db: SqlDatabase): string | null {
-  const last = (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
+function checkTail(db: SqlDatabase): string | null {
+  const last = loadLastSeq(db);
   const from = Math.max(1, last - CHECKED_AT_OPENING + 1);
   return last === 0 ? null : checkChain(db, from, last);
 }
@@ -127,10 +119,7 @@ export function checkChain(db: SqlDatabase, from: number, to: number): string | 
   let { hash, number, leader } = before;
   let seq = from - 1;
   const rows = db
-    .prepare(
-      `SELECT seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash
-       FROM log WHERE seq BETWEEN ? AND ? ORDER BY seq`,
-    )
+    .prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE seq BETWEEN ? AND ? ORDER BY seq`)
     .raw()
     .iterate(from, to) as IterableIterator<LogRow>;
   for (const row of rows) {

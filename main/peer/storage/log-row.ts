@@ -9,7 +9,10 @@ import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { readUuid, UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
 
-/** In column order. The types hold only for a row that passes {@link isValidLogRow}. */
+export const LOG_COLUMNS =
+  'seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash';
+
+/** In the order of {@link LOG_COLUMNS}. The types hold only for a row that passes {@link isValidLogRow}. */
 export type LogRow = [
   seq: number,
   epochNumber: number,
@@ -55,11 +58,7 @@ export function isValidLogRow(row: LogRow): boolean {
  * SQL for the `id` column of a packed entry (packed-insert.ts). Only messages are looked up by id, and their ids are
  * unique. A malicious leader can give other entries any id, so those get their seq as a suffix.
  */
-export function storedId({
-  id,
-  kind,
-  seq,
-}: Readonly<Record<'id' | 'kind' | 'seq', string>>): string {
+export function storedId(id: string, kind: string, seq: string): string {
   return `CASE ${kind} WHEN ${MESSAGE} THEN ${id} ELSE unhex(hex(${id}) || printf('%016X', ${seq})) END`;
 }
 

@@ -1,30 +1,15 @@
 /** The prepared statements of `LogDatabase`. */
 import type { SqlDatabase, SqlStatement } from '#platform/sql';
-import { storedId } from './log-row.ts';
-import type { EntryRange } from './log-store.ts';
+import { LOG_COLUMNS, storedId } from './log-row.ts';
 import { IS_ACT, IS_FILE } from './migrations/0006-indexes.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
 import { IS_ADDITION } from './migrations/0009-reduced-pictures.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 
-const LOG_COLUMNS = 'seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash';
+export type LogStatements = Readonly<ReturnType<typeof prepareLogStatements>>;
 
-export interface LogStatements {
-  readonly begin: SqlStatement;
-  readonly commit: SqlStatement;
-  readonly rollback: SqlStatement;
-  readonly insertEntries: PackedInsert<EntrySpan>;
-  readonly cut: SqlStatement;
-  readonly saveState: SqlStatement;
-  readonly saveKnownPeer: SqlStatement;
-  readonly hasId: SqlStatement;
-  readonly readOne: SqlStatement;
-  readonly readByKind: Readonly<Record<Extract<EntryRange['only'], string>, SqlStatement>>;
-  readonly readAdditions: SqlStatement;
-}
-
-export function prepareLogStatements(db: SqlDatabase): LogStatements {
+export function prepareLogStatements(db: SqlDatabase) {
   const [seq, kind] = ['column5', 'column8'];
   const columns = {
     ...PACKED,
@@ -32,7 +17,7 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
     epoch_number: 'column6',
     epoch_leader: 'column7',
     kind,
-    id: storedId({ id: PACKED.id, kind, seq }),
+    id: storedId(PACKED.id, kind, seq),
     hash: PACKED_HASH,
   };
   /** Reads the matching entries in a range of seqs. A partial index applies only if `where` repeats its condition exactly. */
@@ -45,7 +30,7 @@ export function prepareLogStatements(db: SqlDatabase): LogStatements {
     begin: db.prepare('BEGIN IMMEDIATE'),
     commit: db.prepare('COMMIT'),
     rollback: db.prepare('ROLLBACK'),
-    insertEntries: new PackedInsert(db, { table: 'log', width: 8, columns }),
+    insertEntries: new PackedInsert<EntrySpan>(db, { table: 'log', width: 8, columns }),
     cut: db.prepare('DELETE FROM log WHERE seq > ?'),
     saveState: db.prepare(
       'UPDATE state SET mark = ?, promised_number = ?, promised_leader = ?, last_own = ?, seal = ?',

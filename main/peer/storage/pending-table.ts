@@ -20,8 +20,8 @@ export class PendingTable {
   readonly #removeRange: SqlStatement;
   readonly #find: SqlStatement;
   readonly #replaceBody: SqlStatement;
-  #first = 1;
-  #next = 1;
+  #first: number;
+  #next: number;
 
   constructor(db: SqlDatabase) {
     const columns = { ...PACKED, ord: 'column5', crc: 'column6' };
@@ -31,10 +31,8 @@ export class PendingTable {
       .prepare('SELECT id, author, after, sent_at, body FROM pending WHERE ord = ?')
       .raw();
     this.#replaceBody = db.prepare('UPDATE pending SET body = ?, crc = ? WHERE ord = ?');
-    const rows = db.prepare('SELECT ord, id FROM pending ORDER BY ord').raw().all() as [
-      number,
-      Uint8Array,
-    ][];
+    const select = db.prepare('SELECT ord, id FROM pending ORDER BY ord');
+    const rows = select.raw().all() as [number, Uint8Array][];
     for (const [ord, id] of rows) this.#ordById.set(keyOf(id), ord);
     this.#first = rows[0]?.[0] ?? 1;
     this.#next = (rows.at(-1)?.[0] ?? 0) + 1;

@@ -49,9 +49,7 @@ export async function openSqliteLogStore(
 ): Promise<Result<LogStore, PeerError>> {
   const { folder, tail, handlers } = options;
   const port = await workers.startStorage(folder, tail);
-  const reply = await new Promise<StorageReply>((resolve) => {
-    port.listen(resolve);
-  });
+  const reply = await new Promise<StorageReply>((resolve) => port.listen(resolve));
   if (reply.kind === 'refused') return port.closed.then(() => err(reply.error));
   assert(reply.kind === 'opened', 'the first reply says whether the folder is open');
   const path = workers.absolutePath(folder);
@@ -67,7 +65,7 @@ class SqliteLogStore implements LogStore {
   readonly #handlers: StoreHandlers;
   readonly #packer = new ByteWriter();
   readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
-  #tokens = 0;
+  #lastToken = 0;
   /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
   #lastWrite = 0;
@@ -82,6 +80,10 @@ class SqliteLogStore implements LogStore {
     this.#port = port;
     this.#handlers = handlers;
     port.listen((reply) => this.#onReply(reply));
+  }
+
+  get #isOpen(): boolean {
+    return !this.#ended && this.#closing === null;
   }
 
   async saveMetadata(metadata: FolderMetadata): Promise<void> {
@@ -109,7 +111,7 @@ class SqliteLogStore implements LogStore {
   }
 
   write({ number, ops, urgent }: Write): void {
-    if (this.#ended || this.#closing !== null) return;
+    if (!this.#isOpen) return;
     for (const op of ops) packOp(this.#packer, op);
     this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
     this.#lastWrite = number;
@@ -118,7 +120,7 @@ class SqliteLogStore implements LogStore {
   }
 
   erase(deletion: Message): void {
-    if (this.#ended || this.#closing !== null) return;
+    if (!this.#isOpen) return;
     packErasure(this.#packer, deletion);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
   }
@@ -150,13 +152,12 @@ class SqliteLogStore implements LogStore {
     });
     await earlier;
     await this.#ask((token) => ({ kind: 'pin', token }));
-    const isOpen = (): boolean => !this.#ended && this.#closing === null;
     const release = async (): Promise<boolean> => {
       await this.#ask((token) => ({ kind: 'unpin', token }));
       wakeNext();
-      return isOpen();
+      return this.#isOpen;
     };
-    if (isOpen()) return { release };
+    if (this.#isOpen) return { release };
     wakeNext();
     return null;
   }
@@ -174,19 +175,18 @@ class SqliteLogStore implements LogStore {
 
   async #close(): Promise<void> {
     this.#flush();
-    this.#post({ kind: 'close' });
+    this.#port.post({ kind: 'close' });
     await this.#port.closed;
     this.#end();
   }
 
   #ask(request: (token: number) => StorageRequest): Promise<Uint8Array> {
-    if (this.#ended || this.#closing !== null) return Promise.resolve(NOTHING);
+    if (!this.#isOpen) return Promise.resolve(NOTHING);
     this.#flush();
-    this.#tokens += 1;
-    const token = this.#tokens;
+    const token = ++this.#lastToken;
     return new Promise((resolve) => {
       this.#answers.set(token, resolve);
-      this.#post(request(token));
+      this.#port.post(request(token));
     });
   }
 
@@ -195,13 +195,9 @@ class SqliteLogStore implements LogStore {
     if (this.#ended || this.#packedUpTo === null) return;
     const packed = this.#packer.take();
     this.#packer.reset();
-    this.#post({ kind: 'write', upTo: this.#packedUpTo, packed }, packed);
+    const transfer = [packed.buffer as ArrayBuffer];
+    this.#port.post({ kind: 'write', upTo: this.#packedUpTo, packed }, transfer);
     this.#packedUpTo = null;
-  }
-
-  #post(request: StorageRequest, owned?: Uint8Array): void {
-    const transfer = owned === undefined ? [] : [owned.buffer as ArrayBuffer];
-    this.#port.post(request, transfer);
   }
 
   #onReply(reply: StorageReply): void {

@@ -41,10 +41,9 @@ export function storageError(error: unknown, folder: string): PeerError {
     };
   }
   if (/^SQLITE_(CORRUPT|NOTADB|FORMAT)/.test(code)) return corrupt(folder, message);
-  return diskError(folder, `${code}: ${message}`);
-}
-
-function diskError(folder: string, reason: string): PeerError {
-  const message = `The disk refused to store data in ${folder} (${reason}).`;
-  return { code: 'DISK', message, fatal: true };
+  return {
+    code: 'DISK',
+    message: `The disk refused to store data in ${folder} (${code}: ${message}).`,
+    fatal: true,
+  };
 }

@@ -46,13 +46,16 @@ export function serveStorage(
   tail: TailLimits,
 ): void {
   const reply = (message: StorageReply): void => port.post(message, transferListOf(message));
-  const opened = LogDatabase.open(folder);
-  const stored = opened.ok ? opened.value.load(tail) : opened;
-  if (!opened.ok || !stored.ok) {
-    if (opened.ok) opened.value.close();
-    reply({ kind: 'refused', error: stored.ok ? corrupt(folder, 'unreadable') : stored.error });
+  const refuse = (error: PeerError): void => {
+    reply({ kind: 'refused', error });
     port.close();
-    return;
+  };
+  const opened = LogDatabase.open(folder);
+  if (!opened.ok) return refuse(opened.error);
+  const stored = opened.value.load(tail);
+  if (!stored.ok) {
+    opened.value.close();
+    return refuse(stored.error);
   }
   const server = new StorageServer(opened.value, folder, reply);
   const queue: StorageRequest[] = [];
@@ -79,7 +82,7 @@ function takeBatch(queue: StorageRequest[]): readonly StorageRequest[] {
   let count = 0;
   for (const request of queue) {
     if (bytes >= TRANSACTION_BYTES_MAX) break;
-    bytes += sizeOf(request);
+    if (request.kind === 'write') bytes += request.packed.length;
     count += 1;
   }
   return queue.splice(0, count);
@@ -89,10 +92,6 @@ function takeBatch(queue: StorageRequest[]): readonly StorageRequest[] {
 function transferListOf(reply: StorageReply): ArrayBuffer[] {
   const isLarge = reply.kind === 'answered' && reply.bytes.length > 0;
   return isLarge ? [reply.bytes.buffer as ArrayBuffer] : [];
-}
-
-function sizeOf(request: StorageRequest): number {
-  return request.kind === 'write' ? request.packed.length : 0;
 }
 
 /** Serves one database until `close`. */

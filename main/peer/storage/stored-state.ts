@@ -3,8 +3,8 @@
  * log's tail stays packed, because it is sent to the main thread.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { KnownPeer } from '../../../shared/protocol/ready.ts';
-import type { Message, PeerKey, Position, VoterSet } from '../../../shared/protocol/types.ts';
+import type { DurableState, KnownPeer } from '../../../shared/protocol/ready.ts';
+import type { Message, PeerKey, VoterSet } from '../../../shared/protocol/types.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { decodeVoters, groupHash } from '../../../shared/protocol/wire/codec.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -12,18 +12,14 @@ import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { sha256 } from '../keys/identity.ts';
-import { type LogRow, unreadable, validLogRow } from './log-row.ts';
+import { LOG_COLUMNS, type LogRow, unreadable, validLogRow } from './log-row.ts';
 import type { FolderMetadata, StoredState, StoredGroup, TailLimits } from './log-store.ts';
 import type { StateRow } from './state-row.ts';
 import { packRow, unpackEntries } from './write-codec.ts';
 
 /** {@link StoredState} with the tail as packed entries. */
 export type PackedStoredState = Omit<StoredState, 'durable'> & {
-  readonly durable:
-    | (Omit<NonNullable<StoredState['durable']>, 'tail'> & {
-        readonly tail: Uint8Array;
-      })
-    | null;
+  readonly durable: (Omit<DurableState, 'tail'> & { readonly tail: Uint8Array }) | null;
 };
 
 /** Decodes the result of {@link loadStored}, on the main thread. */
@@ -91,22 +87,13 @@ function firstOfTail(db: SqlDatabase, mark: number, limits: TailLimits): number 
 
 function packFrom(db: SqlDatabase, first: number): Uint8Array {
   const w = new ByteWriter();
-  const rows = db
-    .prepare(
-      `SELECT seq, epoch_number, epoch_leader, kind, id, author, after, sent_at, body, hash
-       FROM log WHERE seq >= ? ORDER BY seq`,
-    )
-    .raw()
-    .iterate(first) as IterableIterator<LogRow>;
+  const select = db.prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE seq >= ? ORDER BY seq`);
+  const rows = select.raw().iterate(first) as IterableIterator<LogRow>;
   for (const row of rows) packRow(w, validLogRow(row));
   return w.take();
 }
 
-function placeBefore(
-  db: SqlDatabase,
-  first: number,
-  group: StoredGroup,
-): { position: Position; hash: Uint8Array } {
+function placeBefore(db: SqlDatabase, first: number, group: StoredGroup): DurableState['tailPrev'] {
   if (first === 1) {
     const position = { epoch: { number: 0, leader: 0 }, seq: 0 };
     return { position, hash: new Uint8Array(groupHash(sha256, group.id)) };
@@ -147,6 +134,11 @@ export function messageOfRow([id, author, after, sentAt, body]: MessageColumns):
     sentAt,
     body: plain(body),
   };
+}
+
+/** The highest seq in the log; 0 if it is empty. */
+export function loadLastSeq(db: SqlDatabase): number {
+  return (db.prepare('SELECT max(seq) FROM log').pluck().get() as number | null) ?? 0;
 }
 
 /** The pending messages, in order. */
