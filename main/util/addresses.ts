@@ -36,12 +36,8 @@ export function parseAddress(text: string): Result<SeedAddress, string> {
   }
   const { id, v6, name } = groups;
   const host = v6 ?? name ?? '';
-  if (v6 === undefined ? !HOST_NAME.test(host) : !isIPv6(host)) {
-    return err(`"${text}" has no valid host`);
-  }
-  if (v6 === undefined && /^[\d.]+$/.test(host) && !isIPv4(host)) {
-    return err(`"${text}" has no valid host`);
-  }
+  const isValidName = /^[\d.]+$/.test(host) ? isIPv4(host) : HOST_NAME.test(host);
+  if (!(v6 === undefined ? isValidName : isIPv6(host))) return err(`"${text}" has no valid host`);
   const port = Number(groups['port']);
   if (port < 1 || port > 65_535) return err(`"${text}" has no valid port`);
   const peer = id === undefined ? null : Number(id);
@@ -80,14 +76,9 @@ export function advertisedAddress(listening: Address, machine: readonly string[]
   const { host, port } = listening;
   if (!isEveryInterface(host)) return formatAddress(listening);
   const hosts = machine.length === 0 ? ['127.0.0.1'] : machine;
-  let advertised = '';
-  for (const each of hosts) {
-    const longer =
-      advertised + (advertised === '' ? '' : ',') + formatAddress({ host: each, port });
-    if (longer.length > ADDRESS_BYTES_MAX) break;
-    advertised = longer;
-  }
-  return advertised;
+  const addresses = hosts.map((host) => formatAddress({ host, port }));
+  while (addresses.join().length > ADDRESS_BYTES_MAX) addresses.pop();
+  return addresses.join();
 }
 
 /** The pseudo-address of the peer with this DHT key. */

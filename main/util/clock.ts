@@ -22,6 +22,10 @@ export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => void setTimeout(resolve, ms));
 }
 
+export function yieldToEventLoop(): Promise<void> {
+  return new Promise((resolve) => runtime.setImmediate(resolve));
+}
+
 /**
  * A reschedulable timer. A later deadline does not move it: it fires at the earlier one, and its owner then sets it again. That
  * is cheaper than a new timer for every message.
@@ -38,7 +42,7 @@ export class Alarm {
   /** Fires at monotonic time `at`, or earlier if it is already set to an earlier time. */
   set(at: number): void {
     if (this.#timer !== null && this.#at <= at) return;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.clear();
     this.#at = at;
     this.#timer = setTimeout(
       () => {

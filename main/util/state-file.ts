@@ -5,6 +5,7 @@
 import { files } from '#platform/files';
 import type { PeerError } from '../../shared/model.ts';
 import { parseJson } from '../../shared/util/parse-json.ts';
+import { fileErrorCode } from './file-error.ts';
 import type { Logger } from './logger.ts';
 import * as v from 'valibot';
 
@@ -83,8 +84,8 @@ export async function readLargeStateFile<Data>(
 
 /** Null if there is no such file. */
 function textOf(path: string): Promise<string | null> {
-  return files.readText(path).catch((error: { readonly code?: unknown }) => {
-    if (error.code === 'ENOENT') return null;
+  return files.readText(path).catch((error: unknown) => {
+    if (fileErrorCode(error) === 'ENOENT') return null;
     throw error;
   });
 }

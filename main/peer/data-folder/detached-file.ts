@@ -8,6 +8,7 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
+import { fileErrorCode } from '../../util/file-error.ts';
 import type { Logger } from '../../util/logger.ts';
 
 export const DETACHED_FILE = 'detached.bin';
@@ -102,7 +103,7 @@ async function readBatches(
   path: string,
 ): Promise<{ readonly messages: readonly Message[]; readonly isTorn: boolean }> {
   const bytes = await files.read(path).catch((error: unknown) => {
-    if ((error as { code?: string }).code !== 'ENOENT') throw error;
+    if (fileErrorCode(error) !== 'ENOENT') throw error;
     return new Uint8Array(0);
   });
   const batches: Message[][] = [];

@@ -58,13 +58,8 @@ export async function effectiveId(
   store: LogStore,
 ): Promise<PeerId | null> {
   const { durable, metadata } = store.stored;
-  if (
-    requestedId === null ||
-    metadata === null ||
-    durable === null ||
-    requestedId === metadata.selfId
-  )
-    return requestedId;
+  if (metadata === null || durable === null) return requestedId;
+  if (requestedId === null || requestedId === metadata.selfId) return requestedId;
   const { publicKey } = identityFromPrivateKey(metadata.privateKey);
   const voterEntries = await readAllEntries(store, { from: 1, to: Infinity, only: 'voters' });
   const wasOwnId = voterEntries.some(({ body }) => {

@@ -99,10 +99,10 @@ export class BlobStore {
       else if (names.has(digest + WHOLE)) await store.#findWhole(digest, sizes);
       else unfinished.push(digest);
     }
-    let before: Promise<void> = Promise.resolve();
+    let lastScan = Promise.resolve();
     for (const digest of unfinished) {
-      const previous = before;
-      before = store.#enqueue(digest, () =>
+      const previous = lastScan;
+      lastScan = store.#enqueue(digest, () =>
         previous.then(() => store.#scan(digest, sizesOf(digest))),
       );
     }

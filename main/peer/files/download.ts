@@ -3,7 +3,6 @@
  * connection's congestion window. A chunk comes from a single peer; a peer that sends a corrupt one is banned for this
  * file. A slow chunk is also requested from another peer.
  */
-import { runtime } from '#platform/runtime';
 import {
   DIGEST_BYTES,
   FILE_CHUNK_BYTES,
@@ -18,7 +17,7 @@ import {
   type FileFrame,
 } from '../../../shared/files/frames.ts';
 import type { PeerId } from '../../../shared/model.ts';
-import { monotonicNow } from '../../util/clock.ts';
+import { monotonicNow, yieldToEventLoop } from '../../util/clock.ts';
 import type { BlobPresence, BlobStore, BlobWriteResult } from './blob-store.ts';
 import { type KnownFile, largest } from './known-file.ts';
 
@@ -156,14 +155,8 @@ export class Download {
     // The timeout starts with the first outstanding request.
     if (source.parts.every(({ arrived, asked }) => arrived === asked))
       source.lastAt = monotonicNow();
-    const { digest } = this;
-    this.#connections.send(from, {
-      kind: 'want',
-      digest,
-      piece: part.piece,
-      from: part.asked,
-      length,
-    });
+    const range = { piece: part.piece, from: part.asked, length };
+    this.#connections.send(from, { kind: 'want', digest: this.digest, ...range });
     this.#connections.adjustInFlight(from, length);
     part.asked += length;
     return true;
@@ -271,8 +264,8 @@ export class Download {
       if (fileChunkCount(size) * DIGEST_BYTES !== list.length) continue;
       const stored = await this.#blobs.begin(this.digest, size, list);
       if (stored !== 'wrong') return stored;
-      // Yield to the event loop, since a member may have claimed thousands of sizes.
-      await new Promise<void>((resolve) => runtime.setImmediate(resolve));
+      // A member may have claimed thousands of sizes.
+      await yieldToEventLoop();
     }
     return 'wrong';
   }

@@ -75,7 +75,6 @@ export class FileExchange {
     this.#findResponder = new FindResponder(deps.blobs, (to, frame) => this.#send(to, frame));
   }
 
-  /** The connected peers. */
   get connectedPeers(): ReadonlyMap<PeerId, PeerKey> {
     return this.#peers;
   }
@@ -203,10 +202,7 @@ export class FileExchange {
       this.#deliveryCheck.within(DELIVERY_CHECK_MS);
     }
     const connections = this.#deps.connections();
-    return (
-      connections !== null &&
-      connections.sendFrameAndWait(to, FEATURE.files, encodeFileFrame(frame))
-    );
+    return connections?.sendFrameAndWait(to, FEATURE.files, encodeFileFrame(frame)) ?? false;
   }
 
   /** Handles a frame. False if it is malformed, or the peer floods. */

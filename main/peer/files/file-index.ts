@@ -11,7 +11,7 @@ import { decodeRecord, recordTypeOf } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
-import { KnownFile } from './known-file.ts';
+import { type FileRecord, KnownFile } from './known-file.ts';
 
 const AUTO_DOWNLOAD_BYTES_MAX = 100 * 1024 * 1024;
 /** How long after it was sent a file counts as recent. */
@@ -86,10 +86,7 @@ export class FileIndex {
       must(decodeRecord(message.body), 'a file message is a valid record').salt,
     );
     this.#sent.set(id, { message: id, author, sentAt, digest, size, salt });
-    this.#digests.set(id, digest);
-    const known = this.#files.get(digest) ?? new KnownFile();
-    this.#files.set(digest, known);
-    known.track(message.id, { author: message.author, size, isAutoDownload: false });
+    const known = this.#track(id, digest, { author, size, isAutoDownload: false });
     // The author's clock may be ahead.
     known.sentAt = Math.max(known.sentAt, Math.min(message.sentAt, wallNow()));
     known.usedAt = Math.max(known.usedAt, known.sentAt);
@@ -104,14 +101,19 @@ export class FileIndex {
     const kept = new Set(pictures.map(({ message }) => message));
     const replaced = [...this.#pictures].filter(([id]) => !kept.has(id));
     for (const { device, digest, message, size } of pictures) {
-      const known = this.#files.get(digest) ?? new KnownFile();
-      known.track(message, { author: device, size, isAutoDownload: true });
+      const known = this.#track(message, digest, { author: device, size, isAutoDownload: true });
       known.usedAt = wallNow();
-      this.#files.set(digest, known);
-      this.#digests.set(message, digest);
       this.#pictures.set(message, device);
     }
     return replaced;
+  }
+
+  #track(id: MessageId, digest: string, record: FileRecord): KnownFile {
+    const known = this.#files.get(digest) ?? new KnownFile();
+    known.track(id, record);
+    this.#files.set(digest, known);
+    this.#digests.set(id, digest);
+    return known;
   }
 
   /** Removes a deleted record, and returns its file. Null if the record is not indexed, or `by` is not its author. */

@@ -3,7 +3,6 @@
  * the user's file commands by message id.
  */
 import { files } from '#platform/files';
-import { runtime } from '#platform/runtime';
 import { MIN_OTHER_REPLICAS } from '../../../shared/files/replica-placement.ts';
 import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -15,7 +14,7 @@ import { FILE } from '../../../shared/record/record-types.ts';
 import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { isOnServer } from '../../../shared/status/mailbox.ts';
 import type { FileState } from '../../../shared/status/peer.ts';
-import { wallNow } from '../../util/clock.ts';
+import { wallNow, yieldToEventLoop } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { ConnectionManager } from '../network/connection-manager.ts';
 import type { PeerEvent } from '../peer-event.ts';
@@ -100,7 +99,7 @@ export class FileSharing implements QuotaTenant {
   readonly #changes = new FileChangeThrottle((digest, change) => {
     const kind = change === 'bytes' ? 'file' : 'file-holders';
     this.#deps.emit({ kind, ...this.#stateOf(digest) });
-    if (this.#pictures.some((one) => one.digest === digest)) this.#deps.onPicture();
+    if (this.#isPicture(digest)) this.#deps.onPicture();
   });
   readonly #quota: DiskQuota;
   #components: Components | null = null;
@@ -188,10 +187,9 @@ export class FileSharing implements QuotaTenant {
 
   #assemble(blobs: BlobStore, markers: MarkerFiles): Components {
     const [preferences, holders] = [new DownloadPreferences(markers), new HolderRegistry(markers)];
-    const changed = (digest: string): void => this.#changed(digest);
     const exchange: FileExchange = new FileExchange({
       blobs,
-      onProgress: changed,
+      onProgress: (digest) => this.#changed(digest),
       begin: (digest, size, list) => downloads.begin(digest, size, list),
       connections: () => this.#deps.connections(),
       firstChunk: Number.parseInt(this.#deps.self.slice(0, 8), 16),
@@ -207,12 +205,11 @@ export class FileSharing implements QuotaTenant {
       isUndelivered: (digest) => holders.undelivered.has(digest),
       onPartResult: (digest, failure) => void this.#trackStored(digest, failure),
     });
-    const [known, quota] = [this.#index.files, this.#quota];
     const downloads: DownloadQueue = new DownloadQueue({
-      onFileChanged: changed,
+      onFileChanged: (digest) => this.#changed(digest),
       exchange,
-      knownFiles: known,
-      quota,
+      knownFiles: this.#index.files,
+      quota: this.#quota,
       blobs,
       preferences,
     });
@@ -334,12 +331,9 @@ export class FileSharing implements QuotaTenant {
 
   async files(): Promise<readonly EvictionCandidate[]> {
     if (this.#components === null) return [];
-    const all = await evictionCandidates(
-      this.#index.files,
-      this.#components.blobs,
-      this.#deps.self,
-    );
-    return all.filter(({ digest }) => !this.#pictures.some((one) => one.digest === digest));
+    const { blobs } = this.#components;
+    const all = await evictionCandidates(this.#index.files, blobs, this.#deps.self);
+    return all.filter(({ digest }) => !this.#isPicture(digest));
   }
 
   /**
@@ -379,6 +373,10 @@ export class FileSharing implements QuotaTenant {
 
   #isDownloaded(digest: string): boolean {
     return this.#components?.blobs.holding(digest)?.isWhole === true;
+  }
+
+  #isPicture(digest: string): boolean {
+    return this.#pictures.some((picture) => picture.digest === digest);
   }
 
   #isPlayed(digest: string): boolean {
@@ -576,8 +574,4 @@ export class FileSharing implements QuotaTenant {
     this.#changes.add(digest, 'bytes');
     this.#mailer?.onFileChanged();
   }
-}
-
-function yieldToEventLoop(): Promise<void> {
-  return new Promise((resolve) => runtime.setImmediate(resolve));
 }

@@ -29,8 +29,11 @@ export async function isValidChunk(
   bytes: Uint8Array,
 ): Promise<boolean> {
   if (bytes.length !== fileChunkLength(size, piece)) return false;
-  const digest = list.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
-  return bytesEqual(await crypto.sha256Async(bytes), digest);
+  return bytesEqual(await crypto.sha256Async(bytes), chunkDigestIn(list, piece));
+}
+
+function chunkDigestIn(list: Uint8Array, piece: number): Uint8Array {
+  return list.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
 }
 
 /**
@@ -45,11 +48,8 @@ export async function readChunkAt(
 ): Promise<Uint8Array> {
   const file = await files.open(path, 'read');
   try {
-    const bytesRead = await file.read(
-      memory.subarray(0, fileChunkLength(size, piece)),
-      piece * FILE_CHUNK_BYTES,
-    );
-    return memory.subarray(0, bytesRead);
+    const into = memory.subarray(0, fileChunkLength(size, piece));
+    return memory.subarray(0, await file.read(into, piece * FILE_CHUNK_BYTES));
   } catch (error) {
     if (fileErrorCode(error) === 'EIO') return memory.subarray(0, 0);
     throw error;
@@ -63,10 +63,8 @@ export async function hashChunks(path: string, size: number): Promise<Uint8Array
   const memory = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
   const list = new Uint8Array(fileChunkCount(size) * DIGEST_BYTES);
   for (let piece = 0; piece < fileChunkCount(size); piece++) {
-    list.set(
-      await crypto.sha256Async(await readChunkAt(path, size, piece, memory)),
-      piece * DIGEST_BYTES,
-    );
+    const chunk = await readChunkAt(path, size, piece, memory);
+    list.set(await crypto.sha256Async(chunk), piece * DIGEST_BYTES);
   }
   return list;
 }
@@ -74,11 +72,9 @@ export async function hashChunks(path: string, size: number): Promise<Uint8Array
 /** The chunks that are missing or damaged on disk. */
 export async function badChunks(path: string, { list, size }: Manifest): Promise<Set<number>> {
   const found = await hashChunks(path, size);
-  const digestIn = (digests: Uint8Array, piece: number): Uint8Array =>
-    digests.subarray(piece * DIGEST_BYTES, (piece + 1) * DIGEST_BYTES);
   const bad = allChunks(size);
   for (const piece of bad) {
-    if (bytesEqual(digestIn(found, piece), digestIn(list, piece))) bad.delete(piece);
+    if (bytesEqual(chunkDigestIn(found, piece), chunkDigestIn(list, piece))) bad.delete(piece);
   }
   return bad;
 }

@@ -8,9 +8,9 @@ export class MarkerFiles {
   /** Serialises writes, so that an older change cannot overwrite a newer one. */
   #written: Promise<unknown> = Promise.resolve();
 
-  private constructor(folder: string, names: readonly string[]) {
+  private constructor(folder: string, names: Set<string>) {
     this.#folder = folder;
-    this.#names = new Set(names);
+    this.#names = names;
   }
 
   get names(): ReadonlySet<string> {
@@ -20,10 +20,7 @@ export class MarkerFiles {
   static async open(folder: string): Promise<MarkerFiles> {
     // The folder is created with the first file.
     const entries = await files.list(folder).catch(() => []);
-    return new MarkerFiles(
-      folder,
-      entries.map(({ name }) => name),
-    );
+    return new MarkerFiles(folder, new Set(entries.map(({ name }) => name)));
   }
 
   /**

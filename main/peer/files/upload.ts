@@ -80,12 +80,7 @@ export class Uploader {
 class PieceReader {
   readonly #blobs: BlobStore;
   readonly #memory = new Uint8Array(FILE_CHUNK_BYTES);
-  #last: { readonly digest: string; readonly piece: number; readonly bytes: Uint8Array } = {
-    digest: '',
-    piece: 0,
-    bytes: NOTHING,
-  };
-
+  #last: { digest: string; piece: number; bytes: Uint8Array } | null = null;
   #timer: Timer | null = null;
 
   constructor(blobs: BlobStore) {
@@ -107,11 +102,10 @@ class PieceReader {
     if (holding === null) return NOTHING;
     if (piece === MANIFEST_INDEX) return (await this.#blobs.manifestOf(digest)) ?? NOTHING;
     if (!holding.hasChunk(piece)) return NOTHING;
-    if (this.#last.digest !== digest || this.#last.piece !== piece) {
-      const bytes = await this.#blobs.readChunk(digest, piece, this.#memory);
-      // A failed read is not cached: the error may be transient.
-      this.#last = { digest: bytes === null ? '' : digest, piece, bytes: bytes ?? NOTHING };
-    }
-    return this.#last.bytes;
+    if (this.#last?.digest === digest && this.#last.piece === piece) return this.#last.bytes;
+    const bytes = await this.#blobs.readChunk(digest, piece, this.#memory);
+    // A failed read is not cached: the error may be transient.
+    this.#last = bytes && { digest, piece, bytes };
+    return bytes ?? NOTHING;
   }
 }

@@ -41,12 +41,9 @@ export async function forgetInvite(groupId: string, folder = defaultFolder()): P
 async function readNewest(folder: string, limit: number): Promise<readonly StoredInvite[]> {
   // A missing or unreadable folder means that there are no invites.
   const entries = await files.list(folder).catch(() => []);
-  const dated = await Promise.all(
-    entries
-      .filter(({ name }) => name.endsWith(ENDING))
-      .map(({ name }) => datedFile(files.join(folder, name))),
-  );
-  const newest = dated.toSorted((a, b) => b.changedMs - a.changedMs).slice(0, limit);
+  const paths = entries.map(({ name }) => files.join(folder, name));
+  const dated = await Promise.all(paths.filter((path) => path.endsWith(ENDING)).map(datedFile));
+  const newest = dated.toSorted((a, b) => b.modifiedAt - a.modifiedAt).slice(0, limit);
   const invites = await Promise.all(newest.map(({ path }) => files.readText(path).catch(() => '')));
   return invites.flatMap((text) => {
     const read = parseInviteAllowingNoSeeds(text);
@@ -54,13 +51,10 @@ async function readNewest(folder: string, limit: number): Promise<readonly Store
   });
 }
 
-async function datedFile(path: string): Promise<{ path: string; changedMs: number }> {
+async function datedFile(path: string): Promise<{ path: string; modifiedAt: number }> {
   // A file that was removed meanwhile sorts as the oldest.
-  const changedMs = await files.stat(path).then(
-    ({ modifiedAt }) => modifiedAt,
-    () => 0,
-  );
-  return { path, changedMs };
+  const { modifiedAt } = await files.stat(path).catch(() => ({ modifiedAt: 0 }));
+  return { path, modifiedAt };
 }
 
 /** Atomic: a crash leaves the old invite or the new one. */

@@ -186,16 +186,8 @@ function hasAddress({ address }: SeedCandidate): boolean {
 
 /** Leaves out duplicate seeds, and those beyond {@link INVITE_SEEDS_MAX}. */
 export function formatInvite(invitation: ParsedInviteLink): string {
-  const {
-    by = '',
-    groupId,
-    name,
-    origin = groupId,
-    people,
-    relays = [],
-    seeds,
-    ticket,
-  } = invitation;
+  const { groupId, name, people, seeds, ticket } = invitation;
+  const { by = '', origin = groupId, relays = [] } = invitation;
   const unique = [...new Set(seeds)].slice(0, INVITE_SEEDS_MAX);
   const isForDevice = ticket.invite.device !== undefined;
   const fields = [

@@ -3,7 +3,7 @@
  * Merkle tree.
  */
 import { runtime } from '#platform/runtime';
-import type { MessageId, PeerKey } from '../../../shared/model.ts';
+import type { MessageId } from '../../../shared/model.ts';
 import type { Input } from '../../../shared/protocol/ready.ts';
 import { buildMerkleTree, SIGNED_BATCH_MAX } from '../../../shared/record/merkle-proof.ts';
 import {
@@ -11,7 +11,6 @@ import {
   encodeRecord,
   recordId,
   SALT_BYTES,
-  type UnsignedRecord,
 } from '../../../shared/record/record.ts';
 import { type Identity, recordSignedBytes, secureRandomBytes, sha256 } from '../keys/identity.ts';
 
@@ -53,32 +52,28 @@ export class RecordWriter {
   }
 
   #writeBatch(records: readonly RecordRequest[]): SignedSubmission[] {
-    const author: PeerKey = this.#identity.publicKey;
+    const author = this.#identity.publicKey;
     const salts = secureRandomBytes(records.length * SALT_BYTES);
-    const unsigned = records.map(({ type, content, salt }, i): UnsignedRecord => ({
-      type,
-      content,
-      salt: salt ?? salts.subarray(i * SALT_BYTES, (i + 1) * SALT_BYTES),
-    }));
-    const before = this.#last;
-    const ids: MessageId[] = [];
-    const digests = unsigned.map((record, i) => {
-      const { sentAt } = records[i] as RecordRequest;
-      const context = { origin: this.#origin, author, after: this.#last, sentAt };
+    const chained = records.map(({ sentAt, type, content, salt }, i) => {
+      const record = {
+        type,
+        content,
+        salt: salt ?? salts.subarray(i * SALT_BYTES, (i + 1) * SALT_BYTES),
+      };
+      const after = this.#last;
+      const context = { origin: this.#origin, author, after, sentAt };
       const digest = digestOfUnsigned(sha256, context, record);
       this.#last = recordId(sentAt, digest);
-      ids.push(this.#last);
-      return digest;
+      return { id: this.#last, after, sentAt, record, digest };
     });
+    const digests = chained.map(({ digest }) => digest);
     const { root, paths } = buildMerkleTree(sha256, digests);
     const signature = this.#identity.sign(recordSignedBytes(root));
-    return unsigned.map((record, leafIndex) => {
-      const { sentAt } = records[leafIndex] as RecordRequest;
-      const id = ids[leafIndex] as MessageId;
+    return chained.map(({ id, after, sentAt, record }, leafIndex) => {
       const proof = { leafIndex, path: paths[leafIndex] as Uint8Array, signature };
       // Pooled memory: for a short record it costs a tenth of an allocation of its own.
       const body = encodeRecord(record, proof, runtime.allocUnsafe);
-      return { kind: 'submit', id, after: ids[leafIndex - 1] ?? before, sentAt, body };
+      return { kind: 'submit', id, after, sentAt, body };
     });
   }
 }

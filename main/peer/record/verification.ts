@@ -147,19 +147,16 @@ export class RecordVerifier {
    * A removal takes effect as soon as it arrives, in any kind of frame, so its signature is verified here too.
    */
   withoutForgeries(frame: ProtocolMessage, from: PeerKey): ProtocolMessage | null {
+    const isProven = (message: Message): boolean =>
+      this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(message);
     if (frame.kind === 'tentative') {
       const removals = frame.messages.filter(({ body }) => isRemovalOrRetirement(body));
-      const areProven = removals.every(
-        (each) => this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(each),
-      );
-      return areProven ? frame : null;
+      return removals.every(isProven) ? frame : null;
     }
     if (frame.kind !== 'submit') return frame;
     const messages = frame.messages.filter((message) => {
       const isOwn = message.author === from && !isErased(message.body);
-      return (
-        isOwn || (this.#checkLimit.tryTake(1, performance.now()) && this.isSignedByAuthor(message))
-      );
+      return isOwn || isProven(message);
     });
     return messages.length === 0 ? null : { kind: 'submit', messages };
   }

@@ -119,15 +119,16 @@ export class Sealer {
     const boxes = Array.from({ length: r.count(r.u8(), BOX_BYTES) }, () => r.bytes(BOX_BYTES));
     const shared = r.error === null && version === VERSION ? this.#sharedKey(box) : null;
     if (shared === null) return err('malformed');
-    const tries = [nonce, ccNonce(nonce)].flatMap((used) => boxes.map((one) => ({ one, used })));
-    for (const { one, used } of tries) {
-      const key = openSecretbox(shared, used, one);
-      if (key === null) continue;
-      const padded = new ByteReader(
-        openSecretbox(key, nonce, r.bytes(r.remaining)) ?? new Uint8Array(0),
-      );
-      const content = padded.bytes(padded.u32());
-      return padded.error === null ? ok({ box, content }) : err('malformed');
+    for (const boxNonce of [nonce, ccNonce(nonce)]) {
+      for (const boxedKey of boxes) {
+        const key = openSecretbox(shared, boxNonce, boxedKey);
+        if (key === null) continue;
+        const plaintext = openSecretbox(key, nonce, r.bytes(r.remaining));
+        if (plaintext === null) return err('malformed');
+        const padded = new ByteReader(plaintext);
+        const content = padded.bytes(padded.u32());
+        return padded.error === null ? ok({ box, content }) : err('malformed');
+      }
     }
     return err('not-for-us');
   }
