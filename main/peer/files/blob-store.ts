@@ -26,8 +26,9 @@ import {
 /** The folder of temporary copies, a sibling of the blob folder. */
 const COPIES_FOLDER = 'opened.noindex';
 
-const WHOLE = '.list';
-const FETCHING = '.fetching';
+/** The suffixes of the manifest of a complete blob, and of a partial one. */
+const COMPLETE_SUFFIX = '.list';
+const PARTIAL_SUFFIX = '.fetching';
 const NOTHING = new Uint8Array(0);
 /** Matches the names that this app creates, and captures the digest. Other files in the folder are left alone. */
 const OWN_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
@@ -61,12 +62,12 @@ export class BlobStore {
   readonly #folder: string;
   readonly #listener: BlobStoreListener;
   readonly #copies: TemporaryCopies | null;
-  readonly #held = new Map<string, StoredBlob>();
+  readonly #blobs = new Map<string, StoredBlob>();
   /** Serialises the operations on each blob, so that a write never overlaps a removal. */
   readonly #queues = new Map<string, Promise<unknown>>();
   /** Blobs whose removal failed, as it does on Windows while another program has them open. */
-  readonly #stuck = new Set<string>();
-  #retrying: Timer | null = null;
+  readonly #failedRemovals = new Set<string>();
+  #retryTimer: Timer | null = null;
 
   private constructor(folder: string, listener: BlobStoreListener) {
     this.#folder = folder;
@@ -88,7 +89,7 @@ export class BlobStore {
     await store.#copies?.removeAll();
     // The folder is created with the first blob.
     const entries = await files.list(folder).catch(() => []);
-    const names = new Set(entries.filter((one) => !one.isFolder).map(({ name }) => name));
+    const names = new Set(entries.filter((entry) => !entry.isFolder).map(({ name }) => name));
     const unfinished: string[] = [];
     for (const name of names) {
       const [isOwn, digest = ''] = OWN_NAME.exec(name) ?? [];
@@ -96,7 +97,7 @@ export class BlobStore {
       const sizes = sizesOf(digest);
       if (sizes.length === 0) await tryRemove(files.join(folder, name));
       else if (name !== digest) continue;
-      else if (names.has(digest + WHOLE)) await store.#findWhole(digest, sizes);
+      else if (names.has(digest + COMPLETE_SUFFIX)) await store.#registerComplete(digest, sizes);
       else unfinished.push(digest);
     }
     let lastScan = Promise.resolve();
@@ -114,25 +115,25 @@ export class BlobStore {
     await (digest === undefined ? Promise.all(this.#queues.values()) : this.#queues.get(digest));
   }
 
-  async #findWhole(digest: string, sizes: readonly number[]): Promise<void> {
+  async #registerComplete(digest: string, sizes: readonly number[]): Promise<void> {
     const [size] = sizes;
     if (size !== undefined && sizes.length === 1) {
-      this.#held.set(digest, { size, list: null, missing: new Set() });
+      this.#blobs.set(digest, { size, list: null, missing: new Set() });
       return;
     }
-    const manifest = await this.#readManifest(digest, sizes, WHOLE).catch(() => null);
-    if (manifest !== null) this.#held.set(digest, { ...manifest, missing: new Set() });
+    const manifest = await this.#readManifest(digest, sizes, COMPLETE_SUFFIX).catch(() => null);
+    if (manifest !== null) this.#blobs.set(digest, { ...manifest, missing: new Set() });
   }
 
   /** Verifies a partial blob to find out which chunks it has. */
   async #scan(digest: string, sizes: readonly number[]): Promise<void> {
     const path = this.#pathOf(digest);
     try {
-      const manifest = await this.#readManifest(digest, sizes, FETCHING);
+      const manifest = await this.#readManifest(digest, sizes, PARTIAL_SUFFIX);
       if (manifest === null) return;
       const missing = await badChunks(path, manifest);
-      if (missing.size === 0) await files.rename(path + FETCHING, path + WHOLE);
-      this.#held.set(digest, { ...manifest, missing });
+      if (missing.size === 0) await files.rename(path + PARTIAL_SUFFIX, path + COMPLETE_SUFFIX);
+      this.#blobs.set(digest, { ...manifest, missing });
     } catch {
       // An unreadable blob counts as absent.
       return;
@@ -147,27 +148,27 @@ export class BlobStore {
   async #readManifest(
     digest: string,
     sizes: readonly number[],
-    extension: string,
+    suffix: string,
   ): Promise<Manifest | null> {
     const path = this.#pathOf(digest);
-    const list = await files.read(path + extension).catch(() => NOTHING);
+    const list = await files.read(path + suffix).catch(() => NOTHING);
     const listed = sizes.find((size) => isManifestOf(digest, { size, list }));
     if (listed !== undefined) return { size: listed, list };
     const { size } = await files.stat(path);
     const rebuilt = sizes.includes(size) ? { size, list: await hashChunks(path, size) } : null;
     if (rebuilt === null || !isManifestOf(digest, rebuilt)) {
-      await this.#clear(digest);
+      await this.#removeFiles(digest);
       return null;
     }
-    await files.write(path + extension, rebuilt.list);
+    await files.write(path + suffix, rebuilt.list);
     return rebuilt;
   }
 
-  /** Null if nothing of the blob is stored. */
+  /** Which chunks of a blob are stored; null if the store has nothing of it. */
   holding(digest: string): BlobPresence | null {
-    const held = this.#held.get(digest);
-    if (held === undefined) return null;
-    const { missing, size } = held;
+    const blob = this.#blobs.get(digest);
+    if (blob === undefined) return null;
+    const { missing, size } = blob;
     const count = fileChunkCount(size);
     const isWhole = missing.size === 0;
     const bytes = isWhole ? size : (count - missing.size) * FILE_CHUNK_BYTES;
@@ -176,17 +177,17 @@ export class BlobStore {
 
   /** A blob's manifest; null if it is unavailable. */
   async manifestOf(digest: string): Promise<Uint8Array | null> {
-    const held = this.#held.get(digest);
-    if (held === undefined || held.list !== null) return held?.list ?? null;
+    const blob = this.#blobs.get(digest);
+    if (blob === undefined || blob.list !== null) return blob?.list ?? null;
     return this.#enqueue(digest, async () => {
-      if (this.#held.get(digest) !== held || held.list !== null) return held.list;
+      if (this.#blobs.get(digest) !== blob || blob.list !== null) return blob.list;
       try {
-        held.list = (await this.#readManifest(digest, [held.size], WHOLE))?.list ?? null;
-        if (held.list === null) this.#lose(digest);
+        blob.list = (await this.#readManifest(digest, [blob.size], COMPLETE_SUFFIX))?.list ?? null;
+        if (blob.list === null) this.#markMissing(digest);
       } catch (error) {
         this.#trackFailure(digest, error);
       }
-      return held.list;
+      return blob.list;
     });
   }
 
@@ -204,33 +205,38 @@ export class BlobStore {
   begin(digest: string, size: number, list: Uint8Array): Promise<BlobWriteResult> {
     if (!isManifestOf(digest, { size, list })) return Promise.resolve('wrong');
     return this.#enqueue(digest, async () => {
-      if (this.#held.has(digest)) return 'stored';
+      if (this.#blobs.has(digest)) return 'stored';
       const path = this.#pathOf(digest);
-      return this.#storing(digest, async () => {
+      return this.#tryWrite(digest, async () => {
         await this.#makeFolder();
         // A stale manifest of a vanished blob would make the new one look complete at the next start.
-        await tryRemove(path + WHOLE);
-        await files.write(path + (size === 0 ? WHOLE : FETCHING), list);
+        await tryRemove(path + COMPLETE_SUFFIX);
+        await files.write(path + (size === 0 ? COMPLETE_SUFFIX : PARTIAL_SUFFIX), list);
         await files.write(path, NOTHING);
-        this.#held.set(digest, { size, list, missing: allChunks(size) });
+        this.#blobs.set(digest, { size, list, missing: allChunks(size) });
       });
     });
   }
 
   /** Verifies and stores one chunk. */
   async put(digest: string, piece: number, bytes: Uint8Array): Promise<BlobWriteResult> {
-    const held = this.#held.get(digest);
-    if (held === undefined || held.list === null) return 'refused';
-    const isRight = isValidChunk({ size: held.size, list: held.list }, piece, bytes);
+    const blob = this.#blobs.get(digest);
+    if (blob === undefined || blob.list === null) return 'refused';
+    const isValid = isValidChunk({ size: blob.size, list: blob.list }, piece, bytes);
     return this.#enqueue(digest, async () => {
-      if (!(await isRight)) return 'wrong';
+      if (!(await isValid)) return 'wrong';
       // Meanwhile the blob was removed, or replaced by an import.
-      if (this.#held.get(digest) !== held) return 'refused';
-      return this.#storing(digest, () => this.#write(digest, held, piece, bytes));
+      if (this.#blobs.get(digest) !== blob) return 'refused';
+      return this.#tryWrite(digest, () => this.#writeChunk(digest, blob, piece, bytes));
     });
   }
 
-  async #write(digest: string, held: StoredBlob, piece: number, bytes: Uint8Array): Promise<void> {
+  async #writeChunk(
+    digest: string,
+    blob: StoredBlob,
+    piece: number,
+    bytes: Uint8Array,
+  ): Promise<void> {
     const path = this.#pathOf(digest);
     const file = await files.open(path, 'update');
     try {
@@ -238,14 +244,14 @@ export class BlobStore {
     } finally {
       await file.close();
     }
-    const isLast = held.missing.size === 1 && held.missing.has(piece);
-    if (isLast) await files.rename(path + FETCHING, path + WHOLE);
-    held.missing.delete(piece);
+    const isLast = blob.missing.size === 1 && blob.missing.has(piece);
+    if (isLast) await files.rename(path + PARTIAL_SUFFIX, path + COMPLETE_SUFFIX);
+    blob.missing.delete(piece);
   }
 
-  async #storing(digest: string, store: () => Promise<void>): Promise<BlobWriteResult> {
+  async #tryWrite(digest: string, write: () => Promise<void>): Promise<BlobWriteResult> {
     try {
-      await store();
+      await write();
       return 'stored';
     } catch (error) {
       this.#trackFailure(digest, error);
@@ -255,53 +261,53 @@ export class BlobStore {
 
   /** A blob that has vanished, perhaps into a virus scanner's quarantine, must be downloaded again. */
   #trackFailure(digest: string, error: unknown): void {
-    if (fileErrorCode(error) === 'ENOENT') this.#lose(digest);
+    if (fileErrorCode(error) === 'ENOENT') this.#markMissing(digest);
   }
 
-  #lose(digest: string): void {
-    if (this.#held.delete(digest)) this.#listener(digest, 'damaged');
+  #markMissing(digest: string): void {
+    if (this.#blobs.delete(digest)) this.#listener(digest, 'damaged');
   }
 
   /** Runs `work` after all earlier operations on the same blob. */
   async #enqueue<Value>(digest: string, work: () => Promise<Value>): Promise<Value> {
-    const turn = (this.#queues.get(digest) ?? Promise.resolve()).then(work);
-    const settled = turn.catch(() => undefined);
+    const result = (this.#queues.get(digest) ?? Promise.resolve()).then(work);
+    const settled = result.catch(() => undefined);
     this.#queues.set(digest, settled);
     try {
-      return await turn;
+      return await result;
     } finally {
       if (this.#queues.get(digest) === settled) this.#queues.delete(digest);
     }
   }
 
-  /** Reads and verifies one chunk, into `memory` if given. Null if it is missing, damaged, or currently unreadable. */
-  async readChunk(digest: string, piece: number, memory?: Uint8Array): Promise<Uint8Array | null> {
+  /** Reads and verifies one chunk, into `buffer` if given. Null if it is missing, damaged, or currently unreadable. */
+  async readChunk(digest: string, piece: number, buffer?: Uint8Array): Promise<Uint8Array | null> {
     const list = await this.manifestOf(digest);
-    const held = this.#held.get(digest);
-    if (held === undefined || list === null) return null;
+    const blob = this.#blobs.get(digest);
+    if (blob === undefined || list === null) return null;
     if (this.holding(digest)?.hasChunk(piece) !== true) return null;
-    const manifest = { size: held.size, list };
+    const manifest = { size: blob.size, list };
     try {
-      const bytes = await readChunkAt(this.#pathOf(digest), held.size, piece, memory);
+      const bytes = await readChunkAt(this.#pathOf(digest), blob.size, piece, buffer);
       if (await isValidChunk(manifest, piece, bytes)) return bytes;
-      if (!held.missing.has(piece)) this.#trackDamage(digest, held, manifest, piece);
+      if (!blob.missing.has(piece)) this.#trackDamage(digest, blob, manifest, piece);
     } catch (error) {
-      if (this.#held.get(digest) === held) this.#trackFailure(digest, error);
+      if (this.#blobs.get(digest) === blob) this.#trackFailure(digest, error);
     }
     return null;
   }
 
   /** Damage may span several chunks, so the whole blob is verified before any chunk is stored again. */
-  #trackDamage(digest: string, held: StoredBlob, manifest: Manifest, piece: number): void {
-    if (this.#held.get(digest) !== held) return;
-    held.missing.add(piece);
+  #trackDamage(digest: string, blob: StoredBlob, manifest: Manifest, piece: number): void {
+    if (this.#blobs.get(digest) !== blob) return;
+    blob.missing.add(piece);
     const path = this.#pathOf(digest);
     void this.#enqueue(digest, async () => {
-      if (this.#held.get(digest) !== held) return;
-      await this.#storing(digest, async () => {
-        await files.write(path + FETCHING, manifest.list);
-        await tryRemove(path + WHOLE);
-        for (const bad of await badChunks(path, manifest)) held.missing.add(bad);
+      if (this.#blobs.get(digest) !== blob) return;
+      await this.#tryWrite(digest, async () => {
+        await files.write(path + PARTIAL_SUFFIX, manifest.list);
+        await tryRemove(path + COMPLETE_SUFFIX);
+        for (const bad of await badChunks(path, manifest)) blob.missing.add(bad);
       });
       this.#listener(digest, 'scanned');
     });
@@ -310,7 +316,7 @@ export class BlobStore {
 
   /** Reads a verified range. The result is short at the end of the blob, or at a missing or damaged chunk. */
   async read(digest: string, from: number, length: number): Promise<Uint8Array> {
-    const to = Math.min(from + length, this.#held.get(digest)?.size ?? 0);
+    const to = Math.min(from + length, this.#blobs.get(digest)?.size ?? 0);
     const parts: Uint8Array[] = [];
     for (let at = from; at < to; at += FILE_CHUNK_BYTES - (at % FILE_CHUNK_BYTES)) {
       const bytes = await this.readChunk(digest, Math.floor(at / FILE_CHUNK_BYTES));
@@ -320,23 +326,23 @@ export class BlobStore {
     return parts.length > 1 ? concatBytes(...parts) : (parts[0] ?? NOTHING);
   }
 
-  /** Starts importing a local file. `onKept` runs once the blob is stored, before the import resolves. */
-  async startImport(onKept?: (digest: string) => Promise<void>): Promise<FileImport> {
+  /** Starts importing a local file. `onStored` runs once the blob is stored, before the import resolves. */
+  async startImport(onStored?: (digest: string) => Promise<void>): Promise<FileImport> {
     await this.#makeFolder();
     const path = files.join(this.#folder, `new-${crypto.randomUuid()}`);
     const file = await files.open(path, 'create');
     return new FileImport(file, {
-      keep: async (size, list) => {
+      commit: async (size, list) => {
         const digest = hexOf(fileDigest(sha256, size, list));
         await this.#enqueue(digest, async () => {
-          await files.write(this.#pathOf(digest) + WHOLE, list);
+          await files.write(this.#pathOf(digest) + COMPLETE_SUFFIX, list);
           await files.rename(path, this.#pathOf(digest));
-          this.#held.set(digest, { size, list, missing: new Set() });
+          this.#blobs.set(digest, { size, list, missing: new Set() });
         });
-        await onKept?.(digest);
+        await onStored?.(digest);
         return digest;
       },
-      drop: () => tryRemove(path),
+      discard: () => tryRemove(path),
     });
   }
 
@@ -360,12 +366,12 @@ export class BlobStore {
    * Verifies a complete blob and copies it under `name` for other programs. Returns the path; null if verification
    * fails or the platform has no temporary copies.
    */
-  async lend(digest: string, name: string): Promise<string | null> {
-    const size = this.#held.get(digest)?.size;
+  async createTemporaryCopy(digest: string, name: string): Promise<string | null> {
+    const size = this.#blobs.get(digest)?.size;
     if (size === undefined) return null;
-    const memory = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
+    const buffer = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
     for (let piece = 0; piece < fileChunkCount(size); piece++) {
-      if ((await this.readChunk(digest, piece, memory)) === null) return null;
+      if ((await this.readChunk(digest, piece, buffer)) === null) return null;
     }
     // No checksum covers trailing bytes, so the copy leaves them out.
     return this.#copies?.create(digest, { path: this.#pathOf(digest), size }, name) ?? null;
@@ -374,37 +380,39 @@ export class BlobStore {
   /** Removes a blob and its temporary copies. A failed removal is retried later. */
   async remove(digest: string): Promise<void> {
     // Reject reads and writes at once, before the queued removal runs.
-    this.#held.delete(digest);
+    this.#blobs.delete(digest);
     await this.#enqueue(digest, async () => {
-      this.#held.delete(digest);
+      this.#blobs.delete(digest);
       await this.#copies?.remove(digest);
-      await this.#clear(digest);
+      await this.#removeFiles(digest);
     });
   }
 
-  async #clear(digest: string): Promise<void> {
+  async #removeFiles(digest: string): Promise<void> {
     const path = this.#pathOf(digest);
-    const areRemoved = await Promise.all([path, path + WHOLE, path + FETCHING].map(tryRemove));
-    if (areRemoved.every(Boolean)) this.#stuck.delete(digest);
-    else this.#stuck.add(digest);
-    if (this.#stuck.size > 0)
-      this.#retrying ??= runtime.unref(setTimeout(() => this.#retry(), RETRY_MS));
+    const areRemoved = await Promise.all(
+      [path, path + COMPLETE_SUFFIX, path + PARTIAL_SUFFIX].map(tryRemove),
+    );
+    if (areRemoved.every(Boolean)) this.#failedRemovals.delete(digest);
+    else this.#failedRemovals.add(digest);
+    if (this.#failedRemovals.size > 0)
+      this.#retryTimer ??= runtime.unref(setTimeout(() => this.#retryRemovals(), RETRY_MS));
   }
 
-  #retry(): void {
-    this.#retrying = null;
-    for (const digest of this.#stuck) {
+  #retryRemovals(): void {
+    this.#retryTimer = null;
+    for (const digest of this.#failedRemovals) {
       void this.#enqueue(digest, async () => {
         // The same file may have been stored again meanwhile.
-        if (this.#held.has(digest)) this.#stuck.delete(digest);
-        else await this.#clear(digest);
+        if (this.#blobs.has(digest)) this.#failedRemovals.delete(digest);
+        else await this.#removeFiles(digest);
       });
     }
   }
 
   /** Stops retrying removals. */
   close(): void {
-    if (this.#retrying !== null) clearTimeout(this.#retrying);
+    if (this.#retryTimer !== null) clearTimeout(this.#retryTimer);
   }
 
   #pathOf(digest: string): string {

@@ -9,7 +9,7 @@ export type FileChange = 'bytes' | 'holders';
 export class FileChangeThrottle {
   readonly #report: (digest: string, change: FileChange) => void;
   readonly #changes = new Map<string, FileChange>();
-  readonly #due = new Alarm(() => this.#flush());
+  readonly #flushAlarm = new Alarm(() => this.#flush());
   #isClosed = false;
 
   constructor(report: (digest: string, change: FileChange) => void) {
@@ -19,13 +19,13 @@ export class FileChangeThrottle {
   add(digest: string, change: FileChange): void {
     if (this.#isClosed) return;
     if (this.#changes.get(digest) !== 'bytes') this.#changes.set(digest, change);
-    this.#due.within(INTERVAL_MS);
+    this.#flushAlarm.within(INTERVAL_MS);
   }
 
   /** Discards unreported changes. */
   close(): void {
     this.#isClosed = true;
-    this.#due.clear();
+    this.#flushAlarm.clear();
   }
 
   #flush(): void {

@@ -8,9 +8,9 @@ export const GIGABYTE = 1_000_000_000;
 export const DEFAULT_QUOTA_BYTES = 10 * GIGABYTE;
 
 /** How many eviction candidates are checked with other peers concurrently. */
-const ASKED_AT_ONCE = 64;
+const CANDIDATES_AT_ONCE = 64;
 /** Pause after an eviction pass that could not free enough space. */
-const STUCK_MS = 60_000;
+const EVICTION_BACKOFF_MS = 60_000;
 
 /** A file that may be evicted if other peers keep it. */
 export interface EvictionCandidate {
@@ -39,10 +39,10 @@ export interface QuotaRequest {
 export class DiskQuota {
   readonly #limit: () => number;
   readonly #tenants = new Set<QuotaTenant>();
-  #turn: Promise<unknown> = Promise.resolve();
+  #lastEviction: Promise<unknown> = Promise.resolve();
   /** The size of the last request, if it was refused; else 0. */
   #refusedBytes = 0;
-  #stuckUntil = 0;
+  #backoffUntil = 0;
 
   /** `limit` returns the current quota in bytes. */
   constructor(limit: () => number) {
@@ -78,23 +78,23 @@ export class DiskQuota {
    * free.
    */
   async admit(request: QuotaRequest, reserve: () => void): Promise<void> {
-    const tryToTake = (): void => {
+    const tryReserve = (): void => {
       const hasRoom = request.size <= this.remainingBytes;
       this.#refusedBytes = hasRoom ? 0 : Math.max(1, request.size);
       if (hasRoom) reserve();
     };
     // No eviction helps a file that exceeds the whole quota.
     if (request.size <= this.remainingBytes || request.size > this.#limit()) {
-      tryToTake();
+      tryReserve();
       return;
     }
-    const turn = this.#turn.then(async () => {
-      const mayDrop = request.size > this.remainingBytes && monotonicNow() >= this.#stuckUntil;
-      if (mayDrop) await this.#evict(request.size, request.usedAt);
-      tryToTake();
+    const eviction = this.#lastEviction.then(async () => {
+      const mustEvict = request.size > this.remainingBytes && monotonicNow() >= this.#backoffUntil;
+      if (mustEvict) await this.#evict(request.size, request.usedAt);
+      tryReserve();
     });
-    this.#turn = turn;
-    await turn;
+    this.#lastEviction = eviction;
+    await eviction;
   }
 
   /** Evicts files until usage is within the quota, which may have been lowered or exceeded. */
@@ -102,25 +102,25 @@ export class DiskQuota {
     await this.admit({ size: 0, usedAt: Infinity }, () => undefined);
   }
 
-  async #evict(size: number, before: number): Promise<void> {
-    const ofEach = [...this.#tenants].map(async (tenant) =>
+  async #evict(size: number, usedBefore: number): Promise<void> {
+    const byTenant = [...this.#tenants].map(async (tenant) =>
       (await tenant.files()).map((file) => ({ ...file, tenant })),
     );
-    const old = (await Promise.all(ofEach))
+    const candidates = (await Promise.all(byTenant))
       .flat()
-      .filter(({ usedAt }) => usedAt < before)
+      .filter(({ usedAt }) => usedAt < usedBefore)
       .sort((a, b) => a.usedAt - b.usedAt);
-    for (let at = 0; at < old.length; at += ASKED_AT_ONCE) {
+    for (let at = 0; at < candidates.length; at += CANDIDATES_AT_ONCE) {
       if (size <= this.remainingBytes) return;
-      const some = old.slice(at, at + ASKED_AT_ONCE);
+      const batch = candidates.slice(at, at + CANDIDATES_AT_ONCE);
       const areEvictable = await Promise.all(
-        some.map(({ digest, tenant }) => tenant.mayEvict(digest)),
+        batch.map(({ digest, tenant }) => tenant.mayEvict(digest)),
       );
-      for (const [i, { digest, tenant }] of some.entries()) {
+      for (const [i, { digest, tenant }] of batch.entries()) {
         if (size <= this.remainingBytes) return;
         if (areEvictable[i] === true) await tenant.drop(digest);
       }
     }
-    if (size > this.remainingBytes) this.#stuckUntil = monotonicNow() + STUCK_MS;
+    if (size > this.remainingBytes) this.#backoffUntil = monotonicNow() + EVICTION_BACKOFF_MS;
   }
 }

@@ -4,25 +4,26 @@
  */
 import type { MarkerFiles } from './marker-files.ts';
 
-const MARKS = ['wanted', 'asked', 'refused'] as const;
-type Mark = (typeof MARKS)[number];
+const PREFERENCES = ['wanted', 'asked', 'refused'] as const;
+type Preference = (typeof PREFERENCES)[number];
 
 export class DownloadPreferences {
-  readonly #files: MarkerFiles;
+  readonly #markers: MarkerFiles;
 
-  constructor(files: MarkerFiles) {
-    this.#files = files;
+  constructor(markers: MarkerFiles) {
+    this.#markers = markers;
   }
 
   /** Undefined if the file has no preference, or is complete. */
-  of(digest: string): Mark | undefined {
-    return MARKS.findLast((mark) => this.#files.names.has(`${digest}.${mark}`));
+  of(digest: string): Preference | undefined {
+    return PREFERENCES.findLast((suffix) => this.#markers.names.has(`${digest}.${suffix}`));
   }
 
   /** Null clears the preference. */
-  set(digest: string, preference: Mark | null): void {
+  set(digest: string, preference: Preference | null): void {
     if (this.of(digest) === (preference ?? undefined)) return;
-    const others = MARKS.filter((mark) => mark !== preference).map((mark) => `${digest}.${mark}`);
-    this.#files.change(others, preference === null ? null : `${digest}.${preference}`);
+    const others = PREFERENCES.filter((other) => other !== preference);
+    const removed = others.map((other) => `${digest}.${other}`);
+    this.#markers.change(removed, preference === null ? null : `${digest}.${preference}`);
   }
 }

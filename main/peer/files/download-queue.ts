@@ -17,7 +17,7 @@ const FIND_MS = 5_000;
 /** A file sent or requested within this time gets an immediate FIND, however many others are missing. */
 const JUST_SENT_MS = 60_000;
 
-interface DownloadsDeps {
+interface DownloadQueueDeps {
   readonly exchange: FileExchange;
   readonly knownFiles: ReadonlyMap<string, KnownFile>;
   readonly quota: DiskQuota;
@@ -28,16 +28,16 @@ interface DownloadsDeps {
 }
 
 export class DownloadQueue {
-  readonly #deps: DownloadsDeps;
+  readonly #deps: DownloadQueueDeps;
   readonly #usage = new QuotaUsage();
   /** Sizes of the files that the quota has admitted but that are not in the blob store yet. */
   readonly #admitted = new Map<string, number>();
   /** Files that were missing at startup and are not being downloaded yet, newest last. */
   #backlog: string[] = [];
-  #finding: Timer | null = null;
+  #findTimer: Timer | null = null;
   #isClosed = false;
 
-  constructor(deps: DownloadsDeps) {
+  constructor(deps: DownloadQueueDeps) {
     this.#deps = deps;
   }
 
@@ -49,26 +49,26 @@ export class DownloadQueue {
   /** Resumes the previous run's downloads, and starts the automatic ones. */
   resume(): void {
     const { knownFiles, preferences } = this.#deps;
-    for (const digest of knownFiles.keys()) this.count(digest);
-    const late: (readonly [string, number])[] = [];
+    for (const digest of knownFiles.keys()) this.updateUsage(digest);
+    const backlog: (readonly [string, number])[] = [];
     for (const [digest, file] of knownFiles) {
       const preference = preferences.of(digest);
       if (this.#isDownloaded(digest) || preference === 'refused') continue;
       if (preference === 'asked') file.isAskedFor = true;
       if (preference !== undefined) this.fetch(digest);
-      else if (file.isAutoDownload) late.push([digest, file.usedAt]);
+      else if (file.isAutoDownload) backlog.push([digest, file.usedAt]);
     }
-    this.#backlog = late.sort(([, a], [, b]) => a - b).map(([digest]) => digest);
+    this.#backlog = backlog.sort(([, a], [, b]) => a - b).map(([digest]) => digest);
     this.#fetchBacklog();
   }
 
   close(): void {
     this.#isClosed = true;
-    if (this.#finding !== null) clearInterval(this.#finding);
+    if (this.#findTimer !== null) clearInterval(this.#findTimer);
   }
 
   /** Updates a file's share of the quota. */
-  count(digest: string): void {
+  updateUsage(digest: string): void {
     const { exchange, knownFiles, blobs } = this.#deps;
     const holding = blobs.holding(digest);
     const size = holding?.size ?? this.#admitted.get(digest);
@@ -76,9 +76,9 @@ export class DownloadQueue {
       this.#usage.set(digest, NO_SHARE);
       return;
     }
-    const here = holding?.bytes ?? 0;
-    const reserved = exchange.isWanted(digest) ? Math.max(0, size - here) : 0;
-    this.#usage.set(digest, { bytes: diskUsageOf(here + reserved), reserved });
+    const stored = holding?.bytes ?? 0;
+    const reserved = exchange.isWanted(digest) ? Math.max(0, size - stored) : 0;
+    this.#usage.set(digest, { bytes: diskUsageOf(stored + reserved), reserved });
   }
 
   /** Bytes by which a download of this file would raise {@link bytes}, as far as that is known. */
@@ -109,14 +109,17 @@ export class DownloadQueue {
   /** Downloads the files that were missing at startup, newest first, as long as that needs no eviction. */
   #fetchBacklog(): void {
     const { exchange, quota, preferences } = this.#deps;
-    const coming = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
-    let rest = coming.reduce((sum, digest) => sum - this.costOf(digest), quota.remainingBytes);
+    const underWay = exchange.wanted.filter((digest) => exchange.sourcesOf(digest) > 0);
+    let unclaimedBytes = underWay.reduce(
+      (sum, digest) => sum - this.costOf(digest),
+      quota.remainingBytes,
+    );
     for (let next = this.#backlog.at(-1); next !== undefined; next = this.#backlog.at(-1)) {
       const bytes = this.costOf(next);
       // Skip a file that does not fit: older ones may be smaller.
       if (bytes <= quota.remainingBytes && preferences.of(next) === undefined) {
-        if (bytes > rest) return;
-        rest -= bytes;
+        if (bytes > unclaimedBytes) return;
+        unclaimedBytes -= bytes;
         this.fetch(next);
       }
       this.#backlog.pop();
@@ -137,7 +140,7 @@ export class DownloadQueue {
     onFileChanged(digest);
     const isNew = wallNow() - file.usedAt < JUST_SENT_MS;
     if (isNew || file.isAskedFor || exchange.fitsOneFindRound) void this.#findIfRoom(digest);
-    this.#finding ??= setInterval(() => this.#findMissing(), FIND_MS);
+    this.#findTimer ??= setInterval(() => this.#findMissing(), FIND_MS);
   }
 
   /** Called when a file's manifest has arrived. Only a file that the user requested may exceed the quota. */
@@ -149,7 +152,7 @@ export class DownloadQueue {
     let reserved = 0;
     const reserve = (): void => {
       this.#admitted.set(digest, size);
-      this.count(digest);
+      this.updateUsage(digest);
       ({ reserved } = this.#usage.total);
     };
     if (file.isAskedFor || this.#usage.of(digest).bytes > 0) reserve();
@@ -161,12 +164,12 @@ export class DownloadQueue {
     }
     // Check free space against all reservations: concurrent downloads have each checked only their own size.
     const hasRoom = await blobs.hasRoom(reserved);
-    const isOn =
+    const mayBegin =
       hasRoom && !this.#isClosed && knownFiles.has(digest) && preferences.of(digest) !== 'refused';
-    const stored = isOn ? await blobs.begin(digest, size, list) : 'refused';
+    const stored = mayBegin ? await blobs.begin(digest, size, list) : 'refused';
     this.#admitted.delete(digest);
     if (!hasRoom) this.stop(digest);
-    this.count(digest);
+    this.updateUsage(digest);
     return stored;
   }
 
@@ -175,7 +178,7 @@ export class DownloadQueue {
   }
 
   /** Called when more of a file may be stored. Finishes the download if the file is complete. */
-  progress(digest: string): void {
+  onProgress(digest: string): void {
     const { onFileChanged, exchange, knownFiles, blobs, preferences } = this.#deps;
     const file = knownFiles.get(digest);
     const wasAwaited = exchange.isWanted(digest) || preferences.of(digest) !== undefined;
@@ -195,13 +198,13 @@ export class DownloadQueue {
   #findMissing(): void {
     const { exchange } = this.#deps;
     // This user may have sent the same file meanwhile.
-    for (const digest of exchange.wanted) if (this.#isDownloaded(digest)) this.progress(digest);
+    for (const digest of exchange.wanted) if (this.#isDownloaded(digest)) this.onProgress(digest);
     this.#fetchBacklog();
-    const turn = exchange.nextFindRound();
-    for (const digest of turn) void this.#findIfRoom(digest);
-    if (turn.length > 0 || this.#finding === null) return;
-    clearInterval(this.#finding);
-    this.#finding = null;
+    const round = exchange.nextFindRound();
+    for (const digest of round) void this.#findIfRoom(digest);
+    if (round.length > 0 || this.#findTimer === null) return;
+    clearInterval(this.#findTimer);
+    this.#findTimer = null;
   }
 
   /** On a full disk the download stops until the file is requested again. */

@@ -38,14 +38,17 @@ interface ChunkRequest {
   readonly piece: number;
   readonly bytes: Uint8Array;
   readonly begunAt: number;
-  asked: number;
+  /** How many of its bytes have been requested, and how many have arrived. */
+  requested: number;
   arrived: number;
 }
 
+/** A peer that has chunks of the file. */
 interface Source {
+  /** The bitmap of its latest HAVE. */
   pieces: Uint8Array;
-  parts: ChunkRequest[];
-  lastAt: number;
+  requests: ChunkRequest[];
+  lastActivityAt: number;
 }
 
 /** What a download needs from the connections. */
@@ -76,7 +79,7 @@ export class Download {
   readonly #sources = new Map<PeerId, Source>();
   readonly #banned = new Set<PeerId>();
   /** Pool of chunk buffers, to avoid allocation and garbage collection. */
-  readonly #memory: Uint8Array[] = [];
+  readonly #spareBuffers: Uint8Array[] = [];
 
   constructor(
     file: Pick<KnownFile, 'sizesToFetch'>,
@@ -109,7 +112,7 @@ export class Download {
     if (this.#banned.has(from)) return;
     const source = this.#sources.get(from);
     if (source === undefined)
-      this.#sources.set(from, { pieces, parts: [], lastAt: monotonicNow() });
+      this.#sources.set(from, { pieces, requests: [], lastActivityAt: monotonicNow() });
     else source.pieces = pieces;
     this.fillWindows();
   }
@@ -121,9 +124,10 @@ export class Download {
   }
 
   #drop(from: PeerId): void {
-    const parts = this.#sources.get(from)?.parts ?? [];
+    const requests = this.#sources.get(from)?.requests ?? [];
     this.#sources.delete(from);
-    for (const part of parts) this.#connections.adjustInFlight(from, part.arrived - part.asked);
+    for (const request of requests)
+      this.#connections.adjustInFlight(from, request.arrived - request.requested);
   }
 
   /** Drops all sources. The download continues if a peer sends HAVE again. */
@@ -133,32 +137,33 @@ export class Download {
 
   /** Drops sources whose requests have timed out. */
   dropTimedOutSources(): void {
-    for (const [from, { lastAt, parts }] of this.#sources) {
-      if (parts.length > 0 && monotonicNow() - lastAt > SILENCE_MS) this.dropSource(from);
+    for (const [from, { lastActivityAt, requests }] of this.#sources) {
+      if (requests.length > 0 && monotonicNow() - lastActivityAt > SILENCE_MS)
+        this.dropSource(from);
     }
   }
 
   /** Fills every source's window with requests. */
   fillWindows(): void {
     for (const [from, source] of this.#sources) {
-      while (this.#askOne(from, source));
+      while (this.#requestNext(from, source));
     }
   }
 
   /** Sends one request. False if there is nothing to request from this peer now. */
-  #askOne(from: PeerId, source: Source): boolean {
+  #requestNext(from: PeerId, source: Source): boolean {
     const room = Math.min(PART_BYTES_MAX, this.#connections.room(from));
     if (room < PART_BYTES_MIN) return false;
-    const part = source.parts.find(hasMoreToAsk) ?? this.#next(source);
-    if (part === null) return false;
-    const length = Math.min(room, part.bytes.length - part.asked);
+    const request = source.requests.find(hasUnrequestedBytes) ?? this.#startRequest(source);
+    if (request === null) return false;
+    const length = Math.min(room, request.bytes.length - request.requested);
     // The timeout starts with the first outstanding request.
-    if (source.parts.every(({ arrived, asked }) => arrived === asked))
-      source.lastAt = monotonicNow();
-    const range = { piece: part.piece, from: part.asked, length };
+    if (source.requests.every(({ arrived, requested }) => arrived === requested))
+      source.lastActivityAt = monotonicNow();
+    const range = { piece: request.piece, from: request.requested, length };
     this.#connections.send(from, { kind: 'want', digest: this.digest, ...range });
     this.#connections.adjustInFlight(from, length);
-    part.asked += length;
+    request.requested += length;
     return true;
   }
 
@@ -166,45 +171,45 @@ export class Download {
    * Starts the next request to this source: the manifest if it is missing, else a chunk that has not been requested from any source,
    * else a chunk that another source is slow to send. Null if there is nothing to request.
    */
-  #next(source: Source): ChunkRequest | null {
-    const parts = [...this.#sources.values()].flatMap((one) => one.parts);
-    parts.sort((a, b) => a.begunAt - b.begunAt);
+  #startRequest(source: Source): ChunkRequest | null {
+    const requests = [...this.#sources.values()].flatMap(({ requests }) => requests);
+    requests.sort((a, b) => a.begunAt - b.begunAt);
     // When each chunk was last started.
-    const begun = new Map(parts.map(({ begunAt, piece }) => [piece, begunAt]));
-    const isLate = (piece: number): boolean => {
-      const isAsked = source.parts.some((part) => part.piece === piece);
-      return !isAsked && monotonicNow() - (begun.get(piece) ?? 0) > SLOW_MS;
+    const begun = new Map(requests.map(({ begunAt, piece }) => [piece, begunAt]));
+    const isOverdue = (piece: number): boolean => {
+      const isRequestedHere = source.requests.some((request) => request.piece === piece);
+      return !isRequestedHere && monotonicNow() - (begun.get(piece) ?? 0) > SLOW_MS;
     };
     const { size } = this;
     const count = fileChunkCount(size);
     const holding = this.#blobs.holding(this.digest);
     if (holding === null) {
-      if (begun.has(MANIFEST_INDEX) && !isLate(MANIFEST_INDEX)) return null;
-      return begin(source, MANIFEST_INDEX, new Uint8Array(count * DIGEST_BYTES));
+      if (begun.has(MANIFEST_INDEX) && !isOverdue(MANIFEST_INDEX)) return null;
+      return addRequest(source, MANIFEST_INDEX, new Uint8Array(count * DIGEST_BYTES));
     }
     // The disk may be slower than the connection.
-    const whole = parts.filter(({ arrived, bytes }) => arrived === bytes.length);
-    if (whole.length >= UNSTORED_MAX) return null;
+    const unstored = requests.filter(({ arrived, bytes }) => arrived === bytes.length);
+    if (unstored.length >= UNSTORED_MAX) return null;
     const piece =
-      this.#choose(source, holding, (one) => !begun.has(one)) ??
-      this.#choose(source, holding, isLate);
+      this.#pickChunk(source, holding, (piece) => !begun.has(piece)) ??
+      this.#pickChunk(source, holding, isOverdue);
     if (piece === null) return null;
-    const bytes = this.#memory.pop() ?? new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
-    return begin(source, piece, bytes.subarray(0, fileChunkLength(size, piece)));
+    const bytes = this.#spareBuffers.pop() ?? new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
+    return addRequest(source, piece, bytes.subarray(0, fileChunkLength(size, piece)));
   }
 
-  /** Picks a missing chunk that this source has and that `mayAsk` allows. */
-  #choose(
+  /** Picks a missing chunk that this source has and that `mayRequest` allows. */
+  #pickChunk(
     source: Source,
-    { hasChunk: hasPiece, size }: BlobPresence,
-    mayAsk: (piece: number) => boolean,
+    { hasChunk, size }: BlobPresence,
+    mayRequest: (piece: number) => boolean,
   ): number | null {
-    const others = [...this.#sources.values()].filter((one) => one !== source);
+    const others = [...this.#sources.values()].filter((other) => other !== source);
     const count = fileChunkCount(size);
     let chosen: number | null = null;
     for (let i = 0; i < count; i++) {
       const piece = (this.#firstChunk + i) % count;
-      if (!bitmapHas(source.pieces, piece) || hasPiece(piece) || !mayAsk(piece)) continue;
+      if (!bitmapHas(source.pieces, piece) || hasChunk(piece) || !mayRequest(piece)) continue;
       // Prefer chunks that only this source has, since it may leave.
       if (!others.some(({ pieces }) => bitmapHas(pieces, piece))) return piece;
       chosen ??= piece;
@@ -220,36 +225,36 @@ export class Download {
     { bytes, from: at, piece }: Extract<FileFrame, { readonly kind: 'part' }>,
   ): Promise<void> {
     const source = this.#sources.get(from);
-    const part = source?.parts.find((one) => one.piece === piece);
-    if (source === undefined || part === undefined) return;
-    const endsManifest = piece === MANIFEST_INDEX && at + bytes.length < part.asked;
+    const request = source?.requests.find((request) => request.piece === piece);
+    if (source === undefined || request === undefined) return;
+    const endsManifest = piece === MANIFEST_INDEX && at + bytes.length < request.requested;
     if (bytes.length === 0 && !(endsManifest && at > 0)) {
       this.dropSource(from);
       return;
     }
     // A duplicate: the range was requested again after this source had timed out.
-    if (at !== part.arrived || at + bytes.length > part.asked) return;
-    source.lastAt = monotonicNow();
-    part.bytes.set(bytes, at);
-    part.arrived += bytes.length;
+    if (at !== request.arrived || at + bytes.length > request.requested) return;
+    source.lastActivityAt = monotonicNow();
+    request.bytes.set(bytes, at);
+    request.arrived += bytes.length;
     this.#connections.adjustInFlight(from, -bytes.length);
-    if (endsManifest || part.arrived === part.bytes.length) await this.#store(from, part);
+    if (endsManifest || request.arrived === request.bytes.length) await this.#store(from, request);
   }
 
-  async #store(from: PeerId, part: ChunkRequest): Promise<void> {
+  async #store(from: PeerId, request: ChunkRequest): Promise<void> {
     const stored =
-      part.piece === MANIFEST_INDEX
-        ? await this.#storeManifest(part.bytes.subarray(0, part.arrived))
-        : await this.#blobs.put(this.digest, part.piece, part.bytes);
-    this.#endPart(stored === 'stored' ? null : from, part.piece);
+      request.piece === MANIFEST_INDEX
+        ? await this.#storeManifest(request.bytes.subarray(0, request.arrived))
+        : await this.#blobs.put(this.digest, request.piece, request.bytes);
+    this.#cancelRequests(stored === 'stored' ? null : from, request.piece);
     switch (stored) {
       case 'stored':
-        if (part.bytes.length === FILE_CHUNK_BYTES) this.#memory.push(part.bytes);
+        if (request.bytes.length === FILE_CHUNK_BYTES) this.#spareBuffers.push(request.bytes);
         return;
       case 'wrong':
         // Don't ban the source for a manifest that fails verification: the manifest may be correct, and all the sizes that the records
         // claim may be wrong.
-        if (part.piece !== MANIFEST_INDEX) this.#banned.add(from);
+        if (request.piece !== MANIFEST_INDEX) this.#banned.add(from);
         this.dropSource(from);
         return;
       case 'refused':
@@ -271,24 +276,25 @@ export class Download {
   }
 
   /** Cancels the requests for a chunk: to one peer, or to all if `only` is null. */
-  #endPart(only: PeerId | null, piece: number): void {
+  #cancelRequests(only: PeerId | null, piece: number): void {
     for (const [from, source] of this.#sources) {
       if (only !== null && only !== from) continue;
-      for (const part of source.parts) {
-        if (part.piece === piece) this.#connections.adjustInFlight(from, part.arrived - part.asked);
+      for (const request of source.requests) {
+        if (request.piece === piece)
+          this.#connections.adjustInFlight(from, request.arrived - request.requested);
       }
-      source.parts = source.parts.filter((part) => part.piece !== piece);
+      source.requests = source.requests.filter((request) => request.piece !== piece);
     }
   }
 }
 
 /** The manifest is requested one range at a time, because it may be shorter than expected. */
-function hasMoreToAsk({ arrived, asked, bytes, piece }: ChunkRequest): boolean {
-  return asked < bytes.length && (piece !== MANIFEST_INDEX || arrived === asked);
+function hasUnrequestedBytes({ arrived, requested, bytes, piece }: ChunkRequest): boolean {
+  return requested < bytes.length && (piece !== MANIFEST_INDEX || arrived === requested);
 }
 
-function begin(source: Source, piece: number, bytes: Uint8Array): ChunkRequest {
-  const part = { piece, bytes, begunAt: monotonicNow(), asked: 0, arrived: 0 };
-  source.parts.push(part);
-  return part;
+function addRequest(source: Source, piece: number, bytes: Uint8Array): ChunkRequest {
+  const request = { piece, bytes, begunAt: monotonicNow(), requested: 0, arrived: 0 };
+  source.requests.push(request);
+  return request;
 }

@@ -20,9 +20,9 @@ export async function evictionCandidates(
   const candidates: EvictionCandidate[] = [];
   for (const [digest, known] of files) {
     const holding = blobs.holding(digest);
-    if (holding === null || known.lookedAt >= before || known.authors.has(self)) continue;
-    if (holding.isWhole && !known.hasStoredUse) {
-      known.hasStoredUse = true;
+    if (holding === null || known.viewedAt >= before || known.authors.has(self)) continue;
+    if (holding.isWhole && !known.isUsedAtLoaded) {
+      known.isUsedAtLoaded = true;
       const stored = await blobs.usedAt(digest);
       known.usedAt = Math.max(known.usedAt, stored);
     }

@@ -58,7 +58,7 @@ export class FileExchange {
   #withSources: Download[] = [];
   readonly #peers = new Map<PeerId, PeerKey>();
   readonly #copyCheck = new FileCopyCheck((digest, to) => this.#send(to, { kind: 'find', digest }));
-  readonly #flows = new DownloadFlowControl({
+  readonly #flowControl = new DownloadFlowControl({
     ping: async (peer) => (await this.#deps.connections()?.ping(peer)) ?? null,
     onRoom: () => this.#fillWindows(),
   });
@@ -71,7 +71,7 @@ export class FileExchange {
 
   constructor(deps: FileExchangeDeps) {
     this.#deps = deps;
-    this.#uploader = new Uploader(deps.blobs, (to, frame) => this.#handOver(to, frame));
+    this.#uploader = new Uploader(deps.blobs, (to, frame) => this.#sendPart(to, frame));
     this.#findResponder = new FindResponder(deps.blobs, (to, frame) => this.#send(to, frame));
   }
 
@@ -101,9 +101,9 @@ export class FileExchange {
   /** Asks all connected peers whether they have a file. No reply counts as no. */
   async survey(digest: string): Promise<void> {
     const asked = [...this.#peers.keys()];
-    const owners = await this.#copyCheck.holdersAmong(asked, asked.length, digest);
+    const holders = await this.#copyCheck.holdersAmong(asked, asked.length, digest);
     for (const [id, key] of this.#peers) {
-      if (asked.includes(id) && !owners.has(id)) this.#deps.onHolderReport(digest, key, false);
+      if (asked.includes(id) && !holders.has(id)) this.#deps.onHolderReport(digest, key, false);
     }
   }
 
@@ -118,8 +118,9 @@ export class FileExchange {
     const blobs = { begin, holding: disk.holding.bind(disk), put: disk.put.bind(disk) };
     const connections = {
       send: (to: PeerId, frame: FileFrame) => this.#send(to, frame),
-      room: (from: PeerId) => this.#flows.room(from),
-      adjustInFlight: (from: PeerId, bytes: number) => this.#flows.adjustInFlight(from, bytes),
+      room: (from: PeerId) => this.#flowControl.room(from),
+      adjustInFlight: (from: PeerId, bytes: number) =>
+        this.#flowControl.adjustInFlight(from, bytes),
     };
     this.#downloads.set(digest, new Download(file, { digest, firstChunk, connections, blobs }));
   }
@@ -130,7 +131,7 @@ export class FileExchange {
     if (download === undefined) return false;
     download.end();
     this.#downloads.delete(digest);
-    this.#withSources = this.#withSources.filter((one) => one !== download);
+    this.#withSources = this.#withSources.filter((other) => other !== download);
     this.#fillWindows();
     return true;
   }
@@ -154,30 +155,32 @@ export class FileExchange {
   nextFindRound(): readonly string[] {
     for (const download of this.#downloads.values()) download.dropTimedOutSources();
     this.#fillWindows();
-    const turn = [...this.#downloads].slice(0, FINDS_AT_ONCE);
-    for (const [digest, download] of turn) {
+    const round = [...this.#downloads].slice(0, FINDS_AT_ONCE);
+    for (const [digest, download] of round) {
       this.#downloads.delete(digest);
       this.#downloads.set(digest, download);
     }
-    return turn.map(([digest]) => digest);
+    return round.map(([digest]) => digest);
   }
 
   /** Sends a newly connected peer FIND for the active downloads and for `others`, up to the limit for each. */
   onConnected({ id, key }: ConnectedPeer, others: readonly string[]): void {
     this.#peers.set(id, key);
-    for (const digest of [this.wanted, others].flatMap((some) => some.slice(0, FINDS_AT_ONCE))) {
+    for (const digest of [this.wanted, others].flatMap((digests) =>
+      digests.slice(0, FINDS_AT_ONCE),
+    )) {
       this.#send(id, { kind: 'find', digest });
     }
   }
 
   onDisconnected(peer: PeerId): void {
     this.#peers.delete(peer);
-    this.#uploader.lose(peer);
+    this.#uploader.onDisconnected(peer);
     for (const download of this.#downloads.values()) {
       download.dropSource(peer);
       this.#deps.onProgress(download.digest);
     }
-    this.#flows.lose(peer);
+    this.#flowControl.onDisconnected(peer);
   }
 
   /** Ends all downloads and copy checks. */
@@ -195,7 +198,7 @@ export class FileExchange {
   }
 
   /** Sends a PART with backpressure. False if the connection is gone. */
-  async #handOver(to: PeerId, frame: FileFrame): Promise<boolean> {
+  async #sendPart(to: PeerId, frame: FileFrame): Promise<boolean> {
     if (this.#peers.has(to) && this.#deps.isUndelivered(frame.digest)) {
       this.#uploadedUndelivered.add(frame.digest);
       this.#deliveryCheck.clear();
@@ -221,7 +224,7 @@ export class FileExchange {
         if (this.#deps.findFile(frame.digest) === undefined) return true;
         return this.#uploader.enqueue(from, frame);
       case 'part':
-        void this.#store(from, frame);
+        void this.#onPart(from, frame);
         return true;
     }
   }
@@ -231,15 +234,15 @@ export class FileExchange {
     const file = findFile(digest);
     if (file === undefined) return;
     const count = fileChunkCount(blobs.holding(digest)?.size ?? file.size);
-    const has = bitmapCount(pieces, count);
-    this.#copyCheck.onHave(from, digest, has, has === count);
+    const theirCount = bitmapCount(pieces, count);
+    this.#copyCheck.onHave(from, digest, theirCount, theirCount === count);
     const key = this.#peers.get(from);
-    if (key !== undefined) onHolderReport(digest, key, has === count);
+    if (key !== undefined) onHolderReport(digest, key, theirCount === count);
     const download = this.#downloads.get(digest);
     if (download === undefined) return;
     if (!this.#withSources.includes(download)) {
-      const behind = this.#withSources.findLastIndex(({ size }) => size <= download.size);
-      this.#withSources.splice(behind + 1, 0, download);
+      const lastSmaller = this.#withSources.findLastIndex(({ size }) => size <= download.size);
+      this.#withSources.splice(lastSmaller + 1, 0, download);
     }
     const before = download.sources;
     // Retain no more of the bitmap than the file has chunks.
@@ -247,7 +250,7 @@ export class FileExchange {
     if (download.sources !== before) onProgress(digest);
   }
 
-  async #store(from: PeerId, part: Extract<FileFrame, { readonly kind: 'part' }>): Promise<void> {
+  async #onPart(from: PeerId, part: Extract<FileFrame, { readonly kind: 'part' }>): Promise<void> {
     const { digest } = part;
     const download = this.#downloads.get(digest);
     if (download === undefined) return;

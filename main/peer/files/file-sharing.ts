@@ -189,7 +189,7 @@ export class FileSharing implements QuotaTenant {
     const [preferences, holders] = [new DownloadPreferences(markers), new HolderRegistry(markers)];
     const exchange: FileExchange = new FileExchange({
       blobs,
-      onProgress: (digest) => this.#changed(digest),
+      onProgress: (digest) => this.#onFileChanged(digest),
       begin: (digest, size, list) => downloads.begin(digest, size, list),
       connections: () => this.#deps.connections(),
       firstChunk: Number.parseInt(this.#deps.self.slice(0, 8), 16),
@@ -197,16 +197,16 @@ export class FileSharing implements QuotaTenant {
       onHolderReport: (digest, key, hasAll) => {
         if (hasAll) this.#mailer?.onHolder(digest, key);
         if (!this.#index.files.has(digest)) return;
-        const isNews = holders.track(digest, key, hasAll, this.#isOwn(digest));
-        const isOther = !this.#deps.isOwnPerson(key);
-        const isFirst = hasAll && isOther && holders.markDelivered(digest);
-        if (isNews || isFirst) this.#changes.add(digest, 'holders');
+        const hasChanged = holders.track(digest, key, hasAll, this.#isOwn(digest));
+        const isOtherPerson = !this.#deps.isOwnPerson(key);
+        const isFirstDelivery = hasAll && isOtherPerson && holders.markDelivered(digest);
+        if (hasChanged || isFirstDelivery) this.#changes.add(digest, 'holders');
       },
       isUndelivered: (digest) => holders.undelivered.has(digest),
       onPartResult: (digest, failure) => void this.#trackStored(digest, failure),
     });
     const downloads: DownloadQueue = new DownloadQueue({
-      onFileChanged: (digest) => this.#changed(digest),
+      onFileChanged: (digest) => this.#onFileChanged(digest),
       exchange,
       knownFiles: this.#index.files,
       quota: this.#quota,
@@ -241,7 +241,7 @@ export class FileSharing implements QuotaTenant {
       const record = this.#applyRecord(message);
       if (record === null) return;
       const { digest, known } = record;
-      downloads.count(digest);
+      downloads.updateUsage(digest);
       if (this.#isDownloaded(digest)) {
         // Other peers may have the file through a message that has not arrived here yet.
         if (holders.undelivered.has(digest)) exchange.find(digest);
@@ -265,7 +265,7 @@ export class FileSharing implements QuotaTenant {
       for (const [id, by] of this.#index.replacePictures(this.#pictures))
         this.#applyDeletion(id, by);
       for (const { digest } of this.#pictures) {
-        downloads.count(digest);
+        downloads.updateUsage(digest);
         if (!this.#isDownloaded(digest) && !exchange.isWanted(digest))
           downloads.fetchIfAdmitted(digest, wallNow());
       }
@@ -321,7 +321,7 @@ export class FileSharing implements QuotaTenant {
     preferences.set(digest, null);
     await blobs.remove(digest);
     if (wasHere && known !== undefined) exchange.announce(digest);
-    this.#changed(digest);
+    this.#onFileChanged(digest);
   }
 
   /** Bytes stored or reserved. Sizes that records merely claim are excluded, since any member can claim any size. */
@@ -343,9 +343,9 @@ export class FileSharing implements QuotaTenant {
   async mayEvict(digest: string): Promise<boolean> {
     const known = this.#index.files.get(digest);
     if (known === undefined || !this.#isDownloaded(digest)) return known?.isAutoDownload === true;
-    const keepers = precedingPeers(digest, known, this.#credibleHolders, this.#deps.self);
+    const holders = precedingPeers(digest, known, this.#credibleHolders, this.#deps.self);
     return (
-      (await this.#components?.exchange.hasCopies(keepers, MIN_OTHER_REPLICAS, digest)) === true
+      (await this.#components?.exchange.hasCopies(holders, MIN_OTHER_REPLICAS, digest)) === true
     );
   }
 
@@ -453,7 +453,7 @@ export class FileSharing implements QuotaTenant {
     const digest = this.#index.digestOf(message);
     if (digest === undefined) return;
     if (isWanted) {
-      this.#use(digest);
+      this.#trackUse(digest);
       this.#fetchAsked(digest);
       void this.#quota.evictToLimit();
     } else if (!this.#isDownloaded(digest)) {
@@ -474,15 +474,15 @@ export class FileSharing implements QuotaTenant {
     const digest = this.#index.digestOf(message);
     if (digest === undefined || this.#stateOf(digest).isPlayedOrOwn) return;
     this.#components?.markers.change([], digest + PLAYED);
-    this.#changed(digest);
+    this.#onFileChanged(digest);
   }
 
   /** Records that the user viewed or requested a file, which postpones its eviction. */
-  #use(digest: string): void {
+  #trackUse(digest: string): void {
     const known = this.#index.files.get(digest);
     const now = wallNow();
-    if (known === undefined || now - known.lookedAt < RECENT_USE_MS) return;
-    known.lookedAt = now;
+    if (known === undefined || now - known.viewedAt < RECENT_USE_MS) return;
+    known.viewedAt = now;
     known.usedAt = now;
     if (this.#isDownloaded(digest)) void this.#components?.blobs.touch(digest, now);
   }
@@ -491,21 +491,21 @@ export class FileSharing implements QuotaTenant {
   async read(message: MessageId, from: number, length: number): Promise<Uint8Array> {
     await this.loaded;
     const digest = this.#index.digestOf(message) ?? '';
-    this.#use(digest);
+    this.#trackUse(digest);
     const bytes = (await this.#components?.blobs.read(digest, from, length)) ?? new Uint8Array(0);
     if (bytes.length === 0) this.#throwIfDamaged(digest);
     return bytes;
   }
 
   /**
-   * Creates a temporary copy of a message's file, see {@link BlobStore.lend}. Null if it is incomplete; throws if it is
+   * Creates a temporary copy of a message's file, see {@link BlobStore.createTemporaryCopy}. Null if it is incomplete; throws if it is
    * damaged.
    */
   async createTemporaryCopy(message: MessageId, name: string): Promise<string | null> {
     const digest = this.#index.digestOf(message) ?? '';
     if (this.#components === null || !this.#isDownloaded(digest)) return null;
-    this.#use(digest);
-    const path = await this.#components.blobs.lend(digest, name);
+    this.#trackUse(digest);
+    const path = await this.#components.blobs.createTemporaryCopy(digest, name);
     if (path === null) this.#throwIfDamaged(digest);
     return path;
   }
@@ -550,10 +550,10 @@ export class FileSharing implements QuotaTenant {
         this.#deps.options.logger.warn('file-damaged', {});
         known.isDamaged = true;
         exchange.announce(digest);
-        const isDue = !exchange.isWanted(digest) && preferences.of(digest) !== 'refused';
-        if (isDue && known.repairs < REPAIRS_MAX) this.#fetchAsked(digest);
+        const needsRepair = !exchange.isWanted(digest) && preferences.of(digest) !== 'refused';
+        if (needsRepair && known.repairs < REPAIRS_MAX) this.#fetchAsked(digest);
       }
-      downloads.progress(digest);
+      downloads.onProgress(digest);
     });
   };
 
@@ -564,13 +564,13 @@ export class FileSharing implements QuotaTenant {
       this.#deps.options.logger.warn('file-not-stored', { why: failure });
       downloads.stop(digest);
     }
-    if (this.#index.files.has(digest)) downloads.progress(digest);
+    if (this.#index.files.has(digest)) downloads.onProgress(digest);
     else await blobs.remove(digest);
     if (this.#quota.remainingBytes < 0) void this.#quota.evictToLimit();
   }
 
-  #changed(digest: string): void {
-    this.#components?.downloads.count(digest);
+  #onFileChanged(digest: string): void {
+    this.#components?.downloads.updateUsage(digest);
     this.#changes.add(digest, 'bytes');
     this.#mailer?.onFileChanged();
   }

@@ -15,7 +15,7 @@ const PROGRESS_MS = 250;
 const VALID_MS = 3_600_000;
 const CACHED_CHUNKS_MIN = 4;
 
-interface Check {
+interface Verification {
   readonly version: string;
   readonly at: number;
 }
@@ -25,12 +25,12 @@ export class FindResponder {
   readonly #send: (to: PeerId, frame: FileFrame) => void;
   /** Per file, the peers that await its verification. */
   readonly #requesters = new Map<string, Set<PeerId>>();
-  readonly #verifiedFiles = new Map<string, Check>();
+  readonly #verifiedFiles = new Map<string, Verification>();
   /**
    * Verifications are interleaved chunk by chunk in one buffer, so that a small file never queues behind a large one.
    */
-  #turn: Promise<unknown> = Promise.resolve();
-  #memory: Uint8Array | null = null;
+  #lastRead: Promise<unknown> = Promise.resolve();
+  #buffer: Uint8Array | null = null;
   #isClosed = false;
 
   constructor(blobs: BlobStore, send: (to: PeerId, frame: FileFrame) => void) {
@@ -45,7 +45,7 @@ export class FindResponder {
     if (holding === null) return;
     if (!holding.isWhole) this.sendHave([to], digest);
     else if (requesters !== undefined) requesters.add(to);
-    else void this.#answerChecked(new Set([to]), digest, fileChunkCount(holding.size));
+    else void this.#verifyAndAnswer(new Set([to]), digest, fileChunkCount(holding.size));
   }
 
   /** Sends HAVE for the stored chunks below `end`, without verifying them. */
@@ -60,36 +60,36 @@ export class FindResponder {
     this.#isClosed = true;
   }
 
-  async #answerChecked(requesters: Set<PeerId>, digest: string, count: number): Promise<void> {
+  async #verifyAndAnswer(requesters: Set<PeerId>, digest: string, count: number): Promise<void> {
     this.#requesters.set(digest, requesters);
     const version = count < CACHED_CHUNKS_MIN ? null : await this.#blobs.versionOf(digest);
     const last = this.#verifiedFiles.get(digest);
     let passed = count;
     if (last?.version !== version || monotonicNow() - last.at >= VALID_MS) {
       this.#verifiedFiles.delete(digest);
-      passed = await this.#check(requesters, digest, count);
+      passed = await this.#verify(requesters, digest, count);
       if (passed === count && version !== null) {
         this.#verifiedFiles.set(digest, { version, at: monotonicNow() });
       }
     }
     this.#requesters.delete(digest);
-    if (this.#requesters.size === 0) this.#memory = null;
+    if (this.#requesters.size === 0) this.#buffer = null;
     this.sendHave(requesters, digest, passed);
   }
 
   /** Verifies the chunks in order, and returns how many passed before the first failure. */
-  async #check(requesters: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
+  async #verify(requesters: ReadonlySet<PeerId>, digest: string, count: number): Promise<number> {
     let reportedAt = monotonicNow();
     for (let piece = 0; piece < count; piece++) {
       if (monotonicNow() - reportedAt >= PROGRESS_MS) {
         this.sendHave(requesters, digest, piece);
         reportedAt = monotonicNow();
       }
-      const read = this.#turn.then(() => {
-        this.#memory ??= new Uint8Array(FILE_CHUNK_BYTES);
-        return this.#isClosed ? null : this.#blobs.readChunk(digest, piece, this.#memory);
+      const read = this.#lastRead.then(() => {
+        this.#buffer ??= new Uint8Array(FILE_CHUNK_BYTES);
+        return this.#isClosed ? null : this.#blobs.readChunk(digest, piece, this.#buffer);
       });
-      this.#turn = read;
+      this.#lastRead = read;
       if ((await read) === null) return piece;
     }
     return count;

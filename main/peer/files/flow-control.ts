@@ -57,7 +57,7 @@ export class DownloadFlowControl {
     if (bytes > 0 && !flow.isSamplingRtt) void this.#sampleRtt(from, flow);
   }
 
-  lose(peer: PeerId): void {
+  onDisconnected(peer: PeerId): void {
     this.#flows.delete(peer);
   }
 

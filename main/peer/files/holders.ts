@@ -5,19 +5,19 @@
 import type { PeerKey } from '../../../shared/model.ts';
 import type { MarkerFiles } from './marker-files.ts';
 
-const AT = '.at-';
+const HOLDER_INFIX = '.at-';
 const UNDELIVERED = '.undelivered';
 
 export class HolderRegistry {
-  readonly #files: MarkerFiles;
+  readonly #markers: MarkerFiles;
   /** Per file, each member's latest report of whether it has a complete copy. */
   readonly #reports = new Map<string, Map<PeerKey, boolean>>();
   readonly #undelivered = new Set<string>();
 
-  constructor(files: MarkerFiles) {
-    this.#files = files;
-    for (const name of files.names) {
-      const [digest = '', key] = name.split(AT);
+  constructor(markers: MarkerFiles) {
+    this.#markers = markers;
+    for (const name of markers.names) {
+      const [digest = '', key] = name.split(HOLDER_INFIX);
       if (key !== undefined) this.#reportsOf(digest).set(key, true);
       else if (name.endsWith(UNDELIVERED))
         this.#undelivered.add(name.slice(0, -UNDELIVERED.length));
@@ -39,13 +39,13 @@ export class HolderRegistry {
   /** Called before this user sends a file that is new to the group. */
   markUndelivered(digest: string): void {
     this.#undelivered.add(digest);
-    this.#files.change([], digest + UNDELIVERED);
+    this.#markers.change([], digest + UNDELIVERED);
   }
 
   /** Records that another person has the file. Returns true if that was not known before. */
   markDelivered(digest: string): boolean {
     const isFirst = this.#undelivered.delete(digest);
-    if (isFirst) this.#files.change([digest + UNDELIVERED], null);
+    if (isFirst) this.#markers.change([digest + UNDELIVERED], null);
     return isFirst;
   }
 
@@ -57,18 +57,18 @@ export class HolderRegistry {
     const before = reports.get(key);
     reports.set(key, hasAll);
     if (before === hasAll) return false;
-    const name = digest + AT + key;
-    if (hasAll && isOwn) this.#files.change([], name);
-    else if (before === true) this.#files.change([name], null);
+    const name = digest + HOLDER_INFIX + key;
+    if (hasAll && isOwn) this.#markers.change([], name);
+    else if (before === true) this.#markers.change([name], null);
     return true;
   }
 
   /** Called when no message references the file any more. */
   forget(digest: string): void {
-    const names = this.of(digest, []).map((key) => digest + AT + key);
+    const names = this.of(digest, []).map((key) => digest + HOLDER_INFIX + key);
     if (this.#undelivered.delete(digest)) names.push(digest + UNDELIVERED);
     this.#reports.delete(digest);
-    if (names.length > 0) this.#files.change(names, null);
+    if (names.length > 0) this.#markers.change(names, null);
   }
 
   #reportsOf(digest: string): Map<PeerKey, boolean> {

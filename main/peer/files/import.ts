@@ -7,17 +7,16 @@ import { sha256 } from '../keys/identity.ts';
 /** How the blob store commits or discards an import. */
 interface ImportTarget {
   /** Returns the file's digest. */
-  readonly keep: (size: number, list: Uint8Array) => Promise<string>;
-  readonly drop: () => Promise<unknown>;
+  readonly commit: (size: number, list: Uint8Array) => Promise<string>;
+  readonly discard: () => Promise<unknown>;
 }
 
-/** An import in progress. */
 export class FileImport {
   readonly #file: OpenFile;
   readonly #target: ImportTarget;
   readonly #digests: Uint8Array[] = [];
   /** Written bytes that do not yet fill a chunk. */
-  #rest: Uint8Array = new Uint8Array(0);
+  #partialChunk: Uint8Array = new Uint8Array(0);
   #size = 0;
 
   constructor(file: OpenFile, target: ImportTarget) {
@@ -34,22 +33,22 @@ export class FileImport {
     if (this.#size + bytes.length > FILE_BYTES_MAX) return false;
     await this.#file.write(bytes, this.#size);
     this.#size += bytes.length;
-    let rest = concatBytes(this.#rest, bytes);
+    let rest = concatBytes(this.#partialChunk, bytes);
     while (rest.length >= FILE_CHUNK_BYTES) {
       this.#digests.push(sha256(rest.subarray(0, FILE_CHUNK_BYTES)));
       rest = rest.subarray(FILE_CHUNK_BYTES);
     }
-    this.#rest = rest;
+    this.#partialChunk = rest;
     return true;
   }
 
   /** Commits the import and returns the digest. On a disk error it discards the import and throws. */
   async end(): Promise<string> {
-    if (this.#rest.length > 0) this.#digests.push(sha256(this.#rest));
+    if (this.#partialChunk.length > 0) this.#digests.push(sha256(this.#partialChunk));
     try {
       await this.#file.sync();
       await this.#file.close();
-      return await this.#target.keep(this.#size, concatBytes(...this.#digests));
+      return await this.#target.commit(this.#size, concatBytes(...this.#digests));
     } catch (error) {
       await this.drop();
       throw error;
@@ -59,6 +58,6 @@ export class FileImport {
   /** Discards the import. */
   async drop(): Promise<void> {
     await this.#file.close().catch(() => undefined);
-    await this.#target.drop();
+    await this.#target.discard();
   }
 }

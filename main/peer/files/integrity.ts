@@ -37,21 +37,21 @@ function chunkDigestIn(list: Uint8Array, piece: number): Uint8Array {
 }
 
 /**
- * Reads a chunk into `memory`, unverified: short if the file is truncated, empty on a bad sector. Throws on other
+ * Reads a chunk into `buffer`, unverified: short if the file is truncated, empty on a bad sector. Throws on other
  * errors.
  */
 export async function readChunkAt(
   path: string,
   size: number,
   piece: number,
-  memory: Uint8Array = new Uint8Array(fileChunkLength(size, piece)),
+  buffer: Uint8Array = new Uint8Array(fileChunkLength(size, piece)),
 ): Promise<Uint8Array> {
   const file = await files.open(path, 'read');
   try {
-    const into = memory.subarray(0, fileChunkLength(size, piece));
-    return memory.subarray(0, await file.read(into, piece * FILE_CHUNK_BYTES));
+    const into = buffer.subarray(0, fileChunkLength(size, piece));
+    return buffer.subarray(0, await file.read(into, piece * FILE_CHUNK_BYTES));
   } catch (error) {
-    if (fileErrorCode(error) === 'EIO') return memory.subarray(0, 0);
+    if (fileErrorCode(error) === 'EIO') return buffer.subarray(0, 0);
     throw error;
   } finally {
     await file.close();
@@ -60,10 +60,10 @@ export async function readChunkAt(
 
 /** Computes the chunk digests from the bytes on disk. */
 export async function hashChunks(path: string, size: number): Promise<Uint8Array> {
-  const memory = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
+  const buffer = new Uint8Array(Math.min(size, FILE_CHUNK_BYTES));
   const list = new Uint8Array(fileChunkCount(size) * DIGEST_BYTES);
   for (let piece = 0; piece < fileChunkCount(size); piece++) {
-    const chunk = await readChunkAt(path, size, piece, memory);
+    const chunk = await readChunkAt(path, size, piece, buffer);
     list.set(await crypto.sha256Async(chunk), piece * DIGEST_BYTES);
   }
   return list;

@@ -21,9 +21,9 @@ export class KnownFile {
   /** When the file was last used or sent, milliseconds since 1970. */
   usedAt = 0;
   /** When the user last viewed or requested the file since the peer started, milliseconds since 1970; 0 if never. */
-  lookedAt = 0;
+  viewedAt = 0;
   /** `usedAt` includes the time of last use that the blob store persisted before this start. */
-  hasStoredUse = false;
+  isUsedAtLoaded = false;
   /** The local copy failed verification, and has not been repaired yet. */
   isDamaged = false;
   /** How often the local copy has been repaired since the peer started. */

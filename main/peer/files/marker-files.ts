@@ -26,10 +26,10 @@ export class MarkerFiles {
   /**
    * Removes markers, then creates one. Best effort: if the disk is full or gone, the change is lost at the next start.
    */
-  change(removed: readonly string[], made: string | null): void {
+  change(removed: readonly string[], created: string | null): void {
     for (const name of removed) this.#names.delete(name);
-    if (made !== null) this.#names.add(made);
-    this.#written = this.#written.then(() => this.#write(removed, made)).catch(() => undefined);
+    if (created !== null) this.#names.add(created);
+    this.#written = this.#written.then(() => this.#write(removed, created)).catch(() => undefined);
   }
 
   /** Resolves when all changes so far have been written. */
@@ -37,12 +37,12 @@ export class MarkerFiles {
     await this.#written;
   }
 
-  async #write(removed: readonly string[], made: string | null): Promise<void> {
+  async #write(removed: readonly string[], created: string | null): Promise<void> {
     for (const name of removed) {
       await files.remove(files.join(this.#folder, name));
     }
-    if (made === null) return;
+    if (created === null) return;
     await files.makeFolder(this.#folder, { parents: true });
-    await files.write(files.join(this.#folder, made), new Uint8Array(0));
+    await files.write(files.join(this.#folder, created), new Uint8Array(0));
   }
 }

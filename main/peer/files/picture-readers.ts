@@ -20,10 +20,10 @@ export function pictureReadersOf(
   completeFileOf: (message: string) => CompleteFile | null,
 ): PictureReaders {
   const readers = new Map<PersonKey | null, () => Promise<Uint8Array | null>>();
-  const add = (of: PersonKey | null, picture: PeerStatus['picture']): void => {
+  const add = (owner: PersonKey | null, picture: PeerStatus['picture']): void => {
     if (picture === undefined) return;
     readers.set(
-      of,
+      owner,
       async () => completeFileOf(picture.message)?.read(0, PICTURE_BYTES_MAX + 1) ?? null,
     );
   };

@@ -30,8 +30,8 @@ export class Uploader {
   readonly #blobs: BlobStore;
   /** Resolves once the connection has accepted the frame; false if the connection is gone. */
   readonly #send: (to: PeerId, frame: FileFrame) => Promise<boolean>;
-  readonly #wanted = new Map<PeerId, Queue>();
-  readonly #readers = new Map<PeerId, PieceReader>();
+  readonly #queues = new Map<PeerId, Queue>();
+  readonly #readers = new Map<PeerId, ChunkReader>();
 
   constructor(blobs: BlobStore, send: (to: PeerId, frame: FileFrame) => Promise<boolean>) {
     this.#blobs = blobs;
@@ -40,25 +40,25 @@ export class Uploader {
 
   /** Queues a request. False if the peer exceeds the limits. */
   enqueue(from: PeerId, want: Want): boolean {
-    const queue = this.#wanted.get(from) ?? { wants: [], bytes: 0 };
+    const queue = this.#queues.get(from) ?? { wants: [], bytes: 0 };
     queue.wants.push(want);
     queue.bytes += want.length;
-    if (!this.#wanted.has(from)) {
-      this.#wanted.set(from, queue);
-      void this.#give(from, queue);
+    if (!this.#queues.has(from)) {
+      this.#queues.set(from, queue);
+      void this.#serve(from, queue);
     }
     return queue.bytes <= WANTED_BYTES_MAX && queue.wants.length <= WANTS_MAX;
   }
 
-  lose(peer: PeerId): void {
-    this.#wanted.delete(peer);
+  onDisconnected(peer: PeerId): void {
+    this.#queues.delete(peer);
   }
 
-  async #give(to: PeerId, queue: Queue): Promise<void> {
-    const reader = this.#readers.get(to) ?? new PieceReader(this.#blobs);
+  async #serve(to: PeerId, queue: Queue): Promise<void> {
+    const reader = this.#readers.get(to) ?? new ChunkReader(this.#blobs);
     this.#readers.set(to, reader);
-    reader.work();
-    while (this.#wanted.get(to) === queue) {
+    reader.cancelIdleTimer();
+    while (this.#queues.get(to) === queue) {
       const [want] = queue.wants;
       if (want === undefined) break;
       const { digest, from, length, piece } = want;
@@ -68,8 +68,8 @@ export class Uploader {
       queue.bytes -= length;
     }
     // After a reconnect the peer has a new queue, which must stay.
-    if (this.#wanted.get(to) === queue) this.#wanted.delete(to);
-    reader.rest(() => this.#readers.delete(to));
+    if (this.#queues.get(to) === queue) this.#queues.delete(to);
+    reader.startIdleTimer(() => this.#readers.delete(to));
   }
 }
 
@@ -77,23 +77,23 @@ export class Uploader {
  * Caches the last chunk read for one peer. Peers request a chunk's ranges in order, so each is read once, into one
  * buffer.
  */
-class PieceReader {
+class ChunkReader {
   readonly #blobs: BlobStore;
-  readonly #memory = new Uint8Array(FILE_CHUNK_BYTES);
+  readonly #buffer = new Uint8Array(FILE_CHUNK_BYTES);
   #last: { digest: string; piece: number; bytes: Uint8Array } | null = null;
-  #timer: Timer | null = null;
+  #idleTimer: Timer | null = null;
 
   constructor(blobs: BlobStore) {
     this.#blobs = blobs;
   }
 
-  /** Calls `end` after {@link IDLE_MS} without a request. */
-  rest(end: () => void): void {
-    this.#timer = runtime.unref(setTimeout(end, IDLE_MS));
+  /** Calls `onIdle` after {@link IDLE_MS} without a request. */
+  startIdleTimer(onIdle: () => void): void {
+    this.#idleTimer = runtime.unref(setTimeout(onIdle, IDLE_MS));
   }
 
-  work(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
+  cancelIdleTimer(): void {
+    if (this.#idleTimer !== null) clearTimeout(this.#idleTimer);
   }
 
   /** Empty if the chunk is damaged or gone. The bytes are valid until the next call. */
@@ -103,7 +103,7 @@ class PieceReader {
     if (piece === MANIFEST_INDEX) return (await this.#blobs.manifestOf(digest)) ?? NOTHING;
     if (!holding.hasChunk(piece)) return NOTHING;
     if (this.#last?.digest === digest && this.#last.piece === piece) return this.#last.bytes;
-    const bytes = await this.#blobs.readChunk(digest, piece, this.#memory);
+    const bytes = await this.#blobs.readChunk(digest, piece, this.#buffer);
     // A failed read is not cached: the error may be transient.
     this.#last = bytes && { digest, piece, bytes };
     return bytes ?? NOTHING;

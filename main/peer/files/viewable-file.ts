@@ -17,7 +17,7 @@ export interface AttachmentUrl {
 /** Pixel limit in the image viewer, which shows larger images than the message list. */
 const LARGE_PIXELS_MAX = 200_000_000;
 
-/** Null if there is nothing to show. Of an animated image only the first frame, unless the URL asks for `moving`. */
+/** Null if there is nothing to show. An animated image is cut to its first frame, unless the URL asks for `moving`. */
 export async function viewableFile(
   { pathname, searchParams }: AttachmentUrl,
   find: FindFile,
@@ -32,8 +32,8 @@ export async function viewableFile(
     return null;
   const kind = sniffMedia(await readSniffHead(whole));
   if (kind === null) return null;
-  const most = searchParams.has('large') ? LARGE_PIXELS_MAX : DRAWN_PIXELS_MAX;
-  if (kind.size !== null && kind.size.width * kind.size.height > most) return null;
+  const pixelsMax = searchParams.has('large') ? LARGE_PIXELS_MAX : DRAWN_PIXELS_MAX;
+  if (kind.size !== null && kind.size.width * kind.size.height > pixelsMax) return null;
   const file = searchParams.has('moving') ? whole : await firstFrameFile(whole, kind.type);
   return { file, type: kind.type };
 }
