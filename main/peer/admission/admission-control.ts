@@ -96,7 +96,9 @@ export class AdmissionControl {
   get requiresMultiDevice(): boolean {
     if (this.#roster.hasLinkedDevices) return true;
     const invites = [...this.#roster.invites.values()];
-    return invites.some((one) => one.device !== undefined && isInviteUsable(one, wallNow()));
+    return invites.some(
+      (invite) => invite.device !== undefined && isInviteUsable(invite, wallNow()),
+    );
   }
 
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */

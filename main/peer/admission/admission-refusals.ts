@@ -20,6 +20,7 @@ export function isBrowserBanRefusal({ code, evidence }: Refusal): boolean {
   return code === NO_BROWSERS.code && evidence?.length === 1 && evidence[0] === BROWSER_POLICY;
 }
 
+/** The refusal for each reason why the roster rejects an admission. */
 export const REFUSALS: Readonly<Record<AdmissionProblem, { code: RefusalCode; message: string }>> =
   {
     invalid: { code: 'NOT_INVITED', message: 'the invite is damaged, or not from a member' },

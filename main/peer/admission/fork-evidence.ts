@@ -23,7 +23,7 @@ export class ForkEvidence {
    */
   refusalFor(remoteGroupId: Uint8Array): Refusal | null {
     const { id, roots } = this.#group;
-    const isFormer = roots.fork?.former.some((one) => bytesEqual(one.id, remoteGroupId)) === true;
+    const isFormer = roots.fork?.former.some((old) => bytesEqual(old.id, remoteGroupId)) === true;
     // If both sides have forked, the one with the lower group id makes the offer.
     const hasLowerId = roots.fork !== null && compareBytes(id, remoteGroupId) < 0;
     if (!isFormer && !hasLowerId) return null;

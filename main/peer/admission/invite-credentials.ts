@@ -26,7 +26,7 @@ export interface GivenInvite {
   readonly code: string | null;
 }
 
-const NO_MEMBER: Refusal = {
+const NOT_A_MEMBER: Refusal = {
   code: 'NOT_INVITED',
   message: 'the remote peer has no proof of membership',
 };
@@ -36,7 +36,7 @@ export class InviteCredentials {
   readonly #store: InviteStore;
   readonly #identity: Identity;
   #localInvites: readonly StoredInvite[] = [];
-  #code: Promise<JoinCodeKeys> | null = null;
+  #derivingCodeKeys: Promise<JoinCodeKeys> | null = null;
   #codeKeys: JoinCodeKeys | null = null;
 
   constructor(identity: Identity, given: GivenInvite, store: InviteStore) {
@@ -55,8 +55,8 @@ export class InviteCredentials {
     const { code, invite } = this.#given;
     if (invite !== null) return [invite.groupId];
     if (code !== null) {
-      this.#code ??= deriveJoinCodeKeys(code);
-      this.#codeKeys = await this.#code;
+      this.#derivingCodeKeys ??= deriveJoinCodeKeys(code);
+      this.#codeKeys = await this.#derivingCodeKeys;
       return [this.#codeKeys.knock];
     }
     this.#localInvites = await this.#store.newest(KNOCK_KEYS_MAX);
@@ -84,7 +84,7 @@ export class InviteCredentials {
 
   /** Requires proof of membership from the other side, or any holder of an old invite could impersonate the group. */
   authorise(remote: AuthenticatedPeer): Refusal | null {
-    return this.isMemberBySignatures(remote) ? null : NO_MEMBER;
+    return this.isMemberBySignatures(remote) ? null : NOT_A_MEMBER;
   }
 
   /** Whether the peer has a valid invite chain from the founder of the group to be joined. */

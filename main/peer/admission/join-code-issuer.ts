@@ -42,6 +42,6 @@ export class JoinCodeIssuer {
 
   /** The invite of the code with this KNOCK key. The caller checks its expiry. */
   inviteFor(knock: Uint8Array): Invite | null {
-    return this.#codes.find((one) => bytesEqual(one.knock, knock))?.invite ?? null;
+    return this.#codes.find((code) => bytesEqual(code.knock, knock))?.invite ?? null;
   }
 }

@@ -38,10 +38,10 @@ export class TurnedAwayLog {
     if (!this.#isOwnInvitation(roster, admission)) return;
     const why = roster.termsProblemWith(admission, wallNow());
     if (why !== 'used' && why !== 'expired') return;
-    const one = { invite: admission.invite.key, why, who: admission.who, name };
+    const guest = { invite: admission.invite.key, why, who: admission.who, name };
     // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.
-    if (!isWorthAdding(this.#all, one) || !verifyAdmission(admission, verifySignature)) return;
-    this.#all = ofLatestInvites([...this.#all, one]);
+    if (!isWorthAdding(this.#all, guest) || !verifyAdmission(admission, verifySignature)) return;
+    this.#all = ofLatestInvites([...this.#all, guest]);
     this.#deps.onChange();
   }
 

@@ -34,13 +34,13 @@ export function metadataFor(
   }
   const selfId = id ?? stored?.selfId ?? null;
   if (selfId === null) return badOption('a new data folder needs an id: start it once with --id N');
-  const keptPort = stored === null || stored.port === NO_PORT ? null : stored.port;
+  const storedPort = stored === null || stored.port === NO_PORT ? null : stored.port;
   return ok({
     selfId,
     privateKey: stored?.privateKey ?? createIdentity().privateKey,
     name: name ?? stored?.name ?? defaultNameOf(selfId),
     host: host ?? stored?.host ?? DEFAULT_HOST,
-    port: port === 0 ? (keptPort ?? 0) : (port ?? keptPort ?? DEFAULT_PORT),
+    port: port === 0 ? (storedPort ?? 0) : (port ?? storedPort ?? DEFAULT_PORT),
     anywhere: anywhere ?? (stored?.anywhere === true || seeds.some(hasDhtAddress)),
     createdAt: stored?.createdAt ?? wallNow(),
     // A folder without a group has no vote that could be stale.
@@ -99,13 +99,14 @@ export class MetadataStore {
   /** Merges `change`, and resolves once the result is durable. Nothing is written if nothing has changed. */
   async update(change: Partial<FolderMetadata>): Promise<void> {
     this.#current = { ...this.#current, ...change };
-    if (isSame(this.#current, this.#stored)) return;
+    if (isUnchanged(this.#current, this.#stored)) return;
     this.#stored = this.#current;
     await this.#store.saveMetadata(this.#current);
   }
 }
 
-function isSame(a: FolderMetadata, b: FolderMetadata | null): boolean {
+/** Compares the fields that can change while a peer runs. */
+function isUnchanged(a: FolderMetadata, b: FolderMetadata | null): boolean {
   if (b === null || a.selfId !== b.selfId) return false;
   if (a.anywhere !== b.anywhere || (a.stale ?? null) !== (b.stale ?? null)) return false;
   return a.name === b.name && a.host === b.host && a.port === b.port;

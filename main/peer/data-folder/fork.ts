@@ -28,17 +28,20 @@ import type { ForkRequest } from '../peer-options.ts';
 import { chainHash } from '../record/verification.ts';
 import { type LogStore, readAllEntries } from '../storage/log-store.ts';
 
-/** Null if the user wants to follow a fork, and no member has offered one. */
+/** The request to create a fork, or to follow the one with `encodedRoots`. Null if there is none to follow. */
 export function forkDecisionOf(
-  how: ForkRequest['kind'],
+  kind: ForkRequest['kind'],
   encodedRoots: Uint8Array | null,
 ): ForkRequest | null {
-  if (how === 'create') return { kind: how };
-  return encodedRoots === null ? null : { kind: how, roots: encodedRoots };
+  if (kind === 'create') return { kind };
+  return encodedRoots === null ? null : { kind, roots: encodedRoots };
 }
 
 /** Rewrites the store of a peer that is not running. On an error, which is a sentence, the store is unchanged. */
-export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Result<null, string>> {
+export async function forkGroup(
+  store: LogStore,
+  request: ForkRequest,
+): Promise<Result<null, string>> {
   const { durable, metadata, group } = store.stored;
   const roots = group === null ? null : decodeRoots(group.roots);
   if (group === null || durable === null || metadata === null || roots === null) {
@@ -46,9 +49,9 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   }
   const currentGroup = groupOf(roots);
   const next =
-    how.kind === 'create'
-      ? forkAt(currentGroup, durable, metadata.privateKey)
-      : forkIn(currentGroup, how.roots);
+    request.kind === 'create'
+      ? createFork(currentGroup, durable, metadata.privateKey)
+      : forkIn(currentGroup, request.roots);
   if (next === null) return err('that is no group with the same history');
   const { fork } = next.roots;
   if (fork === null) return err('that group has not gone on');
@@ -60,11 +63,11 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   const self = identityFromPrivateKey(metadata.privateKey).publicKey;
   // A peer that joined by mail may have a taken id, since no member has checked its id in a handshake.
   const isIdTaken = (keyBoundTo(durable.known, metadata.selfId) ?? self) !== self;
-  if (how.kind === 'create' && isIdTaken) {
+  if (request.kind === 'create' && isIdTaken) {
     return err(`the id ${metadata.selfId} belongs to another member: start with another id first`);
   }
   const firstVoterSet: WriteOp[] = [];
-  if (how.kind === 'create' && hash !== null) {
+  if (request.kind === 'create' && hash !== null) {
     const member = { id: metadata.selfId, key: self, name: metadata.name, address: '' };
     const entry = createForkEntry(member, {
       id: recordId(wallNow(), secureRandomBytes(32)),
@@ -94,21 +97,22 @@ export async function forkGroup(store: LogStore, how: ForkRequest): Promise<Resu
   ];
   await store.saveGroupWith({ ...group, roots: encodeRoots(next.roots) }, keep, ops);
   // Clear the stale flag: the folder that creates a fork has that fork's whole history by definition.
-  if (how.kind === 'create' && metadata.stale)
+  if (request.kind === 'create' && metadata.stale)
     await store.saveMetadata({ ...metadata, stale: null });
   return ok(null);
 }
 
-function forkAt(
+/** The group that results from a fork after the commit index, signed with `privateKey`. */
+function createFork(
   currentGroup: GroupIdentity,
-  { commitIndex: mark, tail, tailPrev }: DurableState,
+  { commitIndex, tail, tailPrev }: DurableState,
   privateKey: Uint8Array,
 ): GroupIdentity {
   const maker = identityFromPrivateKey(privateKey);
-  const hash = tail.find(({ seq }) => seq === mark)?.hash ?? tailPrev.hash;
+  const hash = tail.find(({ seq }) => seq === commitIndex)?.hash ?? tailPrev.hash;
   const { roots } = currentGroup;
   const former = [...(roots.fork?.former ?? []), formerIdOf(currentGroup)];
-  const fork = { from: mark + 1, hash, former, by: maker.publicKey };
+  const fork = { from: commitIndex + 1, hash, former, by: maker.publicKey };
   const signature = maker.sign(forkSignedBytes(fork));
   return groupOf({ ...roots, fork: { ...fork, signature } });
 }
@@ -123,9 +127,11 @@ export function forkIn(
   if (r.error !== null || roots.fork === null) return null;
   const { fork } = roots;
   const next = groupOf(roots);
-  const isSame =
+  const isOtherFork =
     bytesEqual(next.origin, currentGroup.origin) && !bytesEqual(next.id, currentGroup.id);
-  return isSame && verifySignature(fork.by, forkSignedBytes(fork), fork.signature) ? next : null;
+  return isOtherFork && verifySignature(fork.by, forkSignedBytes(fork), fork.signature)
+    ? next
+    : null;
 }
 
 async function hashAt(

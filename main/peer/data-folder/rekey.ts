@@ -11,7 +11,7 @@ import { encodeCredentials } from '../network/connection/credentials.ts';
 import { openSqliteLogStore } from '../storage/sqlite-log-store.ts';
 import { randomJoinerId } from './ids.ts';
 
-/** The folder's peer must be closed. Resolves with its new id. */
+/** Gives the folder a fresh key, and resolves with its new peer id. The folder's peer must be closed. */
 export async function rekeyFolder(
   folder: string,
   person: PersonKey,

@@ -27,8 +27,8 @@ function tagOf(claim: AliasClaim): Uint8Array {
   return hmac(bytesOfHex(claim.origin), signedBytes(claim)).subarray(0, ALIAS_TAG_BYTES);
 }
 
-export function createAlias(identity: Identity, of: Omit<AliasClaim, 'device'>): Uint8Array {
-  const claim = { ...of, device: identity.publicKey };
+export function createAlias(identity: Identity, subject: Omit<AliasClaim, 'device'>): Uint8Array {
+  const claim = { ...subject, device: identity.publicKey };
   return concatBytes(tagOf(claim), identity.sign(signedBytes(claim)));
 }
 

@@ -96,10 +96,10 @@ export function forkSignedBytes({
   w.u53(from);
   w.bytes(hash);
   w.u8(former.length);
-  for (const one of former) {
-    w.bytes(one.id);
-    w.u53(one.from);
-    w.key(one.by);
+  for (const old of former) {
+    w.bytes(old.id);
+    w.u53(old.from);
+    w.key(old.by);
   }
   w.key(by);
   return w.take();

@@ -94,8 +94,10 @@ function isInvalidatedByRecords(
   hasValidSignature: GroupSignatureCheck,
 ) {
   const { id, origin } = groupOf(roots);
-  const isItsGroup = groupId !== null && (bytesEqual(groupId, id) || bytesEqual(groupId, origin));
-  if (!isItsGroup || !records.every((record) => hasValidSignature(origin, record))) return false;
+  const isInvitedGroup =
+    groupId !== null && (bytesEqual(groupId, id) || bytesEqual(groupId, origin));
+  if (!isInvitedGroup || !records.every((record) => hasValidSignature(origin, record)))
+    return false;
   const admins = new Set<PersonKey>([roots.founder]);
   const owners = new Map<PeerKey, PersonKey>();
   const personOf = (device: PeerKey): PersonKey => owners.get(device) ?? device;

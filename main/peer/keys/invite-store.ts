@@ -27,7 +27,7 @@ export function openInviteStore(folder = defaultFolder()): InviteStore {
   };
 }
 
-const ENDING = '.invite';
+const EXTENSION = '.invite';
 
 function defaultFolder(): string {
   return files.join(files.userFolder(), 'invites');
@@ -35,14 +35,14 @@ function defaultFolder(): string {
 
 /** Removes the invite to a group, given by its id in hex, if there is one. */
 export async function forgetInvite(groupId: string, folder = defaultFolder()): Promise<void> {
-  await files.remove(files.join(folder, `${groupId}${ENDING}`));
+  await files.remove(files.join(folder, `${groupId}${EXTENSION}`));
 }
 
 async function readNewest(folder: string, limit: number): Promise<readonly StoredInvite[]> {
   // A missing or unreadable folder means that there are no invites.
   const entries = await files.list(folder).catch(() => []);
   const paths = entries.map(({ name }) => files.join(folder, name));
-  const dated = await Promise.all(paths.filter((path) => path.endsWith(ENDING)).map(datedFile));
+  const dated = await Promise.all(paths.filter((path) => path.endsWith(EXTENSION)).map(datedFile));
   const newest = dated.toSorted((a, b) => b.modifiedAt - a.modifiedAt).slice(0, limit);
   const invites = await Promise.all(newest.map(({ path }) => files.readText(path).catch(() => '')));
   return invites.flatMap((text) => {
@@ -59,7 +59,7 @@ async function datedFile(path: string): Promise<{ path: string; modifiedAt: numb
 
 /** Atomic: a crash leaves the old invite or the new one. */
 async function writeInvite(folder: string, invite: StoredInvite): Promise<Result<null, string>> {
-  const path = files.join(folder, `${hexOf(invite.groupId)}${ENDING}`);
+  const path = files.join(folder, `${hexOf(invite.groupId)}${EXTENSION}`);
   try {
     await files.makeSecretFolder(folder);
     await files.writeAtomically(path, `${formatInvite({ ...invite, name: '', seeds: [] })}\n`);

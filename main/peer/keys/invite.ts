@@ -136,10 +136,10 @@ export function admissionFor(ticket: Ticket, joiner: Identity): Admission {
 }
 
 /** The most members listed as seeds in a new link; more would make its QR code hard to scan. */
-const NAMED_MAX = 4;
+const SEED_MEMBERS_MAX = 4;
 
 /** The most members listed as seeds in a link with relays. Such a link works even if no seed answers. */
-const NAMED_BESIDE_RELAYS_MAX = 2;
+const SEED_MEMBERS_WITH_RELAYS_MAX = 2;
 
 /** The most addresses in a new link; more would make its QR code hard to scan. */
 const ADDRESSES_MAX = 6;
@@ -166,15 +166,19 @@ export function seedsFor(
   const ranked = known.toSorted((a, b) => Number(b.up) - Number(a.up) || b.id - a.id);
   return [maker, ...ranked]
     .filter(hasAddress)
-    .slice(0, hasRelays ? NAMED_BESIDE_RELAYS_MAX : NAMED_MAX)
+    .slice(0, hasRelays ? SEED_MEMBERS_WITH_RELAYS_MAX : SEED_MEMBERS_MAX)
     .flatMap(({ id, address }) =>
-      address.split(',').map((each, round) => {
-        const isLast = parseAddressList(each).every(isLoopbackHost);
+      address.split(',').map((hostPort, round) => {
+        const isLoopback = parseAddressList(hostPort).every(isLoopbackHost);
         // DHT addresses rank right after each member's first address, since they work from other networks.
-        return { seed: `${id}:${each}`, isLast, round: hasDhtAddress(each) ? 0.5 : round };
+        return {
+          seed: `${id}:${hostPort}`,
+          isLoopback,
+          round: hasDhtAddress(hostPort) ? 0.5 : round,
+        };
       }),
     )
-    .toSorted((a, b) => Number(a.isLast) - Number(b.isLast) || a.round - b.round)
+    .toSorted((a, b) => Number(a.isLoopback) - Number(b.isLoopback) || a.round - b.round)
     .slice(0, ADDRESSES_MAX)
     .map(({ seed }) => seed);
 }
@@ -213,7 +217,7 @@ export function formatInvite(invitation: ParsedInviteLink): string {
 function encodeName(name: string): string {
   return encodeURIComponent(name)
     .replaceAll('%20', '+')
-    .replaceAll(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+    .replaceAll(/['()*!]/g, (char) => `%${char.charCodeAt(0).toString(16)}`);
 }
 
 /** Encodes a relay URL without its `wss://`, because mail programs would treat a full URL inside the link as a separate link. */

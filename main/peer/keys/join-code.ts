@@ -28,17 +28,19 @@ export interface JoinCodeKeys {
 
 /** A new code: `K7QF-M2XA-9RTBC`. */
 export function createJoinCode(): string {
-  const signs = Array.from(
+  const chars = Array.from(
     { length: CODE_LENGTH },
     () => ALPHABET[crypto.randomInt(0, ALPHABET.length)],
   );
-  return [signs.slice(0, 4), signs.slice(4, 8), signs.slice(8)].map((s) => s.join('')).join('-');
+  return [chars.slice(0, 4), chars.slice(4, 8), chars.slice(8)]
+    .map((part) => part.join(''))
+    .join('-');
 }
 
 /** Normalises a typed code; null if it is invalid. */
 export function parseJoinCode(text: string): string | null {
-  const signs = text.toUpperCase().replaceAll(/[\s-]/g, '');
-  const code = signs.replaceAll(/[OILU]/g, (sign) => MISREAD[sign] ?? sign);
+  const chars = text.toUpperCase().replaceAll(/[\s-]/g, '');
+  const code = chars.replaceAll(/[OILU]/g, (char) => MISREAD[char] ?? char);
   return CODE.test(code) ? code : null;
 }
 

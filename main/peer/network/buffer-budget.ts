@@ -30,7 +30,7 @@ export class BufferBudget {
     if (bytes === 0) this.#held.delete(stream);
     else this.#held.set(stream, bytes);
     this.#watch(stream);
-    if (this.#bytes > this.#limit) this.#cutFirst();
+    if (this.#bytes > this.#limit) this.#closeOldest();
   }
 
   /** Releases the stream's bytes when it closes. */
@@ -40,10 +40,10 @@ export class BufferBudget {
     stream.once('close', () => this.hold(stream, 0));
   }
 
-  #cutFirst(): void {
-    const [first] = this.#held.keys();
-    if (first === undefined) return;
-    this.hold(first, 0);
-    first.destroy(new Error('the total buffer limit of all connections is exceeded'));
+  #closeOldest(): void {
+    const [oldest] = this.#held.keys();
+    if (oldest === undefined) return;
+    this.hold(oldest, 0);
+    oldest.destroy(new Error('the total buffer limit of all connections is exceeded'));
   }
 }

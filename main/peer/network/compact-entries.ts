@@ -189,8 +189,8 @@ function readAfter(reader: ByteReader, first: Entry, origin: Uint8Array): Entry[
 function readInFull(reader: ByteReader, before: Entry): Entry | null {
   const [entry, ...more] = readEntries(reader, before);
   if (entry === undefined || more.length > 0 || reader.error !== null) return null;
-  const isChecked = before instanceof DerivedEntry;
-  return !isChecked || bytesEqual(chainHash(before.hash, entry), entry.hash) ? entry : null;
+  const mustCheckHash = before instanceof DerivedEntry;
+  return !mustCheckHash || bytesEqual(chainHash(before.hash, entry), entry.hash) ? entry : null;
 }
 
 interface ShortContext {

@@ -49,17 +49,17 @@ class SourceState {
   pendingCount = 0;
   readonly bucket: TokenBucket;
   #attempts = 0;
-  #at: number;
+  #decayedAt: number;
 
   constructor(aSecond: number, now: number) {
     this.bucket = TokenBucket.perSecond(aSecond, now);
-    this.#at = now;
+    this.#decayedAt = now;
   }
 
   /** Recent attempts, accepted or not, with exponential decay. */
   recentAttempts(now: number): number {
-    this.#attempts *= Math.exp((this.#at - now) / ATTEMPT_DECAY_MS);
-    this.#at = now;
+    this.#attempts *= Math.exp((this.#decayedAt - now) / ATTEMPT_DECAY_MS);
+    this.#decayedAt = now;
     return this.#attempts;
   }
 

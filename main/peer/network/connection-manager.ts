@@ -58,9 +58,9 @@ import type { Transport, Channel, Listening, Route, TransportOwner } from './tra
 
 /** How often connections are checked for idle timeouts. */
 const IDLE_CHECK_INTERVAL_MS = 1_000;
-const watches = new SharedTimer(IDLE_CHECK_INTERVAL_MS);
+const idleCheckTimer = new SharedTimer(IDLE_CHECK_INTERVAL_MS);
 /** Size of the cache of encoded messages. */
-const ENCODED_KEPT = 4;
+const ENCODED_CACHE_SIZE = 4;
 const DUPLICATE: Refusal = { code: 'DUPLICATE', message: 'these peers are already connected' };
 
 interface ThrottledConnection extends EstablishedConnection {
@@ -93,26 +93,26 @@ export class ConnectionManager {
   };
   #group: GroupIdentity | null;
   #listening: Listening | null = null;
-  #stopWatching: () => void = () => undefined;
+  #stopIdleChecks: () => void = () => undefined;
   #detachFromPages: (() => void) | undefined;
-  #watchedAt = 0;
+  #idleCheckedAt = 0;
   #closing: Promise<void> | null = null;
   readonly #encoded: { message: ProtocolMessage; frame: Uint8Array }[] = [];
   #encodedNext = 0;
 
-  constructor(options: ConnectionManagerDeps, transport: Transport) {
-    const nameBytes = encodeUtf8(options.self.name).length;
+  constructor(deps: ConnectionManagerDeps, transport: Transport) {
+    const nameBytes = encodeUtf8(deps.self.name).length;
     assert(nameBytes <= NAME_BYTES_MAX, 'the name fits into a HELLO frame');
-    this.#deps = options;
+    this.#deps = deps;
     this.#transport = transport;
-    this.#group = options.group;
+    this.#group = deps.group;
     this.#relay = new CircuitRelay({
       ...this.#inbound,
       send: (to, frame) => this.#established.get(to)?.connection.send(frame),
       hasRoom: (to) => this.#established.has(to) && this.queuedBytes(to) < RELAY_BUFFER_BYTES_MAX,
     });
     this.#outbound = new OutboundConnections({
-      options,
+      deps,
       transport,
       relay: this.#relay,
       established: this.#established,
@@ -122,31 +122,31 @@ export class ConnectionManager {
       listening: () => this.#listening,
     });
     this.#owner = {
-      identity: options.self.identity,
+      identity: deps.self.identity,
       hello: () => this.#hello(),
       keys: (side) => this.#keys(side),
-      firstEntryHash: () => options.firstEntryHash(),
-      credentials: (knock) => options.credentials(knock),
+      firstEntryHash: () => deps.firstEntryHash(),
+      credentials: (knock) => deps.credentials(knock),
       checkHello: (connection, hello) => this.#checkHello(connection, hello),
       onAuthenticated: (connection) => void this.#authorise(connection),
       onConfirm: (connection) => this.#onConfirm(connection),
       onActivity: ({ hello }) => {
-        if (hello !== null) options.handlers.onActivity(hello.id);
+        if (hello !== null) deps.handlers.onActivity(hello.id);
       },
       onMessage: ({ hello }, message) => {
-        if (hello !== null) options.handlers.onMessage(hello.id, message, hello.key);
+        if (hello !== null) deps.handlers.onMessage(hello.id, message, hello.key);
       },
       onEphemeral: ({ hello }, ephemeral) => {
-        if (hello !== null) options.handlers.onEphemeral(hello.key, ephemeral);
+        if (hello !== null) deps.handlers.onEphemeral(hello.key, ephemeral);
       },
       handleRelaySegment: ({ hello }, payload) =>
         hello !== null && this.#relay.receive(hello.id, payload),
       handleFeatureFrame: ({ hello }, feature, content) => {
-        const handler = options.frames.get(feature);
+        const handler = deps.frames.get(feature);
         return hello === null || handler === undefined || handler(hello.id, content, hello.key);
       },
       throttle: (connection, traffic) => this.#throttle(connection, traffic),
-      onEnded: (connection, ending) => this.#ended(connection, ending),
+      onEnded: (connection, ending) => this.#onEnded(connection, ending),
     };
   }
 
@@ -164,8 +164,8 @@ export class ConnectionManager {
     });
     if (!listening.ok) return err(listenError(listening.error, at));
     this.#listening = listening.value;
-    this.#watchedAt = performance.now();
-    this.#stopWatching = watches.add(() => this.#checkIdle());
+    this.#idleCheckedAt = performance.now();
+    this.#stopIdleChecks = idleCheckTimer.add(() => this.#checkIdle());
     this.#detachFromPages = this.#deps.pages?.({
       keys: () => this.#keys('acceptor'),
       accepted: this.#inbound.accepted,
@@ -265,10 +265,11 @@ export class ConnectionManager {
   #relayOf(route: Route): PeerId | null {
     if (route.kind === 'circuit') return route.by;
     if (route.kind !== 'relayed') return null;
-    const holds = (address: Address): boolean => dhtKeyOf(address) === route.key;
+    const hasRelayKey = (address: Address): boolean => dhtKeyOf(address) === route.key;
     const connections = [...this.#established.values()];
     return (
-      connections.find(({ peer }) => parseAddressList(peer.address).some(holds))?.peer.id ?? null
+      connections.find(({ peer }) => parseAddressList(peer.address).some(hasRelayKey))?.peer.id ??
+      null
     );
   }
 
@@ -276,10 +277,10 @@ export class ConnectionManager {
    * Encodes a broadcast message once. The cache holds several, since a few batches go to one peer and then to the next.
    */
   #frameOf(message: ProtocolMessage): Uint8Array {
-    for (const each of this.#encoded) if (each.message === message) return each.frame;
+    for (const cached of this.#encoded) if (cached.message === message) return cached.frame;
     const frame = sealFrame(encodeMessage(message, HEADER_BYTES));
     this.#encoded[this.#encodedNext] = { message, frame };
-    this.#encodedNext = (this.#encodedNext + 1) % ENCODED_KEPT;
+    this.#encodedNext = (this.#encodedNext + 1) % ENCODED_CACHE_SIZE;
     return frame;
   }
 
@@ -311,7 +312,7 @@ export class ConnectionManager {
 
   async #close(): Promise<void> {
     this.#outbound.stop();
-    this.#stopWatching();
+    this.#stopIdleChecks();
     this.#detachFromPages?.();
     const transport = this.#transport.close();
     // Relayed connections close first: their last frames travel over the others.
@@ -320,11 +321,11 @@ export class ConnectionManager {
     await Promise.all([transport, this.#endAll(() => true)]);
   }
 
-  async #endAll(which: (connection: Connection) => boolean): Promise<void> {
-    const ending = [...this.#connections].filter(which);
-    const gone = ending.map((connection) => connection.closed());
+  async #endAll(shouldEnd: (connection: Connection) => boolean): Promise<void> {
+    const ending = [...this.#connections].filter(shouldEnd);
+    const closed = ending.map((connection) => connection.closed());
     for (const connection of ending) connection.end('this peer closes');
-    await Promise.all(gone);
+    await Promise.all(closed);
   }
 
   #hello(): Hello {
@@ -439,7 +440,7 @@ export class ConnectionManager {
       const duplicate = this.#connectionToCopyOf(peer, refusal);
       if (duplicate !== undefined) {
         if ((await duplicate.connection.probe(PROBE_MS)) !== null) {
-          connection.refuse(clash(duplicate.peer, peer));
+          connection.refuse(clashRefusal(duplicate.peer, peer));
           return;
         }
         if (this.#established.get(duplicate.peer.id) === duplicate)
@@ -461,7 +462,7 @@ export class ConnectionManager {
       const replacesRelayed =
         sameProcess(older.peer, peer) && older.connection.isCircuit && !connection.isCircuit;
       if (!replacesRelayed && (await older.connection.probe(PROBE_MS)) !== null) {
-        const refusal = clash(older.peer, peer);
+        const refusal = clashRefusal(older.peer, peer);
         if (refusal.code === 'ID_CLASH' && this.#resolveIdClash(older, peer, refusal)) {
           await older.connection.closed();
           continue;
@@ -516,7 +517,7 @@ export class ConnectionManager {
     const hasOwnKey = self.identity.publicKey === peer.key;
     if (peer.id !== self.id && !hasOwnKey) return this.#deps.refusalFor(peer);
     const keepsId = hasOwnKey ? connection.hasLongerUptime : connection.side === 'acceptor';
-    return keepsId ? clash({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
+    return keepsId ? clashRefusal({ id: self.id, key: self.identity.publicKey }, peer) : 'yield';
   }
 
   #onConfirm(connection: Connection): void {
@@ -533,7 +534,7 @@ export class ConnectionManager {
     const older = this.#established.get(peer.id);
     if (older !== undefined && !sameProcess(older.peer, peer)) {
       // The older connection came up during this handshake, so its peer is known to be alive.
-      connection.refuse(clash(older.peer, peer));
+      connection.refuse(clashRefusal(older.peer, peer));
       return;
     }
     this.#establish(connection, peer);
@@ -577,18 +578,18 @@ export class ConnectionManager {
     this.#deps.handlers.onDisconnected(established.peer.id, false);
   }
 
-  #ended(connection: Connection, ending: ConnectionEnd): void {
+  #onEnded(connection: Connection, ending: ConnectionEnd): void {
     this.#connections.delete(connection);
     this.#releaseSlot(connection);
     if (this.#closing !== null) return;
-    this.#report(connection, ending);
+    this.#reportEnd(connection, ending);
     const established =
       connection.peer === null ? undefined : this.#established.get(connection.peer.id);
-    if (established?.connection === connection) this.#lost(established, ending);
+    if (established?.connection === connection) this.#onLost(established, ending);
     else this.#outbound.failed(connection, ending);
   }
 
-  #report(connection: Connection, ending: ConnectionEnd): void {
+  #reportEnd(connection: Connection, ending: ConnectionEnd): void {
     const { refusal, by } = ending;
     const { address, hello } = connection;
     const peer = hello?.id ?? null;
@@ -597,8 +598,9 @@ export class ConnectionManager {
     const { code, evidence, message } = refusal;
     const level = code === 'WAIT' ? 'debug' : 'warn';
     this.#deps.logger[level]('connection-refused', { code, message, by, peer, address });
-    const isCaller = by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';
-    if (isCaller && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
+    const isInboundHandshake =
+      by === 'us' && connection.side === 'acceptor' && ending.stage !== 'up';
+    if (isInboundHandshake && code !== 'TOO_OLD' && code !== 'TOO_NEW') return;
     const { key = null, name = '', promised = null } = hello ?? {};
     const remote = ending.wasAuthenticated ? this.#authenticatedPeerOf(connection) : null;
     const isVerifiedMember = remote !== null && this.#deps.isMemberBySignatures(remote);
@@ -607,7 +609,7 @@ export class ConnectionManager {
     this.#deps.handlers.onRefused({ code, message, ...about, ...(evidence && { evidence }) });
   }
 
-  #lost(established: EstablishedConnection, ending: ConnectionEnd): void {
+  #onLost(established: EstablishedConnection, ending: ConnectionEnd): void {
     const { id } = established.peer;
     this.#established.delete(id);
     this.#relay.onDisconnected(id);
@@ -617,10 +619,10 @@ export class ConnectionManager {
 
   #checkIdle(): void {
     const now = performance.now();
-    const late = now - this.#watchedAt > 2 * IDLE_CHECK_INTERVAL_MS;
-    this.#watchedAt = now;
+    const wasStalled = now - this.#idleCheckedAt > 2 * IDLE_CHECK_INTERVAL_MS;
+    this.#idleCheckedAt = now;
     // After a stall of this process every connection looks idle until the buffered input has been read.
-    if (late) return;
+    if (wasStalled) return;
     for (const { connection } of this.#established.values()) {
       const silence = now - connection.lastReadAt;
       const isDirect = connection.route().kind === 'direct';
@@ -638,15 +640,15 @@ function sameProcess(a: Process, b: Process): boolean {
 }
 
 /** The refusal for a connection whose id or key is already in use, here or by a connected peer. */
-function clash(
-  there: { readonly id: PeerId; readonly key: PeerKey; readonly nonce?: number },
+function clashRefusal(
+  holder: { readonly id: PeerId; readonly key: PeerKey; readonly nonce?: number },
   newcomer: ConnectedPeer,
 ): Refusal {
-  const { id } = there;
-  if (there.key !== newcomer.key) {
+  const { id } = holder;
+  if (holder.key !== newcomer.key) {
     return { code: 'ID_CLASH', message: `somebody else has id ${id}` };
   }
-  if (there.nonce === newcomer.nonce) return DUPLICATE;
+  if (holder.nonce === newcomer.nonce) return DUPLICATE;
   return { code: 'ID_IN_USE', message: `another process runs peer ${id}` };
 }
 

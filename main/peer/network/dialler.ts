@@ -41,7 +41,7 @@ interface DialState {
   /** The sum of the delays since the peer was last expected to answer, milliseconds. */
   awayMs: number;
   /** The current delay is the long backoff for an offline peer. */
-  isResting: boolean;
+  isInLongBackoff: boolean;
   /** An attempt is under way. */
   busy: boolean;
   timer: Timer | null;
@@ -142,7 +142,7 @@ export class Dialler {
   #resetBackoff(state: DialState | undefined): void {
     if (state === undefined) return;
     state.awayMs = 0;
-    if (state.isResting) this.#restart(state);
+    if (state.isInLongBackoff) this.#restart(state);
   }
 
   /** Adding a known seed again restarts its attempts: a peer that had moved may be back at that address. */
@@ -164,7 +164,7 @@ export class Dialler {
   learned(target: DialTarget, id: PeerId | null, address: Address): void {
     const state = target as DialState;
     if (id === null)
-      state.addresses = state.addresses.filter((each) => !sameAddress(each, address));
+      state.addresses = state.addresses.filter((other) => !sameAddress(other, address));
     else if (state.seed) state.id = id;
   }
 
@@ -190,7 +190,7 @@ export class Dialler {
     for (const state of this.#states()) {
       if (state.id !== id) continue;
       state.awayMs = 0;
-      if (state.isResting) cancelTimer(state);
+      if (state.isInLongBackoff) cancelTimer(state);
       if (state.busy) continue;
       state.attempts = how.good ? 0 : state.attempts + 1;
       this.#schedule(state, how.refused ? REDIAL_REFUSED_MS : this.#nextDelayMs(state));
@@ -201,11 +201,11 @@ export class Dialler {
    * Whether this attempt goes to the last of a member's addresses. For a member with a DHT address, only the DHT attempts count.
    * False for a seed.
    */
-  isLast(target: DialTarget): boolean {
+  isLastAddress(target: DialTarget): boolean {
     const { id, seed, addresses, attempts } = target as DialState;
     if (seed || id === null) return false;
-    const triesAllRoutes = addresses.some(isDhtAddress) || !this.#dhtPeers.has(id);
-    return triesAllRoutes && (attempts + 1) % addresses.length === 0;
+    const isLastRoute = addresses.some(isDhtAddress) || !this.#dhtPeers.has(id);
+    return isLastRoute && (attempts + 1) % addresses.length === 0;
   }
 
   /** The first override address of a peer; null if it has none. */
@@ -231,10 +231,10 @@ export class Dialler {
     const [first, longest] = state.addresses.some(isDhtAddress)
       ? [REDIAL_INDIRECT_FIRST_MS, REDIAL_INDIRECT_MAX_MS]
       : [REDIAL_FIRST_MS, REDIAL_MAX_MS];
-    const away = this.#offlineDelayMs(state);
-    state.isResting = away > longest;
-    const most = state.isResting ? away : backoffMs(rounds, first, longest);
-    const wait = most * (0.5 + this.#owner.random() / 2);
+    const offlineMs = this.#offlineDelayMs(state);
+    state.isInLongBackoff = offlineMs > longest;
+    const ceilingMs = state.isInLongBackoff ? offlineMs : backoffMs(rounds, first, longest);
+    const wait = ceilingMs * (0.5 + this.#owner.random() / 2);
     state.awayMs += wait;
     return wait;
   }
@@ -243,8 +243,10 @@ export class Dialler {
   #offlineDelayMs(state: DialState): number {
     // A joining peer has no members that would dial it, so it keeps dialling often.
     if (this.#listed.size === 0) return 0;
-    const away = [...this.#listed].filter((id) => !this.#owner.isConnectedOrRedialling(id)).length;
-    const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, away) * REDIAL_AWAY_EACH_MS);
+    const offlineCount = [...this.#listed].filter(
+      (id) => !this.#owner.isConnectedOrRedialling(id),
+    ).length;
+    const longest = Math.min(REDIAL_AWAY_MAX_MS, Math.max(1, offlineCount) * REDIAL_AWAY_EACH_MS);
     return Math.min(longest, state.awayMs * REDIAL_AWAY_SHARE);
   }
 
@@ -282,7 +284,7 @@ function newDialState(id: PeerId | null, addresses: readonly Address[], seed: bo
     addresses,
     attempts: 0,
     awayMs: 0,
-    isResting: false,
+    isInLongBackoff: false,
     busy: false,
     timer: null,
   };
@@ -291,7 +293,7 @@ function newDialState(id: PeerId | null, addresses: readonly Address[], seed: bo
 function cancelTimer(state: DialState): void {
   if (state.timer !== null) clearTimeout(state.timer);
   state.timer = null;
-  state.isResting = false;
+  state.isInLongBackoff = false;
 }
 
 function isDhtAddress(address: Address): boolean {

@@ -8,9 +8,9 @@ import type { Address } from '../../util/addresses.ts';
 import { STABLE_CONNECTION_MS, LIVENESS_CHECK_MS } from './limits.ts';
 
 /** Redials before giving up: a dying process may still accept connections for a moment. */
-const TRIES = 8;
+const REDIALS_MAX = 8;
 /** Consecutive short-lived connections to one process after which a close is reported without a redial. */
-const SHORT_LINKS_MAX = 3;
+const SHORT_LIVED_MAX = 3;
 
 export type RedialOutcome =
   /** Nothing listens there. */
@@ -22,8 +22,8 @@ export type RedialOutcome =
 export interface LivenessOwner {
   /** Dials the peer; the owner reports the outcome to {@link LivenessChecks.redialled}. */
   readonly redial: (id: PeerId, address: Address) => void;
-  /** The close can be reported now. `short`: consecutive short-lived connections to this process. */
-  readonly onResult: (id: PeerId, isGone: boolean, short: number) => void;
+  /** The close can be reported now. `shortLivedCount`: consecutive short-lived connections to this process. */
+  readonly onResult: (id: PeerId, isGone: boolean, shortLivedCount: number) => void;
 }
 
 interface Redial {
@@ -57,20 +57,20 @@ export class LivenessChecks {
     const inARow = before?.nonce === nonce ? before.count : 0;
     const count = livedMs >= STABLE_CONNECTION_MS ? 0 : inARow + 1;
     this.#shortLived.set(id, { nonce, count });
-    if (address === null || count > SHORT_LINKS_MAX) {
+    if (address === null || count > SHORT_LIVED_MAX) {
       this.#owner.onResult(id, false, count);
       return;
     }
-    const timer = setTimeout(() => this.decide(id, false), LIVENESS_CHECK_MS);
+    const timer = setTimeout(() => this.finish(id, false), LIVENESS_CHECK_MS);
     this.#running.set(id, { address, timer, tries: 1 });
     this.#owner.redial(id, address);
   }
 
-  redialled(id: PeerId, found: RedialOutcome): void {
+  redialled(id: PeerId, outcome: RedialOutcome): void {
     const redial = this.#running.get(id);
     if (redial === undefined) return;
-    if (found !== 'cut' || redial.tries >= TRIES) {
-      this.decide(id, found === 'gone');
+    if (outcome !== 'cut' || redial.tries >= REDIALS_MAX) {
+      this.finish(id, outcome === 'gone');
       return;
     }
     redial.tries++;
@@ -80,7 +80,7 @@ export class LivenessChecks {
   }
 
   /** Ends the check and reports its result, unless that has happened already. */
-  decide(id: PeerId, isGone: boolean): void {
+  finish(id: PeerId, isGone: boolean): void {
     const redial = this.#running.get(id);
     if (redial === undefined) return;
     clearTimeout(redial.timer);

@@ -46,7 +46,7 @@ export interface EstablishedConnection {
 }
 
 interface OutboundOwner {
-  readonly options: ConnectionManagerDeps;
+  readonly deps: ConnectionManagerDeps;
   readonly transport: Transport;
   readonly relay: CircuitRelay;
   readonly established: ReadonlyMap<PeerId, EstablishedConnection>;
@@ -80,7 +80,7 @@ export class OutboundConnections {
 
   constructor(owner: OutboundOwner) {
     this.#owner = owner;
-    const { dialOverrides, handlers } = owner.options;
+    const { dialOverrides, handlers } = owner.deps;
     const { gateway } = owner.transport;
     if (gateway !== undefined) this.#seeds.push({ ...gateway, id: null });
     this.#dialler = new Dialler(
@@ -93,9 +93,9 @@ export class OutboundConnections {
     );
     this.#liveness = new LivenessChecks({
       redial: (id, address) => void this.#dial({ target: null, address, redial: id }),
-      onResult: (id, isGone, short) => {
+      onResult: (id, isGone, shortLivedCount) => {
         handlers.onDisconnected(id, isGone);
-        this.#dialler.lost(id, { good: short === 0, refused: false });
+        this.#dialler.lost(id, { good: shortLivedCount === 0, refused: false });
       },
     });
   }
@@ -113,14 +113,14 @@ export class OutboundConnections {
 
   setPeers(members: readonly Member[]): void {
     if (this.#owner.transport.gateway !== undefined) return;
-    this.#dialler.setPeers(members.filter(({ id }) => id !== this.#owner.options.self.id));
+    this.#dialler.setPeers(members.filter(({ id }) => id !== this.#owner.deps.self.id));
   }
 
   addSeed(address: string): void {
     if (this.#owner.transport.gateway !== undefined) return;
     const seed = parseAddress(address);
     if (!seed.ok) {
-      this.#owner.options.logger.warn('bad-seed', { address, why: seed.error });
+      this.#owner.deps.logger.warn('bad-seed', { address, why: seed.error });
       return;
     }
     this.#seeds.push(seed.value);
@@ -179,7 +179,7 @@ export class OutboundConnections {
   /** Asks connected members to relay to a peer that answers at none of its addresses. */
   async #dialThroughRelay(target: DialTarget, address: Address): Promise<void> {
     const { id } = target;
-    if (id === null || !this.#dialler.isLast(target)) return;
+    if (id === null || !this.#dialler.isLastAddress(target)) return;
     if (this.#diallingByRelay.has(id) || this.#owner.established.has(id) || this.#liveness.has(id))
       return;
     this.#diallingByRelay.add(id);
@@ -194,27 +194,28 @@ export class OutboundConnections {
    * a relay may accept the stream and then forward nothing.
    */
   *#relaysTo(id: PeerId): Iterable<PeerId> {
-    const { isClosing, established, options } = this.#owner;
+    const { isClosing, established, deps } = this.#owner;
     const all = [...established.values()];
     const first = Math.floor(Math.random() * all.length);
-    for (const link of [...all.slice(first), ...all.slice(0, first)]) {
+    for (const candidate of [...all.slice(first), ...all.slice(0, first)]) {
       if (isClosing() || established.has(id)) return;
-      const { connection, peer } = link;
-      if (established.get(peer.id) !== link || connection.isCircuit) continue;
-      if (!options.isStranger(peer.key) && options.mayReach(peer.id, id)) yield peer.id;
+      const { connection, peer } = candidate;
+      if (established.get(peer.id) !== candidate || connection.isCircuit) continue;
+      if (!deps.isStranger(peer.key) && deps.mayReach(peer.id, id)) yield peer.id;
     }
   }
 
   /** The transport could not open a channel. */
   #onDialFailed({ address, redial, target }: DialAttempt, { kind, why }: DialFailure): void {
-    this.#owner.options.logger.debug('not-reached', { address: formatAddress(address), kind, why });
+    this.#owner.deps.logger.debug('not-reached', { address: formatAddress(address), kind, why });
     if (redial !== null) this.#liveness.redialled(redial, REDIAL_OUTCOMES[kind]);
     if (target === null) return;
     if (target.seed)
       this.#reportJoinFailure(address, kind === 'foreign' ? 'no-peer' : 'silent', why);
     void this.#dialThroughRelay(target, address);
     const { id } = target;
-    if (id !== null && this.#dialler.isLast(target)) this.#owner.options.handlers.onDialFailed(id);
+    if (id !== null && this.#dialler.isLastAddress(target))
+      this.#owner.deps.handlers.onDialFailed(id);
     this.#dialler.failed(target, false);
   }
 
@@ -223,7 +224,7 @@ export class OutboundConnections {
     const address = formatAddress(at);
     if (this.#owner.isClosing() || this.#joinFailures.get(address) === joinFailure) return;
     this.#joinFailures.set(address, joinFailure);
-    this.#owner.options.handlers.onSeedUnreachable(address, joinFailure, why);
+    this.#owner.deps.handlers.onSeedUnreachable(address, joinFailure, why);
   }
 
   /** Whether a connection was made by dialling a seed. */
@@ -239,7 +240,7 @@ export class OutboundConnections {
 
   /** The connection's handshake is complete. */
   onConnected(id: PeerId, connection: Connection): void {
-    this.#liveness.decide(id, false);
+    this.#liveness.finish(id, false);
     const attempt = this.#attempts.get(connection);
     if (attempt !== undefined) this.#joinFailures.delete(formatAddress(attempt.address));
     // While the connection is relayed, dialling continues in search of a direct one.
@@ -257,9 +258,9 @@ export class OutboundConnections {
     if (joinFailure !== null) this.#reportJoinFailure(address, joinFailure, ending.why);
     const refused = ending.refusal !== null && !BENIGN_REFUSALS.has(ending.refusal.code);
     const { hello } = connection;
-    const isOther = !target.seed && hello !== null && hello.id !== target.id;
-    if (isOther) void this.#dialThroughRelay(target, address);
-    this.#dialler.failed(target, refused || isOther);
+    const isOtherPeer = !target.seed && hello !== null && hello.id !== target.id;
+    if (isOtherPeer) void this.#dialThroughRelay(target, address);
+    this.#dialler.failed(target, refused || isOtherPeer);
   }
 
   /** An established connection has closed. */
@@ -269,7 +270,7 @@ export class OutboundConnections {
       this.#liveness.begin(peer, livedMs, this.#redialAddress(peer, connection));
       return;
     }
-    this.#owner.options.handlers.onDisconnected(peer.id, false);
+    this.#owner.deps.handlers.onDisconnected(peer.id, false);
     this.#dialler.lost(peer.id, { good: false, refused: true });
   }
 

@@ -7,17 +7,17 @@ import { monotonicNow } from '../../util/clock.ts';
 
 /** Calls its listeners in turn whenever the monotonic clock reaches a multiple of the interval. */
 export class SharedTimer {
-  readonly #ms: number;
+  readonly #intervalMs: number;
   readonly #listeners = new Set<() => void>();
   #timer: Timer | undefined;
 
-  constructor(ms: number) {
-    this.#ms = ms;
+  constructor(intervalMs: number) {
+    this.#intervalMs = intervalMs;
   }
 
   /** Returns a function that removes the listener. */
   add(listener: () => void): () => void {
-    if (this.#listeners.size === 0) this.#set();
+    if (this.#listeners.size === 0) this.#schedule();
     this.#listeners.add(listener);
     return () => {
       this.#listeners.delete(listener);
@@ -26,14 +26,14 @@ export class SharedTimer {
   }
 
   /** A timer may fire slightly early, so the next multiple is at least half an interval away. */
-  #set(): void {
+  #schedule(): void {
     const now = monotonicNow();
-    const next = Math.ceil(now / this.#ms + 0.5) * this.#ms;
-    this.#timer = setTimeout(() => this.#ring(), Math.ceil(next - now));
+    const next = Math.ceil(now / this.#intervalMs + 0.5) * this.#intervalMs;
+    this.#timer = setTimeout(() => this.#tick(), Math.ceil(next - now));
   }
 
-  #ring(): void {
-    this.#set();
+  #tick(): void {
+    this.#schedule();
     for (const listener of this.#listeners) listener();
   }
 }

@@ -20,7 +20,7 @@ export interface DhtOptions {
 export interface Network {
   /**
    * The transport of one peer; with `dht` it also reaches peers behind NATs. It opens nothing before `listen` or `dial`, and
-   * watches for changes of the network itself (`TransportOwner.moved`).
+   * watches for changes of the network itself (`TransportOwner.onAddressChanged`).
    */
   readonly createTransport: (dht?: DhtOptions) => Transport;
   /** TLS for the relayed connections of one peer. Its tunnels share a certificate, which no other peer has. */

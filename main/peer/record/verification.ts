@@ -34,13 +34,13 @@ import { hexOf } from '../../util/bytes.ts';
 import { sha256, recordSignedBytes, verifySignature } from '../keys/identity.ts';
 
 /** Size of the cache of verified Merkle roots: messages that were signed together are usually read together. */
-const ROOTS_KEPT = 256;
+const SIGNATURE_CACHE_SIZE = 256;
 
 /**
  * Rate limit on signature checks for messages from non-voters, per second; each check takes 0.1 ms. Messages over the limit are dropped,
  * and honest peers resubmit them.
  */
-const CHECKED_A_SECOND = 200;
+const SIGNATURE_CHECKS_A_SECOND = 200;
 
 const computeChainHash: ChainHash = chainHashWith(sha256, ({ body, kind }) =>
   kind === 'message' ? chainedPart(sha256, body) : body,
@@ -108,7 +108,7 @@ export class RecordVerifier {
   readonly #origin: Uint8Array;
   /** Results of signature checks, by author, root and signature. */
   readonly #signatureCache = new Map<string, boolean>();
-  readonly #checkLimit = TokenBucket.perSecond(CHECKED_A_SECOND, performance.now());
+  readonly #checkLimit = TokenBucket.perSecond(SIGNATURE_CHECKS_A_SECOND, performance.now());
 
   constructor(origin: Uint8Array) {
     this.#origin = origin;
@@ -123,17 +123,17 @@ export class RecordVerifier {
     frame: ProtocolMessage,
     pending: (id: MessageId) => Message | undefined = () => undefined,
   ): boolean {
-    const isTrue = (message: Message): boolean => {
+    const isKnownOrIntact = (message: Message): boolean => {
       const held = pending(message.id);
       return (held !== undefined && isSame(held, message)) || this.isIntact(message);
     };
     switch (frame.kind) {
       case 'submit':
       case 'tentative':
-        return frame.messages.every(isTrue);
+        return frame.messages.every(isKnownOrIntact);
       case 'accept':
       case 'entries':
-        return frame.entries.every((entry) => entry.kind !== 'message' || isTrue(entry));
+        return frame.entries.every((entry) => entry.kind !== 'message' || isKnownOrIntact(entry));
       default:
         return true;
     }
@@ -163,16 +163,16 @@ export class RecordVerifier {
 
   /** Whether a message's id matches its record, and its content is present unless its author has deleted it. */
   isIntact(message: Message): boolean {
-    if (!(message instanceof DerivedEntry) && !this.#hasOwnId(message)) return false;
-    return !isErased(message.body) || this.#isDeleted(message);
+    if (!(message instanceof DerivedEntry) && !this.#hasMatchingId(message)) return false;
+    return !isErased(message.body) || this.#carriesValidDeletion(message);
   }
 
-  #hasOwnId({ id, author, after, sentAt, body }: Message): boolean {
+  #hasMatchingId({ id, author, after, sentAt, body }: Message): boolean {
     const digest = digestOf(sha256, { origin: this.#origin, author, after, sentAt }, body);
     return digest !== null && recordId(sentAt, digest) === id;
   }
 
-  #isDeleted(message: Message): boolean {
+  #carriesValidDeletion(message: Message): boolean {
     const deletion = deletionIn(message);
     return deletion !== null && this.isValidDeletion(deletion);
   }
@@ -204,7 +204,7 @@ export class RecordVerifier {
     const known = this.#signatureCache.get(name);
     if (known !== undefined) return known;
     const isValid = verify();
-    if (this.#signatureCache.size >= ROOTS_KEPT) this.#signatureCache.clear();
+    if (this.#signatureCache.size >= SIGNATURE_CACHE_SIZE) this.#signatureCache.clear();
     this.#signatureCache.set(name, isValid);
     return isValid;
   }

@@ -53,7 +53,7 @@ import {
  * The core holds only the newest ids in memory, so an old message that a leader sequences a second time is first
  * detected here, by the unique index. The write is rolled back.
  */
-const REPEATED: PeerError = {
+const DUPLICATE_MESSAGE: PeerError = {
   code: 'DIVERGED',
   message:
     'The leader has given an old message a second number, so its program is damaged or lies. Nothing of that is stored: ' +
@@ -211,7 +211,8 @@ export class LogDatabase {
       return this.#checkFiles();
     } catch (error) {
       if (this.#db.inTransaction) rollback.run();
-      if ((error as { code?: unknown }).code === 'SQLITE_CONSTRAINT_UNIQUE') return REPEATED;
+      if ((error as { code?: unknown }).code === 'SQLITE_CONSTRAINT_UNIQUE')
+        return DUPLICATE_MESSAGE;
       return storageError(error, this.#folder);
     }
   }
@@ -234,7 +235,7 @@ export class LogDatabase {
         return this.#addPending(packed, readSpans(r, readMessageSpan), at);
       }
       case ERASE:
-        return this.#delete(packed, readMessageSpan(r));
+        return this.#applyDeletion(packed, readMessageSpan(r));
       case OP.promise:
         this.#state.promised_number = r.u53();
         this.#state.promised_leader = r.u32();
@@ -375,19 +376,19 @@ export class LogDatabase {
     }
     this.#statements.insertEntries.run(packed, entries);
     if (this.#pending.size > 0) this.#pending.remove(packed, entries);
-    for (const entry of entries) if (entry[7] === MESSAGE) this.#deleteIfAsked(packed, entry);
+    for (const entry of entries) if (entry[7] === MESSAGE) this.#applyIfDeletion(packed, entry);
   }
 
   #addPending(packed: Uint8Array, messages: readonly MessageSpan[], at: 'front' | 'back'): void {
     this.#pending.add(packed, messages, at);
-    for (const message of messages) this.#deleteIfAsked(packed, message);
+    for (const message of messages) this.#applyIfDeletion(packed, message);
   }
 
-  #deleteIfAsked(packed: Uint8Array, span: MessageSpan | EntrySpan): void {
-    if (span[3] > 0 && packed[bodyAt(span)] === DELETION) this.#delete(packed, span);
+  #applyIfDeletion(packed: Uint8Array, span: MessageSpan | EntrySpan): void {
+    if (span[3] > 0 && packed[bodyAt(span)] === DELETION) this.#applyDeletion(packed, span);
   }
 
-  #delete(packed: Uint8Array, span: MessageSpan | EntrySpan): void {
+  #applyDeletion(packed: Uint8Array, span: MessageSpan | EntrySpan): void {
     if (this.#eraser?.applyDeletion(unpackMessage(packed, span)) === true)
       this.#hasErasedDataInWal = true;
   }

@@ -16,13 +16,13 @@ import { messageOfRow, type MessageColumns } from './stored-state.ts';
 
 /** Runs inside the transactions of `LogDatabase`. */
 export class Eraser {
-  readonly #signatures: RecordVerifier;
+  readonly #verifier: RecordVerifier;
   readonly #pending: PendingTable;
   readonly #find: SqlStatement;
   readonly #replaceBody: SqlStatement;
 
   constructor(db: SqlDatabase, origin: Uint8Array, pending: PendingTable) {
-    this.#signatures = new RecordVerifier(origin);
+    this.#verifier = new RecordVerifier(origin);
     this.#pending = pending;
     this.#find = db
       .prepare('SELECT id, author, after, sent_at, body FROM log WHERE id = ? AND kind = 0')
@@ -36,7 +36,7 @@ export class Eraser {
    */
   applyDeletion(deletion: Message): boolean {
     const id = deletionTargetOf(deletion.body);
-    if (id === null || !this.#signatures.isValidDeletion(deletion)) return false;
+    if (id === null || !this.#verifier.isValidDeletion(deletion)) return false;
     const key = new Uint8Array(UUID_BYTES);
     writeUuid(id, key, 0);
     const found = this.#find.get(key) as MessageColumns | undefined;

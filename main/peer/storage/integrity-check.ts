@@ -49,17 +49,17 @@ function checkState(db: SqlDatabase): string | null {
       'SELECT (SELECT count(*) FROM pending) AS pending, (SELECT count(*) FROM known) AS known',
     )
     .get() as RowCounts;
-  const holds =
+  const matchesChecksum =
     state.seal === null
       ? isUntouched(state)
       : bytesEqual(state.seal, stateChecksumOf(state, counts));
-  if (!holds) return 'the state fails its checksum';
+  if (!matchesChecksum) return 'the state fails its checksum';
   const first = db.prepare('SELECT min(seq) FROM log').pluck().get() as number | null;
   if (first !== null && first !== 1) return `the log begins at ${first}`;
   const end = loadLastSeq(db);
   if (state.mark < 0 || state.mark > end) return `final up to ${state.mark}, stored up to ${end}`;
   if (end > 0 && state.group_id === null) return 'a log without a group';
-  if (state.group_id !== null && !isGroup(state)) return 'the group is unreadable';
+  if (state.group_id !== null && !hasValidGroup(state)) return 'the group is unreadable';
   if (state.self_id !== null && state.identity_seed?.length !== 32) {
     return 'the identity key is unreadable';
   }
@@ -68,14 +68,14 @@ function checkState(db: SqlDatabase): string | null {
     .raw()
     .get(end) as [number, number] | undefined;
   if (epoch === undefined) return null;
-  const above =
+  const isAbovePromise =
     epoch[0] > state.promised_number ||
     (epoch[0] === state.promised_number && epoch[1] > state.promised_leader);
-  return above ? 'the promise is below the last entry' : null;
+  return isAbovePromise ? 'the promise is below the last entry' : null;
 }
 
 /** Whether the stored roots derive the group's original id. */
-function isGroup({ credentials, group_id: id, group_roots: roots }: StateRow): boolean {
+function hasValidGroup({ credentials, group_id: id, group_roots: roots }: StateRow): boolean {
   const decoded = roots instanceof Uint8Array ? decodeRoots(roots) : null;
   if (decoded === null || !(credentials instanceof Uint8Array)) return false;
   return id !== null && bytesEqual(id, groupOf(decoded).origin);
@@ -187,7 +187,7 @@ function followsFrom(previous: Uint8Array, row: LogRow): boolean {
 }
 
 /** Entries checked in one step, a few milliseconds of work. */
-const CHECKED_IN_A_STEP = 256;
+const ENTRIES_PER_STEP = 256;
 
 interface CheckedLog {
   readonly handle: SqlDatabase;
@@ -206,7 +206,7 @@ export function* checkInSteps(
 ): Generator<string | null, void> {
   let to = end - Math.floor(start * end);
   for (let left = end; left > 0;) {
-    const count = Math.min(CHECKED_IN_A_STEP, to, left);
+    const count = Math.min(ENTRIES_PER_STEP, to, left);
     // Provisional entries may have been truncated in the meantime.
     const [from, last] = [to - count + 1, Math.min(to, log.lastSeq)];
     yield from > last ? null : checkChain(log.handle, from, last);

@@ -36,8 +36,8 @@ export function placeholders(columns: number, rows: number): string {
 
 /** A rejected row leaves the earlier rows in the table, so the caller must roll back its transaction. */
 export class PackedInsert<Span extends PackedSpan> {
-  readonly #one: SqlStatement;
-  readonly #many: SqlStatement;
+  readonly #insertOne: SqlStatement;
+  readonly #insertMany: SqlStatement;
 
   /** `columns`: the SQL expression for each column, over the `width` numbers of a span. */
   constructor(
@@ -50,8 +50,8 @@ export class PackedInsert<Span extends PackedSpan> {
         `INSERT OR FAIL INTO ${table} (${Object.keys(columns).join()})
          SELECT ${Object.values(columns).join()} FROM (VALUES ${placeholders(width, rows)})`,
       );
-    this.#one = insert(1);
-    this.#many = insert(ROWS_AT_ONCE);
+    this.#insertOne = insert(1);
+    this.#insertMany = insert(ROWS_AT_ONCE);
   }
 
   /** `spans` must be in ascending order of offset. */
@@ -65,7 +65,10 @@ export class PackedInsert<Span extends PackedSpan> {
         for (const number of spans[at] as Span) numbers.push(number);
       }
       // SQL counts bytes from 1.
-      (count === 1 ? this.#one : this.#many).run(...numbers, { bytes, before: from - 1 });
+      (count === 1 ? this.#insertOne : this.#insertMany).run(...numbers, {
+        bytes,
+        before: from - 1,
+      });
     }
   }
 }

@@ -64,7 +64,7 @@ class SqliteLogStore implements LogStore {
   readonly #port: StoragePort;
   readonly #handlers: StoreHandlers;
   readonly #packer = new ByteWriter();
-  readonly #answers = new Map<number, (bytes: Uint8Array) => void>();
+  readonly #pendingRequests = new Map<number, (bytes: Uint8Array) => void>();
   #lastToken = 0;
   /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
@@ -87,7 +87,7 @@ class SqliteLogStore implements LogStore {
   }
 
   async saveMetadata(metadata: FolderMetadata): Promise<void> {
-    await this.#ask((token) => ({ kind: 'save-metadata', token, metadata }));
+    await this.#request((token) => ({ kind: 'save-metadata', token, metadata }));
   }
 
   async saveGroup(group: StoredGroup, first: Entry | null): Promise<void> {
@@ -107,7 +107,7 @@ class SqliteLogStore implements LogStore {
     changes: readonly WriteOp[],
   ): Promise<void> {
     const ops = packOps(changes);
-    await this.#ask((token) => ({ kind: 'save-group', token, group, keep, ops }));
+    await this.#request((token) => ({ kind: 'save-group', token, group, keep, ops }));
   }
 
   write({ number, ops, urgent }: Write): void {
@@ -127,13 +127,13 @@ class SqliteLogStore implements LogStore {
 
   async findIds(ids: readonly MessageId[]): Promise<readonly MessageId[]> {
     const packed = packIds(ids);
-    const found = await this.#ask((token) => ({ kind: 'find-ids', token, ids: packed }));
-    const texts: MessageId[] = [];
+    const found = await this.#request((token) => ({ kind: 'find-ids', token, ids: packed }));
+    const foundIds: MessageId[] = [];
     for (let at = 0; at < found.length; at += UUID_BYTES) {
-      const text = readUuid(found, at);
-      if (text !== null) texts.push(text);
+      const id = readUuid(found, at);
+      if (id !== null) foundIds.push(id);
     }
-    return texts;
+    return foundIds;
   }
 
   async readEntries(range: EntryRange): Promise<readonly Entry[]> {
@@ -141,7 +141,7 @@ class SqliteLogStore implements LogStore {
   }
 
   readPacked(range: EntryRange): Promise<Uint8Array> {
-    return this.#ask((token) => ({ kind: 'read-entries', token, range }));
+    return this.#request((token) => ({ kind: 'read-entries', token, range }));
   }
 
   async pin(): Promise<Pin | null> {
@@ -151,9 +151,9 @@ class SqliteLogStore implements LogStore {
       wakeNext = resolve;
     });
     await earlier;
-    await this.#ask((token) => ({ kind: 'pin', token }));
+    await this.#request((token) => ({ kind: 'pin', token }));
     const release = async (): Promise<boolean> => {
-      await this.#ask((token) => ({ kind: 'unpin', token }));
+      await this.#request((token) => ({ kind: 'unpin', token }));
       wakeNext();
       return this.#isOpen;
     };
@@ -180,12 +180,12 @@ class SqliteLogStore implements LogStore {
     this.#end();
   }
 
-  #ask(request: (token: number) => StorageRequest): Promise<Uint8Array> {
+  #request(request: (token: number) => StorageRequest): Promise<Uint8Array> {
     if (!this.#isOpen) return Promise.resolve(NOTHING);
     this.#flush();
     const token = ++this.#lastToken;
     return new Promise((resolve) => {
-      this.#answers.set(token, resolve);
+      this.#pendingRequests.set(token, resolve);
       this.#port.post(request(token));
     });
   }
@@ -206,8 +206,8 @@ class SqliteLogStore implements LogStore {
         if (!this.#ended) this.#handlers.persisted(reply.upTo);
         return;
       case 'answered': {
-        const resolve = this.#answers.get(reply.token);
-        this.#answers.delete(reply.token);
+        const resolve = this.#pendingRequests.get(reply.token);
+        this.#pendingRequests.delete(reply.token);
         resolve?.(reply.bytes);
         return;
       }
@@ -229,7 +229,7 @@ class SqliteLogStore implements LogStore {
   /** Stops accepting writes, and resolves all outstanding requests with empty results. */
   #end(): void {
     this.#ended = true;
-    for (const resolve of this.#answers.values()) resolve(NOTHING);
-    this.#answers.clear();
+    for (const resolve of this.#pendingRequests.values()) resolve(NOTHING);
+    this.#pendingRequests.clear();
   }
 }

@@ -29,7 +29,7 @@ const CHECK_PAUSE_MS = 50;
  * busy.
  */
 const CHECK_STEPS = 80;
-const CHECK_REST_MS = 300_000;
+const CHECK_LONG_PAUSE_MS = 300_000;
 
 /**
  * Erased data is purged from the WAL within this time, milliseconds. Purging at every write would cost one checkpoint
@@ -90,8 +90,8 @@ function takeBatch(queue: StorageRequest[]): readonly StorageRequest[] {
 
 /** Read results are transferred, not copied. */
 function transferListOf(reply: StorageReply): ArrayBuffer[] {
-  const isLarge = reply.kind === 'answered' && reply.bytes.length > 0;
-  return isLarge ? [reply.bytes.buffer as ArrayBuffer] : [];
+  const hasBytes = reply.kind === 'answered' && reply.bytes.length > 0;
+  return hasBytes ? [reply.bytes.buffer as ArrayBuffer] : [];
 }
 
 /** Serves one database until `close`. */
@@ -127,7 +127,7 @@ export class StorageServer {
     };
     const closes = batch.some(({ kind }) => kind === 'close');
     if (!this.#failed) this.#perform(batch.some(isWrite), work);
-    if (!this.#failed && batch.some(isIdentity)) this.#checkpoint();
+    if (!this.#failed && batch.some(storesIdentity)) this.#checkpoint();
     for (const { kind } of batch) {
       if (kind === 'pin' || kind === 'unpin') this.#db.setPinned(false);
       if (kind !== 'pin') continue;
@@ -155,7 +155,7 @@ export class StorageServer {
     let steps = 0;
     const step = (): void => {
       steps += 1;
-      const pauseMs = steps % CHECK_STEPS === 0 ? CHECK_REST_MS : CHECK_PAUSE_MS;
+      const pauseMs = steps % CHECK_STEPS === 0 ? CHECK_LONG_PAUSE_MS : CHECK_PAUSE_MS;
       try {
         const { done, value: damage } = check.next();
         if (done === true) return;
@@ -168,8 +168,8 @@ export class StorageServer {
     this.#checkTimer = setTimeout(step, CHECK_AFTER_MS);
   }
 
-  #perform(writes: boolean, work: () => void): void {
-    if (writes) {
+  #perform(hasWrites: boolean, work: () => void): void {
+    if (hasWrites) {
       const error = this.#db.transaction(work);
       if (error !== null) this.#fail(error);
       return;
@@ -222,10 +222,10 @@ export class StorageServer {
 }
 
 function isWrite(request: StorageRequest): boolean {
-  return request.kind === 'write' || isIdentity(request);
+  return request.kind === 'write' || storesIdentity(request);
 }
 
 /** Whether the request stores the identity of the peer or of its group. */
-function isIdentity({ kind }: StorageRequest): boolean {
+function storesIdentity({ kind }: StorageRequest): boolean {
   return kind === 'save-metadata' || kind === 'save-group';
 }

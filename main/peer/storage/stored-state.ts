@@ -34,9 +34,9 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
   const metadata = state.self_id === null ? null : metadataOf(state, state.self_id);
   if (state.group_id === null) return { metadata, group: null, durable: null };
   const group: StoredGroup = {
-    id: plain(state.group_id),
-    roots: plain(must(state.group_roots, 'state.group_roots is set')),
-    credentials: plain(must(state.credentials, 'state.credentials is set')),
+    id: plainCopy(state.group_id),
+    roots: plainCopy(must(state.group_roots, 'state.group_roots is set')),
+    credentials: plainCopy(must(state.credentials, 'state.credentials is set')),
   };
   const first = firstOfTail(db, state.mark, limits);
   return {
@@ -45,11 +45,11 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
     durable: {
       promised: { number: state.promised_number, leader: state.promised_leader },
       commitIndex: state.mark,
-      tail: packFrom(db, first),
-      tailPrev: placeBefore(db, first, group),
+      tail: packTail(db, first),
+      tailPrev: entryBeforeTail(db, first, group),
       voterSets: lastVoterSets(db),
       pending: loadPending(db),
-      lastOwn: state.last_own === null ? null : uuid(state.last_own),
+      lastOwn: state.last_own === null ? null : messageIdOf(state.last_own),
       known: loadKnown(db),
       ...(state.stale !== null && { isStale: true }),
     },
@@ -59,7 +59,7 @@ export function loadStored(db: SqlDatabase, limits: TailLimits): PackedStoredSta
 function metadataOf(state: StateRow, selfId: number): FolderMetadata {
   return {
     selfId,
-    privateKey: plain(must(state.identity_seed, 'state.identity_seed is set')),
+    privateKey: plainCopy(must(state.identity_seed, 'state.identity_seed is set')),
     name: must(state.name, 'state.name is set'),
     host: must(state.host, 'state.host is set'),
     port: must(state.port, 'state.port is set'),
@@ -70,13 +70,13 @@ function metadataOf(state: StateRow, selfId: number): FolderMetadata {
 }
 
 /** The first seq of the tail: all entries after the commit index, and as many before it as `limits` allow. */
-function firstOfTail(db: SqlDatabase, mark: number, limits: TailLimits): number {
+function firstOfTail(db: SqlDatabase, commitIndex: number, limits: TailLimits): number {
   let bytes = 0;
-  let first = mark + 1;
+  let first = commitIndex + 1;
   const sizes = db
     .prepare('SELECT length(body) FROM log WHERE seq <= ? ORDER BY seq DESC LIMIT ?')
     .pluck()
-    .iterate(mark, limits.entries) as IterableIterator<number>;
+    .iterate(commitIndex, limits.entries) as IterableIterator<number>;
   for (const size of sizes) {
     bytes += size;
     if (bytes > limits.bytes) break;
@@ -85,7 +85,7 @@ function firstOfTail(db: SqlDatabase, mark: number, limits: TailLimits): number 
   return first;
 }
 
-function packFrom(db: SqlDatabase, first: number): Uint8Array {
+function packTail(db: SqlDatabase, first: number): Uint8Array {
   const w = new ByteWriter();
   const select = db.prepare(`SELECT ${LOG_COLUMNS} FROM log WHERE seq >= ? ORDER BY seq`);
   const rows = select.raw().iterate(first) as IterableIterator<LogRow>;
@@ -93,7 +93,11 @@ function packFrom(db: SqlDatabase, first: number): Uint8Array {
   return w.take();
 }
 
-function placeBefore(db: SqlDatabase, first: number, group: StoredGroup): DurableState['tailPrev'] {
+function entryBeforeTail(
+  db: SqlDatabase,
+  first: number,
+  group: StoredGroup,
+): DurableState['tailPrev'] {
   if (first === 1) {
     const position = { epoch: { number: 0, leader: 0 }, seq: 0 };
     return { position, hash: new Uint8Array(groupHash(sha256, group.id)) };
@@ -102,7 +106,7 @@ function placeBefore(db: SqlDatabase, first: number, group: StoredGroup): Durabl
     .prepare('SELECT epoch_number, epoch_leader, hash FROM log WHERE seq = ?')
     .raw()
     .get(first - 1) as [number, number, Uint8Array];
-  return { position: { epoch: { number, leader }, seq: first - 1 }, hash: plain(hash) };
+  return { position: { epoch: { number, leader }, seq: first - 1 }, hash: plainCopy(hash) };
 }
 
 function lastVoterSets(db: SqlDatabase): VoterSet[] {
@@ -128,11 +132,11 @@ export type MessageColumns = readonly [
 
 export function messageOfRow([id, author, after, sentAt, body]: MessageColumns): Message {
   return {
-    id: uuid(id),
+    id: messageIdOf(id),
     author: keyOf(author),
-    after: after === null ? null : uuid(after),
+    after: after === null ? null : messageIdOf(after),
     sentAt,
-    body: plain(body),
+    body: plainCopy(body),
   };
 }
 
@@ -174,7 +178,7 @@ export function loadKnown(db: SqlDatabase): KnownPeer[] {
  * Copies to a plain Uint8Array with its own memory. A subclass, as the SQLite driver may return, does not survive
  * structured cloning.
  */
-function plain(bytes: Uint8Array): Uint8Array {
+function plainCopy(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }
 
@@ -183,7 +187,7 @@ function keyOf(bytes: Uint8Array): PeerKey {
   return hexOf(bytes);
 }
 
-function uuid(bytes: Uint8Array): string {
+function messageIdOf(bytes: Uint8Array): string {
   const text = bytes.length === 16 ? readUuid(bytes, 0) : null;
   if (text === null) throw unreadable('a message id');
   return text;

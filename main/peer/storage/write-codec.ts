@@ -57,7 +57,7 @@ export function endOf(span: PackedSpan): number {
 }
 
 export function unpackMessage(packed: Uint8Array, span: PackedSpan): Message {
-  return readContent(new ByteReader(packed.subarray(span[0], endOf(span))));
+  return readMessage(new ByteReader(packed.subarray(span[0], endOf(span))));
 }
 
 /** Appends one operation to the writer. */
@@ -73,7 +73,7 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
     case 'add-pending':
       w.u8(op.at === 'front' ? 1 : 0);
       w.u32(op.messages.length);
-      for (const message of op.messages) packContent(w, message);
+      for (const message of op.messages) packMessage(w, message);
       return;
     case 'promise':
       w.u53(op.epoch.number);
@@ -83,7 +83,7 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
     case 'last-own':
       return w.uuid(op.id);
     case 'known-peer':
-      return packJson(w, op.peer);
+      return packKnownPeer(w, op.peer);
     default:
       assertNever(op, 'write');
   }
@@ -91,7 +91,7 @@ export function packOp(w: ByteWriter, op: WriteOp): void {
 
 export function packErasure(w: ByteWriter, deletion: Message): void {
   w.u8(ERASE);
-  packContent(w, deletion);
+  packMessage(w, deletion);
 }
 
 /** Packs operations into a new buffer. */
@@ -107,10 +107,10 @@ function packEntry(w: ByteWriter, entry: Entry): void {
   w.u32(entry.epoch.leader);
   w.u8(ENTRY_KINDS.indexOf(entry.kind));
   w.bytes(entry.hash);
-  packContent(w, entry);
+  packMessage(w, entry);
 }
 
-function packContent(w: ByteWriter, message: Message): void {
+function packMessage(w: ByteWriter, message: Message): void {
   w.uuid(message.id);
   w.u8(message.after === null ? 0 : 1);
   if (message.after !== null) w.uuid(message.after);
@@ -123,7 +123,7 @@ function packContent(w: ByteWriter, message: Message): void {
 /** The CRC of a `pending` row, computed over the packed message. */
 export function crcOfMessage(message: Message): number {
   const w = new ByteWriter();
-  packContent(w, message);
+  packMessage(w, message);
   return runtime.crc32(w.peek());
 }
 
@@ -137,7 +137,7 @@ export function crcOfKnown({ member, bound, promised, nonce }: KnownPeer): numbe
 }
 
 /** Known peers are written rarely and are small, so JSON is enough. */
-function packJson(w: ByteWriter, peer: KnownPeer): void {
+function packKnownPeer(w: ByteWriter, peer: KnownPeer): void {
   const text = encodeUtf8(JSON.stringify(peer));
   w.u32(text.length);
   w.bytes(text);
@@ -212,14 +212,14 @@ export function unpackEntries(bytes: Uint8Array): Entry[] {
     if (number !== epoch.number || leader !== epoch.leader) epoch = { number, leader };
     const kind = ENTRY_KINDS[r.u8()] ?? 'message';
     const hash = r.bytes(HASH_BYTES);
-    const { id, author, after, sentAt, body } = readContent(r);
+    const { id, author, after, sentAt, body } = readMessage(r);
     if (r.error !== null) throw new RangeError(`packed entries: ${r.error}`);
     entries.push({ id, author, after, sentAt, body, seq, epoch, kind, hash });
   }
   return entries;
 }
 
-function readContent(r: ByteReader): Message {
+function readMessage(r: ByteReader): Message {
   const id = r.uuid();
   const after = r.u8() === 1 ? r.uuid() : null;
   const author = r.key();

@@ -152,7 +152,7 @@ export class Connection {
   #ephemeralFrames = { count: 0, since: 0 };
   /** The last feature frame that was flushed; its memory is reused. */
   #reusableFrame: Uint8Array | null = null;
-  readonly #probes = new PingTracker(() => this.#write(PING_FRAME));
+  readonly #pings = new PingTracker(() => this.#write(PING_FRAME));
 
   constructor({ channel, side, owner }: ConnectionOptions) {
     this.side = side;
@@ -306,12 +306,12 @@ export class Connection {
   /** See {@link PingTracker.probe}; null on a connection that is not up. */
   probe(limitMs: number): Promise<number | null> {
     if (this.#state !== 'up') return Promise.resolve(null);
-    return this.#probes.probe(limitMs, () => this.lastReadAt);
+    return this.#pings.probe(limitMs, () => this.lastReadAt);
   }
 
   /** Sends a keep-alive PING; its answer advances {@link lastReadAt}. */
   ping(): void {
-    if (this.#state === 'up') this.#probes.ask();
+    if (this.#state === 'up') this.#pings.ping();
   }
 
   /** Sends the refusal and closes. A client that sends garbage instead of a KNOCK gets no reply. */
@@ -409,7 +409,7 @@ export class Connection {
       if (this.#owner.handleFeatureFrame(this, feature, payload.subarray(2))) return;
       this.refuse(badFrame(`a damaged frame of feature ${feature}`));
     } else if (kind === FRAME.pong) {
-      this.#probes.answer();
+      this.#pings.onPong();
     } else {
       this.refuse(badFrame(`frame ${kind} on an established connection`));
     }
@@ -503,7 +503,7 @@ export class Connection {
     const stage = this.#state;
     this.#state = 'closed';
     this.#setTimer(null);
-    this.#probes.end();
+    this.#pings.end();
     this.#reader.end();
     const ending: ConnectionEnd = {
       stage,

@@ -88,14 +88,14 @@ export class FrameDecoder {
         return this.#chunk.subarray(from, this.#at);
       }
     }
-    return this.#nextAcross();
+    return this.#nextSpanningChunks();
   }
 
   /** Assembles a frame that spans several chunks. */
-  #nextAcross(): Uint8Array | null {
-    if (!this.#holdsUpTo(HEADER_BYTES)) return null;
+  #nextSpanningChunks(): Uint8Array | null {
+    if (!this.#fillUpTo(HEADER_BYTES)) return null;
     const length = this.#lengthIn(this.#buffer, 0);
-    if (length === 0 || !this.#holdsUpTo(HEADER_BYTES + length)) return null;
+    if (length === 0 || !this.#fillUpTo(HEADER_BYTES + length)) return null;
     const frame = this.#buffer;
     this.#buffer = NOTHING;
     this.#held = 0;
@@ -109,7 +109,7 @@ export class FrameDecoder {
   }
 
   /** Copies the available part of the frame's first `end` bytes. True if they are complete. */
-  #holdsUpTo(end: number): boolean {
+  #fillUpTo(end: number): boolean {
     const from = this.#at;
     this.#at = Math.min(this.#chunk.length, from + Math.max(0, end - this.#held));
     const held = this.#held + this.#at - from;

@@ -32,7 +32,6 @@ export interface FrameReaderOwner {
   readonly onActivity: () => void;
   /** Accounts for the traffic of an established connection. Returns how long to pause reading, milliseconds. */
   readonly pause: (traffic: Omit<ReadTraffic, 'sentBytes'>) => number;
-  /** A framing error. */
   readonly onFramingError: (why: string) => void;
   /** Too many reads during the handshake, or after the close. */
   readonly onFlood: () => void;
@@ -42,9 +41,9 @@ export class FrameReader {
   readonly #stream: ByteStream;
   readonly #owner: FrameReaderOwner;
   readonly #decoder = new FrameDecoder(UNAUTHENTICATED_FRAME_BYTES_MAX);
-  #state: 'early' | 'up' | 'over' = 'early';
+  #state: 'handshake' | 'up' | 'ended' = 'handshake';
   /** Reads while the connection is not established. */
-  #unpacedReads = 0;
+  #unthrottledReads = 0;
   /** Reads and frames since this reader last yielded to the event loop. */
   #work = 0;
   #lastReadAt = 0;
@@ -77,12 +76,13 @@ export class FrameReader {
 
   /** Frames are dropped from now on. */
   end(): void {
-    this.#state = 'over';
+    this.#state = 'ended';
   }
 
   #read(chunk: Uint8Array): void {
-    if (this.#state !== 'up' && ++this.#unpacedReads > UNTHROTTLED_READS_MAX) this.#owner.onFlood();
-    if (this.#isOver()) return;
+    if (this.#state !== 'up' && ++this.#unthrottledReads > UNTHROTTLED_READS_MAX)
+      this.#owner.onFlood();
+    if (this.#isEnded()) return;
     const now = performance.now();
     this.#lastReadAt = now;
     if (this.#state === 'up' && now - this.#activityReportedAt >= ACTIVITY_REPORT_MS) {
@@ -93,14 +93,14 @@ export class FrameReader {
     this.#drain({ reads: 1, bytes: chunk.length });
   }
 
-  #isOver(): boolean {
-    return this.#state === 'over';
+  #isEnded(): boolean {
+    return this.#state === 'ended';
   }
 
   /** Processes all complete frames, in batches. True if reading was paused. */
   #drain(arrived: Pick<ReadTraffic, 'reads' | 'bytes'>): boolean {
     let traffic = { ...arrived, frames: 0 };
-    while (!this.#isOver()) {
+    while (!this.#isEnded()) {
       const payload = this.#decoder.next();
       if (payload === null) break;
       partialFrames.hold(this.#stream, 0);

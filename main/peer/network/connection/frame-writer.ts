@@ -10,7 +10,7 @@ export class FrameWriter {
   readonly #stream: ByteStream;
   #queue: Uint8Array[] = [];
   #queuedBytes = 0;
-  #isFlushing = false;
+  #isFlushScheduled = false;
   #sentBytes = 0;
   #pads = false;
 
@@ -39,8 +39,8 @@ export class FrameWriter {
     this.#queue.push(frame);
     this.#queuedBytes += frame.length;
     this.#sentBytes += frame.length;
-    if (this.#isFlushing) return;
-    this.#isFlushing = true;
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
     runtime.nextTick(() => this.flush());
   }
 
@@ -56,7 +56,7 @@ export class FrameWriter {
 
   /** Writes the queued frames now. If there are any, `onFlushed` is called once the system has them. */
   flush(onFlushed?: (error?: Error | null) => void): void {
-    this.#isFlushing = false;
+    this.#isFlushScheduled = false;
     const queue = this.#queue;
     if (queue.length === 0 || this.#stream.destroyed) return;
     const padding = this.#pads ? paddingFor(this.#queuedBytes) : null;

@@ -155,19 +155,19 @@ export function verifyKnock(
     macs.push(payload.subarray(at, at + DIGEST_BYTES));
   }
   for (const key of keys) {
-    const right = knockOf(key, side, binding);
-    if (macs.some((mac) => secretsEqual(mac, right))) return key;
+    const expected = knockOf(key, side, binding);
+    if (macs.some((mac) => secretsEqual(mac, expected))) return key;
   }
   return null;
 }
 
 /** Padded with zeros, so that the frame's length does not reveal the length of the peer's name. */
 export function helloFrame(hello: Hello): Uint8Array {
-  const { length } = helloWith(hello, 0);
-  return helloWith(hello, -length & (HELLO_STEP_BYTES - 1));
+  const { length } = encodeHello(hello, 0);
+  return encodeHello(hello, -length & (HELLO_STEP_BYTES - 1));
 }
 
-function helloWith(hello: Hello, zeros: number): Uint8Array {
+function encodeHello(hello: Hello, zeros: number): Uint8Array {
   return buildFrame(FRAME.hello, (w) => {
     w.u16(hello.versions.lowest);
     w.u16(hello.versions.highest);

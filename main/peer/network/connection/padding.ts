@@ -15,21 +15,21 @@ export function paddingFor(bytes: number): Uint8Array | null {
 }
 
 /**
- * A feature frame and its padding in one buffer, which saves a copy for each of a file's thousands of frames. `earlier`
+ * A feature frame and its padding in one buffer, which saves a copy for each of a file's thousands of frames. `reusable`
  * is reused if it has the right length.
  */
 export function paddedFrame(
   feature: number,
   content: Uint8Array,
-  earlier: Uint8Array | null,
+  reusable: Uint8Array | null,
 ): Uint8Array {
   const length = FEATURE_HEADER_BYTES + content.length;
   const padding = paddingBytes(length);
-  const whole = length + padding;
-  const memory = earlier?.length === whole ? earlier : new Uint8Array(whole);
-  fillFeatureFrame(memory.subarray(0, length), feature, content);
-  if (padding > 0) fillFeatureFrame(memory.subarray(length), FEATURE.padding, NOTHING);
-  return memory;
+  const total = length + padding;
+  const buffer = reusable?.length === total ? reusable : new Uint8Array(total);
+  fillFeatureFrame(buffer.subarray(0, length), feature, content);
+  if (padding > 0) fillFeatureFrame(buffer.subarray(length), FEATURE.padding, NOTHING);
+  return buffer;
 }
 
 /**

@@ -3,7 +3,7 @@ import type { Timer } from '#platform/runtime';
 
 /** A caller that awaits the PONG for the PING with this number. */
 interface Probe {
-  readonly question: number;
+  readonly pingNumber: number;
   readonly settle: (isAnswered: boolean) => void;
 }
 
@@ -19,7 +19,7 @@ export class PingTracker {
   }
 
   /** Sends a keep-alive PING, whose PONG is not awaited. */
-  ask(): void {
+  ping(): void {
     this.#pingsSent++;
     this.#sendPing();
   }
@@ -30,31 +30,30 @@ export class PingTracker {
    * `lastReadAt`: the time of the last read.
    */
   probe(limitMs: number, lastReadAt: () => number): Promise<number | null> {
-    this.ask();
-    const [askedAt, question] = [performance.now(), this.#pingsSent];
+    this.ping();
+    const [sentAt, pingNumber] = [performance.now(), this.#pingsSent];
     return new Promise((resolve) => {
       let timer: Timer;
       const settle = (isAnswered: boolean): void => {
         clearTimeout(timer);
         this.#probes.delete(probe);
-        resolve(isAnswered ? performance.now() - askedAt : null);
+        resolve(isAnswered ? performance.now() - sentAt : null);
       };
       const checkSilence = (): void => {
-        const silentMs = performance.now() - Math.max(askedAt, lastReadAt());
+        const silentMs = performance.now() - Math.max(sentAt, lastReadAt());
         if (silentMs >= limitMs) settle(false);
         else timer = setTimeout(checkSilence, limitMs - silentMs);
       };
-      const probe = { question, settle };
+      const probe = { pingNumber, settle };
       this.#probes.add(probe);
       checkSilence();
     });
   }
 
-  /** Call for each PONG. */
-  answer(): void {
+  onPong(): void {
     if (this.#pongsReceived < this.#pingsSent) this.#pongsReceived++;
-    for (const { question, settle } of this.#probes)
-      if (question <= this.#pongsReceived) settle(true);
+    for (const { pingNumber, settle } of this.#probes)
+      if (pingNumber <= this.#pongsReceived) settle(true);
   }
 
   /** Fails all pending probes. */

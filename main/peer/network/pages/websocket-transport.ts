@@ -20,7 +20,7 @@ export class WebSocketTransport implements Transport {
   /** Aborts each dial whose socket is not open yet. */
   readonly #opening = new Set<() => void>();
   readonly #streams = new Set<ByteStream>();
-  #watch: ReturnType<typeof setInterval> | null = null;
+  #suspensionTimer: ReturnType<typeof setInterval> | null = null;
 
   /** `gateway`: the page server. */
   constructor(gateway: Address, openSocket: (to: Address) => BinaryWebSocket) {
@@ -47,7 +47,7 @@ export class WebSocketTransport implements Transport {
   }
 
   close(): Promise<void> {
-    if (this.#watch !== null) clearInterval(this.#watch);
+    if (this.#suspensionTimer !== null) clearInterval(this.#suspensionTimer);
     for (const abort of this.#opening) abort();
     return Promise.resolve();
   }
@@ -75,13 +75,13 @@ export class WebSocketTransport implements Transport {
    */
   #watchForSuspension(): void {
     let seenAt = wallNow();
-    this.#watch = setInterval(() => {
+    this.#suspensionTimer = setInterval(() => {
       const wasSuspended = wallNow() - seenAt > IDLE_TIMEOUT_MS;
       seenAt = wallNow();
       if (!wasSuspended) return;
       for (const abort of this.#opening) abort();
       for (const stream of this.#streams) stream.destroy();
     }, SUSPENSION_POLL_MS);
-    runtime.unref(this.#watch);
+    runtime.unref(this.#suspensionTimer);
   }
 }

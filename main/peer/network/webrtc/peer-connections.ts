@@ -37,6 +37,7 @@ export interface WebRtcOptions {
   readonly connections: PeerConnections;
 }
 
+/** The peer's handle to one connection in the WebRTC host. */
 export class PeerConnection {
   /** The local description with its candidates; null if the connection has closed before. */
   readonly description: Promise<string | null>;
@@ -44,8 +45,8 @@ export class PeerConnection {
   readonly pipe: Promise<MessagePipe | null>;
   readonly #id: number;
   readonly #post: (command: HostCommand) => void;
-  #described: (sdp: string | null) => void = () => undefined;
-  #opened: (pipe: MessagePipe | null) => void = () => undefined;
+  #resolveDescription: (sdp: string | null) => void = () => undefined;
+  #resolvePipe: (pipe: MessagePipe | null) => void = () => undefined;
   #listener: PipeListener | null = null;
   /** What has arrived before the pipe had a listener. */
   readonly #early: HostEvent[] = [];
@@ -53,8 +54,8 @@ export class PeerConnection {
   constructor(id: number, post: (command: HostCommand) => void) {
     this.#id = id;
     this.#post = post;
-    this.description = new Promise((resolve) => (this.#described = resolve));
-    this.pipe = new Promise((resolve) => (this.#opened = resolve));
+    this.description = new Promise((resolve) => (this.#resolveDescription = resolve));
+    this.pipe = new Promise((resolve) => (this.#resolvePipe = resolve));
   }
 
   accept(answer: string): void {
@@ -66,13 +67,13 @@ export class PeerConnection {
   }
 
   receive(event: HostEvent): void {
-    if (event.kind === 'described') this.#described(event.sdp);
-    else if (event.kind === 'opened') this.#opened(this.#createPipe());
+    if (event.kind === 'described') this.#resolveDescription(event.sdp);
+    else if (event.kind === 'opened') this.#resolvePipe(this.#createPipe());
     else if (this.#listener === null || this.#early.length > 0) this.#early.push(event);
     else this.#deliver(event);
     if (event.kind !== 'closed') return;
-    this.#described(null);
-    this.#opened(null);
+    this.#resolveDescription(null);
+    this.#resolvePipe(null);
   }
 
   #deliver(event: HostEvent): void {
@@ -95,6 +96,7 @@ export class PeerConnection {
   }
 }
 
+/** Creates connections in the WebRTC host, and routes the host's events to them. */
 export class PeerConnections {
   readonly #post: (command: HostCommand) => void;
   readonly #open = new Map<number, PeerConnection>();

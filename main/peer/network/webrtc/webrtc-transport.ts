@@ -20,13 +20,13 @@ const silent = (why: string): Result<never, DialFailure> => err({ kind: 'silent'
 
 /** A browser uses only the WebRTC transport. A computer keeps its usual transport, and also answers WebRTC offers. */
 export function withWebRtc(
-  own: () => Transport,
+  createBase: () => Transport,
   { connections, role }: WebRtcOptions,
   signalling: Signalling,
 ): Transport {
   const webRtc = new WebRtcTransport(connections, signalling);
   if (role === 'offerer') return webRtc;
-  const transport = own();
+  const transport = createBase();
   return {
     listen: async (at, owner) => {
       const listening = await transport.listen(at, owner);
