@@ -1,5 +1,12 @@
 /** Boxes of the ISO base media file format: the container of MP4, MOV, HEIC and AVIF. */
-import { type ByteSource, latin1At, latin1Bytes, readRange, viewOf } from './bytes.ts';
+import {
+  type ByteSource,
+  hasSignature,
+  latin1At,
+  latin1Bytes,
+  readRange,
+  viewOf,
+} from './bytes.ts';
 
 export interface Box {
   readonly type: string;
@@ -26,7 +33,7 @@ export function isBoxed(head: Uint8Array): boolean {
 
 /** The major brand, and the compatible ones. */
 export function brandsOf(head: Uint8Array): readonly string[] {
-  if (latin1At(head, 4, 4) !== 'ftyp') return [];
+  if (!hasSignature(head, 4, 'ftyp')) return [];
   const length = Math.min(viewOf(head).getUint32(0), 256) - 8;
   return (latin1At(head, 8, length).match(/.{4}/gs) ?? []).toSpliced(1, 1);
 }

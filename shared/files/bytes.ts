@@ -63,6 +63,11 @@ export function latin1At(bytes: Uint8Array, at: number, length: number): string 
   return text;
 }
 
+/** Whether this Latin-1 text is at offset `at`. */
+export function hasSignature(bytes: Uint8Array, at: number, signature: string): boolean {
+  return latin1At(bytes, at, signature.length) === signature;
+}
+
 export function latin1Bytes(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }

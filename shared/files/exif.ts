@@ -1,5 +1,5 @@
 /** The Exif orientation, which is the only camera metadata that stays in a picture. */
-import { indexOfLatin1, latin1At, unlessMalformed, viewOf } from './bytes.ts';
+import { hasSignature, indexOfLatin1, unlessMalformed, viewOf } from './bytes.ts';
 
 /** Precedes the TIFF header in JPEG, and in some WebP files. */
 export const EXIF = 'Exif\0\0';
@@ -7,7 +7,7 @@ const ORIENTATION_TAG = 0x0112;
 
 /** The Exif orientation, from 2 to 8; null for an upright picture. */
 export function orientationIn(exif: Uint8Array): number | null {
-  const view = viewOf(latin1At(exif, 0, 6) === EXIF ? exif.subarray(6) : exif);
+  const view = viewOf(hasSignature(exif, 0, EXIF) ? exif.subarray(6) : exif);
   return unlessMalformed(() => {
     const isLittle = view.getUint16(0) === 0x4949;
     const first = view.getUint32(4, isLittle);

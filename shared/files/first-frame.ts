@@ -16,7 +16,7 @@ export function firstFrameOf(
   head: Uint8Array,
   size: number,
 ): readonly FilePart[] | 'more' | null {
-  const view = new DataView(head.buffer, head.byteOffset, head.length);
+  const view = viewOf(head);
   try {
     if (type === 'image/gif') return partsOfGif(view);
     if (type === 'image/avif') return partsOfAvif(head, size);
@@ -70,11 +70,9 @@ function partsOfWebp(view: DataView): readonly FilePart[] | null {
   while (view.getUint32(at) !== ANMF) at += 8 + even(view.getUint32(at + 4, true));
   const [from, to] = [at + 8 + FRAME_HEAD, at + 8 + view.getUint32(at + 4, true)];
   const head = new Uint8Array(30);
-  const w = new DataView(head.buffer);
-  w.setUint32(0, 0x52_49_46_46);
+  const w = viewOf(head);
+  head.set(latin1Bytes('RIFF\0\0\0\0WEBPVP8X'));
   w.setUint32(4, head.length - 8 + to - from, true);
-  w.setUint32(8, 0x57_45_42_50);
-  w.setUint32(12, VP8X);
   w.setUint32(16, 10, true);
   // Only a plain VP8 frame has no alpha channel.
   w.setUint8(20, view.getUint32(from) === VP8 ? 0 : WEBP_ALPHA_FLAG);

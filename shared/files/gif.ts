@@ -63,16 +63,14 @@ function endOfFrame(view: DataView, at: number): number {
 /** Decoders draw the whole first frame even if it is larger than the declared screen size. */
 export function sizeOfGif(view: DataView): Size {
   const declared = { width: view.getUint16(6, true), height: view.getUint16(8, true) };
-  try {
+  const enlarged = unlessMalformed(() => {
     const at = beginningOfFrame(view);
-    if (view.getUint8(at) !== FRAME) return declared;
+    if (view.getUint8(at) !== FRAME) return null;
     const right = view.getUint16(at + 1, true) + view.getUint16(at + 5, true);
     const bottom = view.getUint16(at + 3, true) + view.getUint16(at + 7, true);
     return { width: Math.max(declared.width, right), height: Math.max(declared.height, bottom) };
-  } catch (error) {
-    if (error instanceof RangeError) return declared;
-    throw error;
-  }
+  });
+  return enlarged ?? declared;
 }
 
 function beginningOfFrame(view: DataView): number {

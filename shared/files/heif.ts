@@ -1,6 +1,6 @@
 /** The `meta` box of a HEIF file (HEIC, AVIF). It lists the images and their metadata as items. */
 import { blankBox, type Box, brandsOf, childrenOf, FREE, type LoadedBox, uintAt } from './boxes.ts';
-import { indexOfLatin1, latin1At } from './bytes.ts';
+import { hasSignature, indexOfLatin1, latin1At } from './bytes.ts';
 import type { Size } from './webp.ts';
 
 /** Null for other files, such as videos in the same container. */
@@ -16,7 +16,7 @@ const FULL_BOX = 4;
 /** The properties of all images, from the first bytes of the file. */
 function propertiesIn(head: Uint8Array): readonly Box[] {
   let at = 0;
-  while (latin1At(head, at + 4, 4) !== 'meta') at += Math.max(8, uintAt(head, at, 4));
+  while (!hasSignature(head, at + 4, 'meta')) at += Math.max(8, uintAt(head, at, 4));
   const meta = { type: 'meta', at, body: at + 8, end: at + uintAt(head, at, 4) };
   const iprp = childrenOf(head, meta, FULL_BOX).find(({ type }) => type === 'iprp');
   const ipco = iprp && childrenOf(head, iprp).find(({ type }) => type === 'ipco');
@@ -46,7 +46,7 @@ const P3_NAME = 'Display P3'.replaceAll(/./g, '\0$&');
 export function isDisplayP3(head: Uint8Array): boolean {
   return propertiesIn(head).some(({ body, end, type }) => {
     if (type !== 'colr') return false;
-    if (latin1At(head, body, 4) === 'nclx') return uintAt(head, body + 4, 2) === P3_PRIMARIES;
+    if (hasSignature(head, body, 'nclx')) return uintAt(head, body + 4, 2) === P3_PRIMARIES;
     return indexOfLatin1(head.subarray(body, end), P3_NAME) >= 0;
   });
 }

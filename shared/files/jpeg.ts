@@ -1,6 +1,6 @@
 /** The segments of a JPEG file. Like a decoder, this tolerates stray bytes between them and a missing end. */
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { latin1At, latin1Bytes, viewOf } from './bytes.ts';
+import { hasSignature, latin1At, latin1Bytes, viewOf } from './bytes.ts';
 import { embedsCameraMetadata, EXIF, exifWith, orientationIn } from './exif.ts';
 import type { Size } from './webp.ts';
 
@@ -59,7 +59,7 @@ function endOfScan(bytes: Uint8Array, from: number): number {
 }
 
 function isExif({ bytes, marker }: Segment): boolean {
-  return marker === APP1 && latin1At(bytes, 4, 6) === EXIF;
+  return marker === APP1 && hasSignature(bytes, 4, EXIF);
 }
 
 /** Null if the frame header is not within `head`. */
@@ -115,11 +115,11 @@ const NOTHING = new Uint8Array(0);
 /** Keeps only the application segments that affect colour. */
 function keptOf({ bytes, marker }: Segment): Uint8Array {
   if (isImageData(marker) || marker === EOI) return bytes;
-  if (marker === APP0 && bytes.length >= JFIF_BYTES && latin1At(bytes, 4, 5) === 'JFIF\0') {
+  if (marker === APP0 && bytes.length >= JFIF_BYTES && hasSignature(bytes, 4, 'JFIF\0')) {
     // Without its thumbnail.
     return Uint8Array.of(0xff, APP0, 0, 16, ...bytes.subarray(4, 16), 0, 0);
   }
-  const isProfile = marker === APP2 && latin1At(bytes, 4, 12) === 'ICC_PROFILE\0';
-  const isTransform = marker === APP14 && latin1At(bytes, 4, 5) === 'Adobe';
+  const isProfile = marker === APP2 && hasSignature(bytes, 4, 'ICC_PROFILE\0');
+  const isTransform = marker === APP14 && hasSignature(bytes, 4, 'Adobe');
   return isProfile || isTransform ? bytes : NOTHING;
 }

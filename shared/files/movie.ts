@@ -1,6 +1,6 @@
 /** The `moov` box of an MP4 or QuickTime file. It describes the tracks. */
 import { blankBox, type Box, childrenOf, findBox, type LoadedBox, uintAt } from './boxes.ts';
-import { indexOfLatin1, latin1At, viewOf } from './bytes.ts';
+import { hasSignature, indexOfLatin1, latin1At, viewOf } from './bytes.ts';
 import type { Size } from './webp.ts';
 
 function tracksOf({ bytes, root }: LoadedBox): readonly (Box & { readonly handler: string })[] {
@@ -77,7 +77,7 @@ export function stripMovie(moov: LoadedBox): StrippedMovie {
 
 function stripChild(bytes: Uint8Array, box: Box, isSound: boolean): void {
   if (STRUCTURE.test(box.type)) return;
-  if (box.type === 'uuid' && latin1At(bytes, box.body, 4) === SPHERICAL) return;
+  if (box.type === 'uuid' && hasSignature(bytes, box.body, SPHERICAL)) return;
   if (box.type !== 'udta') {
     if (!isSound || namesLocation(bytes, box)) blankBox(bytes, box);
     return;

@@ -1,11 +1,11 @@
 /** The chunks of a PNG file. The last one may be cut off. */
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { indexOfLatin1, latin1At, latin1Bytes, viewOf } from './bytes.ts';
+import { hasSignature, indexOfLatin1, latin1At, latin1Bytes, viewOf } from './bytes.ts';
 import { crc32 } from './crc32.ts';
 import { exifWith, orientationIn } from './exif.ts';
 
 export function isPng(head: Uint8Array): boolean {
-  return latin1At(head, 0, 8) === '\x89PNG\r\n\x1a\n';
+  return hasSignature(head, 0, '\x89PNG\r\n\x1a\n');
 }
 
 /** Each with its length, type and checksum. */

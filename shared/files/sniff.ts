@@ -3,7 +3,7 @@
  * play.
  */
 import { brandsOf } from './boxes.ts';
-import { type ByteSource, latin1At, readRange, unlessMalformed, viewOf } from './bytes.ts';
+import { type ByteSource, hasSignature, readRange, unlessMalformed, viewOf } from './bytes.ts';
 import { isGif, sizeOfGif } from './gif.ts';
 import { headerOfHeif, heifFormatOf } from './heif.ts';
 import { headerOfJpeg, isJpeg } from './jpeg.ts';
@@ -47,7 +47,7 @@ export function sniffMedia(head: Uint8Array): SniffedMedia | null {
   if (picture !== null) return picture;
   // HEIF and Canon raw pictures use the MP4 container, but Chromium cannot play them.
   if (heifFormatOf(head) !== null || brandsOf(head)[0] === 'crx ') return null;
-  const played = PLAYED.find(([at, signs]) => latin1At(head, at, signs.length) === signs);
+  const played = PLAYED.find(([at, signs]) => hasSignature(head, at, signs));
   return played === undefined ? null : { type: played[2], size: null };
 }
 
@@ -71,7 +71,7 @@ function pictureIn(head: Uint8Array): SniffedMedia | null {
   if (isGif(head)) return picture('gif', sizeOfGif(view));
   if (isJpeg(head)) return picture('jpeg', headerOfJpeg(head)?.size);
   if (heifFormatOf(head) === 'avif') return picture('avif', headerOfHeif(head)?.size);
-  if (latin1At(head, 0, 2) === 'BM') return picture('bmp', sizeOfBmp(view));
+  if (hasSignature(head, 0, 'BM')) return picture('bmp', sizeOfBmp(view));
   return picture('webp', sizeOfWebp(head));
 }
 

@@ -6,9 +6,9 @@ import { brandsOf, isBoxed } from './boxes.ts';
 import {
   assemble,
   type ByteSource,
-  indexOfLatin1,
-  latin1At,
   type FilePart,
+  hasSignature,
+  indexOfLatin1,
   readRange,
   unlessMalformed,
 } from './bytes.ts';
@@ -57,7 +57,7 @@ export async function stripMetadata(source: ByteSource): Promise<Stripped> {
       !isHeif && (await endsOf(assemble(source, boxes.parts))).some(embedsCameraMetadata);
     return { metadata: boxes.isComplete && !hasPictures ? 'stripped' : 'kept', parts: boxes.parts };
   }
-  const hasTags = TAGGED.some((signature) => latin1At(head, 0, signature.length) === signature);
+  const hasTags = TAGGED.some((signature) => hasSignature(head, 0, signature));
   const tells = (bytes: Uint8Array): boolean =>
     embedsCameraMetadata(bytes) ||
     (hasTags && LOCATION_TAGS.some((tag) => indexOfLatin1(bytes, tag) >= 0));
@@ -119,6 +119,6 @@ function isUnstrippable(head: Uint8Array): boolean {
   return (
     isAvchd ||
     brandsOf(head)[0] === 'crx ' ||
-    UNSTRIPPABLE.some(([at, signature]) => latin1At(head, at, signature.length) === signature)
+    UNSTRIPPABLE.some(([at, signature]) => hasSignature(head, at, signature))
   );
 }

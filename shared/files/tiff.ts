@@ -1,5 +1,5 @@
 /** Strips a TIFF file in place, so that every offset in it stays valid. */
-import { latin1At, viewOf } from './bytes.ts';
+import { hasSignature, latin1At, viewOf } from './bytes.ts';
 import { embedsCameraMetadata } from './exif.ts';
 
 export function isTiff(head: Uint8Array): boolean {
@@ -33,7 +33,7 @@ interface Entry {
 /** Null for a file that needs its metadata, or hides some elsewhere. Throws a RangeError for a malformed one. */
 export function stripTiff(original: Uint8Array): Uint8Array | null {
   // Canon's raw format.
-  if (latin1At(original, 8, 3) === 'CR\x02') return null;
+  if (hasSignature(original, 8, 'CR\x02')) return null;
   const tiff = new Tiff(original);
   const images = new Set([tiff.u32(4)]);
   const metadata = new Set<number>();

@@ -1,14 +1,8 @@
 /** The chunks of a WebP picture. */
 import { ByteWriter } from '../protocol/wire/byte-writer.ts';
-import { latin1At, latin1Bytes, viewOf } from './bytes.ts';
+import { hasSignature, latin1At, latin1Bytes, viewOf } from './bytes.ts';
 import { exifWith, orientationIn } from './exif.ts';
 
-const RIFF = 0x52_49_46_46;
-const WEBP = 0x57_45_42_50;
-/** The three kinds of first chunk: `VP8 `, `VP8L`, `VP8X`. */
-const LOSSY = 0x56_50_38_20;
-const LOSSLESS = 0x56_50_38_4c;
-const EXTENDED = 0x56_50_38_58;
 /** Enough bytes to read the size from a lossy, lossless or extended chunk. */
 const HEAD_BYTES = 30;
 
@@ -19,20 +13,20 @@ export interface Size {
 
 /** Null if the bytes are not a WebP picture. */
 export function sizeOfWebp(bytes: Uint8Array): Size | null {
-  if (bytes.length < HEAD_BYTES) return null;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  if (view.getUint32(0) !== RIFF || view.getUint32(8) !== WEBP) return null;
-  switch (view.getUint32(12)) {
-    case LOSSY:
+  if (bytes.length < HEAD_BYTES || !isWebp(bytes)) return null;
+  const view = viewOf(bytes);
+  // The first chunk is lossy, lossless or extended.
+  switch (latin1At(bytes, 12, 4)) {
+    case 'VP8 ':
       return {
         width: view.getUint16(26, true) & 0x3fff,
         height: view.getUint16(28, true) & 0x3fff,
       };
-    case LOSSLESS: {
+    case 'VP8L': {
       const bits = view.getUint32(21, true);
       return { width: 1 + (bits & 0x3fff), height: 1 + ((bits >>> 14) & 0x3fff) };
     }
-    case EXTENDED:
+    case 'VP8X':
       return { width: 1 + uint24(view, 24), height: 1 + uint24(view, 27) };
     default:
       return null;
@@ -44,7 +38,7 @@ function uint24(view: DataView, at: number): number {
 }
 
 export function isWebp(head: Uint8Array): boolean {
-  return latin1At(head, 0, 4) === 'RIFF' && latin1At(head, 8, 4) === 'WEBP';
+  return hasSignature(head, 0, 'RIFF') && hasSignature(head, 8, 'WEBP');
 }
 
 /** Each with its type, length and padding. The last one may be cut off. */
@@ -59,7 +53,7 @@ function* chunksOf(bytes: Uint8Array): Generator<readonly [type: string, chunk: 
   }
 }
 
-export interface WebpTraits {
+interface WebpTraits {
   readonly orientation: number | null;
   readonly isAnimated: boolean;
   readonly isLossless: boolean;
@@ -107,7 +101,7 @@ export function stripWebp(
   }
   const whole = out.peek();
   viewOf(whole).setUint32(4, whole.length - 8, true);
-  if (latin1At(whole, 12, 4) === 'VP8X') {
+  if (hasSignature(whole, 12, 'VP8X')) {
     const flags = (whole[FLAGS_AT] ?? 0) & ~(EXIF_FLAG | XMP_FLAG);
     whole[FLAGS_AT] = flags | (orientation === null ? 0 : EXIF_FLAG);
   }
