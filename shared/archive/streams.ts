@@ -1,4 +1,5 @@
 /** Reads a file in small steps, so that its size never blocks the window. Pure: the host supplies the primitives. */
+import { err, type Result } from '../util/result.ts';
 import type { ArchiveError } from './archive.ts';
 
 export interface ByteSource {
@@ -29,11 +30,8 @@ export class StreamRefusal extends Error {
 }
 
 /** Rethrows any other error. */
-export function archiveErrorOf(error: unknown): {
-  readonly ok: false;
-  readonly error: ArchiveError;
-} {
-  if (error instanceof StreamRefusal) return { ok: false, error: error.reason };
+export function archiveErrorOf(error: unknown): Result<never, ArchiveError> {
+  if (error instanceof StreamRefusal) return err(error.reason);
   throw error;
 }
 

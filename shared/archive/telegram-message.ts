@@ -50,8 +50,8 @@ export function isPartial(value: unknown): boolean {
 /** `Ada: invite members (Ben, Cy)`. Payments and giveaways have no actor. */
 function noticeOf({ title, ...message }: Fields): string {
   const action = stringOf(message['action']).replaceAll('_', ' ');
-  const details = [title, message['new_title']].map(stringOf).filter((one) => one !== '');
-  const about = [...details, ...listOf(message['members']).map(nameOf)].join(', ');
+  const titles = [title, message['new_title']].map(stringOf);
+  const about = joinNonEmpty([...titles, ...listOf(message['members']).map(nameOf)], ', ');
   const actor = 'actor' in message ? `${nameOf(message['actor'])}: ` : '';
   return lines(`${actor}${action}${about === '' ? '' : ` (${about})`}`.trim(), wordsOf(message));
 }
@@ -64,13 +64,13 @@ function wordsOf(value: unknown): string {
   if (Array.isArray(value)) return value.map(wordsOf).join('');
   if (typeof value !== 'object') return stringOf(value);
   const fields = fieldsOf(value);
+  const nested = Object.keys(fields).map((key) =>
+    NO_PARTS.has(key) ? '' : partOf(key, fields[key]),
+  );
   const words = lines(
     stringOf(fields['sticker_emoji']) || stringOf(fields['file_name']),
     ...ABOVE.map((name) => wordsOf(fields[name])),
-    Object.keys(fields)
-      .map((name) => (NO_PARTS.has(name) ? '' : partOf(name, fields[name])))
-      .filter((part) => part !== '')
-      .join('\n'),
+    joinNonEmpty(nested, '\n'),
     ...BELOW.map((name) => wordsOf(fields[name])),
   );
   if (fields['type'] === 'spoiler') return asSpoiler(words);
@@ -80,28 +80,25 @@ function wordsOf(value: unknown): string {
 
 /** The text of a nested object or array. Plain strings and numbers are skipped here, because they are ids, paths or sizes. */
 function partOf(name: string, value: unknown): string {
-  const joined = (names: readonly string[], separator: string): string =>
-    names
-      .map((one) => stringOf(fieldsOf(value)[one]))
-      .filter((one) => one !== '')
-      .join(separator);
+  const stringsAt = (...keys: readonly string[]) =>
+    keys.map((key) => stringOf(fieldsOf(value)[key]));
   switch (name) {
     case 'location_information':
     case 'geo':
-      return joined(['latitude', 'longitude'], ', ');
+      return joinNonEmpty(stringsAt('latitude', 'longitude'), ', ');
     case 'contact_information':
-      return joined(['first_name', 'last_name', 'phone_number'], ' ');
+      return joinNonEmpty(stringsAt('first_name', 'last_name', 'phone_number'), ' ');
     case 'invoice_information':
       // Telegram writes this object into a string.
       return wordsOf(typeof value === 'string' ? (parseTelegramJson(value) ?? value) : value);
     case 'cells':
       return listOf(value).map(wordsOf).join(' | ');
-    default:
+    default: {
       if (!Array.isArray(value)) return typeof value === 'object' ? wordsOf(value) : '';
-      return value
-        .map((one) => (name === 'items' || name === 'answers' ? itemOf(one) : partOf('', one)))
-        .filter((one) => one !== '')
-        .join('\n');
+      const isList = name === 'items' || name === 'answers';
+      const parts = value.map((element) => (isList ? itemOf(element) : partOf('', element)));
+      return joinNonEmpty(parts, '\n');
+    }
   }
 }
 
@@ -128,10 +125,11 @@ function nameOf(value: unknown): string {
 }
 
 function lines(...parts: readonly string[]): string {
-  return parts
-    .filter((part) => part !== '')
-    .join('\n')
-    .replaceAll(/\r\n?/g, '\n');
+  return joinNonEmpty(parts, '\n').replaceAll(/\r\n?/g, '\n');
+}
+
+function joinNonEmpty(parts: readonly string[], separator: string): string {
+  return parts.filter((part) => part !== '').join(separator);
 }
 
 function stringOf(value: unknown): string {

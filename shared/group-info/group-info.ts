@@ -168,12 +168,8 @@ export class GroupInfo {
     rights: Pick<Rights, 'admins'>,
   ): void {
     const record = { id, device, by: author, at: sentAt };
-    this.#pending.set(id, {
-      record,
-      payload,
-      isAdmin: rights.admins.has(device),
-      hasValidSignature: () => true,
-    });
+    const isAdmin = rights.admins.has(device);
+    this.#pending.set(id, { record, payload, isAdmin, hasValidSignature: () => true });
     this.#withPending = null;
   }
 
@@ -186,12 +182,8 @@ export class GroupInfo {
     const copy = { id, author, after, sentAt, body: Uint8Array.from(body) };
     const record = { id, device: author, by: rights.personOf(author), at: sentAt };
     const hasValidSignature = (): boolean => this.#hasValidSignature(copy);
-    return {
-      record,
-      payload: payloadOf(copy.body),
-      isAdmin: !isDeletion && isAdmin(),
-      hasValidSignature,
-    };
+    const payload = payloadOf(copy.body);
+    return { record, payload, isAdmin: !isDeletion && isAdmin(), hasValidSignature };
   }
 
   #mayChange({ payload }: Step): boolean {

@@ -3,7 +3,7 @@ import type { Member, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
 import type { Learner } from '../protocol/ready.ts';
 import type { Message } from '../protocol/types.ts';
 import type { BrowserPolicy, LearnerStatement } from './learner.ts';
-import { type SignatureCheck, type Payload, verifiedPayloadOf } from './payload.ts';
+import { type SignatureCheck, type PayloadOfKind, verifiedPayloadOf } from './payload.ts';
 import { BROWSER_POLICY, LEARNER } from './record-types.ts';
 import { recordTypeOf } from './record.ts';
 import type { Roster } from './roster.ts';
@@ -73,16 +73,13 @@ export class LearnerDirectory {
   /** The learners by key. Pending records count. */
   get all(): ReadonlyMap<PeerKey, Learner> {
     const learners = new Map<PeerKey, Learner>();
-    for (const key of new Set([...this.#final.keys(), ...this.#pendingKeys()])) {
+    const pendingKeys = Array.from(this.#pending.values(), ({ member }) => member.key);
+    for (const key of new Set([...this.#final.keys(), ...pendingKeys])) {
       const member = this.memberOf(key);
       if (member !== null)
         learners.set(key, { member, isFinal: this.memberWithId(member.id) === key });
     }
     return learners;
-  }
-
-  #pendingKeys(): readonly PeerKey[] {
-    return Array.from(this.#pending.values(), ({ member }) => member.key);
   }
 
   /** The learner with this key, as its newest record names it; null if it is none. */
@@ -119,7 +116,7 @@ export class LearnerDirectory {
     return pending === undefined ? this.#isForbidden : !pending.isAllowed;
   }
 
-  #payloadOf(message: Message): Extract<Payload, { kind: 'learner' | 'browsers' }> | null {
+  #payloadOf(message: Message): PayloadOfKind<'learner' | 'browsers'> | null {
     if (recordTypeOf(message.body) !== LEARNER && recordTypeOf(message.body) !== BROWSER_POLICY)
       return null;
     const payload = verifiedPayloadOf(message, this.#hasValidSignature);

@@ -180,6 +180,9 @@ export type Payload =
    */
   | { readonly kind: 'opaque' };
 
+/** The payloads of these kinds. */
+export type PayloadOfKind<Kind extends Payload['kind']> = Extract<Payload, { readonly kind: Kind }>;
+
 const UNKNOWN = { kind: 'unknown' } as const;
 const OPAQUE = { kind: 'opaque' } as const;
 

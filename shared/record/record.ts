@@ -169,10 +169,8 @@ export function isControlRecord(bytes: Uint8Array): boolean {
 /** True for a record of a type that every version can read. */
 export function isOfFirstRelease(bytes: Uint8Array): boolean {
   const type = bytes[0] ?? 0;
-  return (
-    [TEXT, REFERRING_TEXT, EDIT, REACTION].some((one) => one === type) ||
-    (type >= DELETION && type <= APPOINTMENT)
-  );
+  const contentTypes: readonly number[] = [TEXT, REFERRING_TEXT, EDIT, REACTION];
+  return contentTypes.includes(type) || (type >= DELETION && type <= APPOINTMENT);
 }
 
 /** True for an edit, a link preview, an added option or a reduced picture. The author deletes these with their message. */
@@ -287,25 +285,16 @@ function digestInputOf(context: RecordContext, type: number, content: Uint8Array
   return digestInput;
 }
 
-function writeTime(bytes: Uint8Array, at: number, time: number): void {
-  const high = Math.floor(time / 0x1_0000);
-  bytes[at] = high >>> 24;
-  bytes[at + 1] = high >>> 16;
-  bytes[at + 2] = high >>> 8;
-  bytes[at + 3] = high;
-  bytes[at + 4] = time >>> 8;
-  bytes[at + 5] = time;
-}
-
 /** A buffer that {@link recordId} reuses. */
 const idBytes = new Uint8Array(UUID_BYTES);
+const idView = new DataView(idBytes.buffer);
 
 /** A record's id: a UUIDv7 of its timestamp, with the random bits taken from its digest. */
 export function recordId(sentAt: number, digest: Uint8Array): MessageId {
-  const bytes = idBytes;
-  writeTime(bytes, 0, sentAt);
-  for (let i = 6; i < UUID_BYTES; i++) bytes[i] = digest[i - 6] as number;
-  bytes[6] = 0x70 | ((bytes[6] as number) & 0x0f);
-  bytes[8] = 0x80 | ((bytes[8] as number) & 0x3f);
-  return readUuid(bytes, 0) as MessageId;
+  idView.setUint32(0, Math.floor(sentAt / 0x1_0000));
+  idView.setUint16(4, sentAt);
+  for (let i = 6; i < UUID_BYTES; i++) idBytes[i] = digest[i - 6] as number;
+  idBytes[6] = 0x70 | ((idBytes[6] as number) & 0x0f);
+  idBytes[8] = 0x80 | ((idBytes[8] as number) & 0x3f);
+  return readUuid(idBytes, 0) as MessageId;
 }

@@ -176,21 +176,11 @@ export class RosterState {
     const { device, key, nonce, signature, until, uses } = made;
     const known = this.invites.get(key);
     // Ignore a record that would overwrite a device invite, so that no member can take the invite over or undo its revocation.
-    if (
-      known?.device !== undefined &&
-      (known.nonce !== null || known.maker !== author || known.isRevoked)
-    )
-      return;
-    const invite = {
-      maker: author,
-      key,
-      until,
-      uses,
-      signature,
-      madeAt: sentAt,
-      ...(device && { device }),
-    };
-    this.invites.set(key, { ...invite, nonce, used: known?.used ?? 0, isRevoked: false });
+    const isOwnUnrecorded = known?.nonce === null && known.maker === author && !known.isRevoked;
+    if (known?.device !== undefined && !isOwnUnrecorded) return;
+    const invite = { maker: author, key, until, uses, signature, ...(device && { device }) };
+    const used = known?.used ?? 0;
+    this.invites.set(key, { ...invite, madeAt: sentAt, nonce, used, isRevoked: false });
   }
 
   #admit(

@@ -134,16 +134,10 @@ export class Roster {
    */
   #applyDeparture(message: Message & { readonly seq: Seq }): void {
     const { author, body, seq } = message;
-    const isDepartureOrReturn =
-      recordTypeOf(body) === DEPARTURE ||
-      (recordTypeOf(body) === MEMBER_NAME && this.#departed.has(author));
-    if (
-      !isDepartureOrReturn ||
-      payloadOf(body).kind === 'opaque' ||
-      !this.#checks.hasValidSignature(message)
-    )
-      return;
-    if (recordTypeOf(body) === MEMBER_NAME) {
+    const isReturn = recordTypeOf(body) === MEMBER_NAME && this.#departed.has(author);
+    if (!isReturn && recordTypeOf(body) !== DEPARTURE) return;
+    if (payloadOf(body).kind === 'opaque' || !this.#checks.hasValidSignature(message)) return;
+    if (isReturn) {
       this.#departed.delete(author);
       return;
     }
@@ -208,12 +202,11 @@ export class Roster {
 
   #isMembershipRecord(message: Message): boolean {
     const type = recordTypeOf(message.body) ?? 0;
-    if (type === DIRECT) return this.#checks.hasValidSignature(message);
-    const isDeviceRecord = type >= DEVICE_INVITE && type <= RETIREMENT;
-    return (
-      (isDeviceRecord || (type >= INVITE && type <= APPOINTMENT)) &&
-      this.#checks.hasValidSignature(message)
-    );
+    const isMembership =
+      (type >= INVITE && type <= APPOINTMENT) ||
+      (type >= DEVICE_INVITE && type <= RETIREMENT) ||
+      type === DIRECT;
+    return isMembership && this.#checks.hasValidSignature(message);
   }
 
   get #current(): RosterState {

@@ -2,13 +2,7 @@
  * A group's topics, derived from its control records in log order. Any member can open a topic. That member and admins
  * can rename, close and reopen it. Pending records apply too, so that topics work without a quorum.
  */
-import {
-  type MessageId,
-  type PersonKey,
-  type Seq,
-  type TopicId,
-  type TopicView,
-} from '../model.ts';
+import type { MessageId, PersonKey, Seq, TopicId, TopicView } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 import { type SignatureCheck, verifiedPayloadOf } from './payload.ts';
@@ -58,12 +52,8 @@ export class TopicDirectory {
     const { author, id, seq } = message;
     const act = this.#actIn(message);
     if (act === null) return false;
-    const step = {
-      act,
-      author: rights.finalPersonOf(author),
-      isAdmin: rights.isFinalAdmin(author, seq),
-    };
-    if (rights.isFinalMember(author)) apply(this.#final, step);
+    const [person, isAdmin] = [rights.finalPersonOf(author), rights.isFinalAdmin(author, seq)];
+    if (rights.isFinalMember(author)) apply(this.#final, { act, author: person, isAdmin });
     this.#pending.delete(id);
     this.#withPending = null;
     return true;
@@ -80,11 +70,9 @@ export class TopicDirectory {
   }
 
   #actIn(message: Message): TopicAction | null {
-    const payload =
-      recordTypeOf(message.body) === TOPIC
-        ? verifiedPayloadOf(message, this.#hasValidSignature)
-        : null;
-    return payload?.kind === 'topic' ? payload : null;
+    if (recordTypeOf(message.body) !== TOPIC) return null;
+    const payload = verifiedPayloadOf(message, this.#hasValidSignature);
+    return payload.kind === 'topic' ? payload : null;
   }
 
   /** All topics, the oldest first. */

@@ -5,7 +5,7 @@
 import type { MessageId, PeerKey, PersonKey } from '../model.ts';
 import type { Message } from '../protocol/types.ts';
 import { CLOCK_LEAD_MAX_MS } from '../record/hybrid-clock.ts';
-import { type Payload, payloadOf } from '../record/payload.ts';
+import { type Payload, payloadOf, type PendingMessage } from '../record/payload.ts';
 import { MinHeap } from '../util/min-heap.ts';
 
 export interface BacklogContext {
@@ -15,19 +15,11 @@ export interface BacklogContext {
   readonly now: number;
 }
 
-/** A message with its decoded payload. */
-export interface BacklogItem {
-  readonly id: MessageId;
-  readonly author: PersonKey;
-  /** See `PendingMessage.device`. */
-  readonly device?: PeerKey;
-  /** If missing, the author's previous message in the input is taken. */
-  readonly after?: MessageId | null;
-  readonly sentAt: number;
-  /** See `PendingMessage.signedAt`. */
-  readonly signedAt?: number;
-  readonly payload: Payload;
-}
+/** A message with its decoded payload. If `after` is missing, the author's previous message in the input is taken. */
+export type BacklogItem = Pick<
+  PendingMessage,
+  'after' | 'author' | 'device' | 'id' | 'payload' | 'sentAt' | 'signedAt'
+>;
 
 /** A vertex of the dependency graph: one message, or a topic assignment together with its message. */
 interface Vertex<Item> {

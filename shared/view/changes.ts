@@ -4,7 +4,7 @@
  */
 import type { MessageId, PersonKey, TopicId } from '../model.ts';
 import { hasAddress } from '../record/link-preview.ts';
-import type { Payload, PendingMessage } from '../record/payload.ts';
+import type { Payload, PayloadOfKind, PendingMessage } from '../record/payload.ts';
 import type { MessageRowContent, Row } from './row.ts';
 import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from './seats.ts';
 
@@ -12,26 +12,18 @@ import { listAfter, type ListChange, type ListStep, type MemberGoneStep } from '
  * An attempted change of a message. Deletions, edits, link previews and reduced pictures take effect only if they are by
  * its author. Admin-only changes have been authorised before they get here.
  */
-export type MessageChange =
-  | ListChange
-  | ({ readonly author: PersonKey } & Extract<
-      Payload,
-      {
-        readonly kind:
-          | 'deletion'
-          | 'edit'
-          | 'hiding'
-          | 'reaction'
-          | 'link-preview'
-          | 'reduced-picture'
-          | 'move';
-      }
-    >);
+export type MessageChange = { readonly author: PersonKey } & PayloadOfKind<
+  AuthorChangeKind | ListChange['kind'] | 'hiding' | 'move' | 'reaction'
+>;
+
+type AuthorChangeKind = 'deletion' | 'edit' | 'link-preview' | 'reduced-picture';
+
+type ChangeOfKind<Kind> = Extract<MessageChange, { kind: Kind }>;
 
 /** An edit or a deletion by the author, or a hiding by an admin. */
-export type Correction = Extract<MessageChange, { readonly kind: 'deletion' | 'edit' | 'hiding' }>;
+export type Correction = ChangeOfKind<'deletion' | 'edit' | 'hiding'>;
 
-export type Deletion = Extract<MessageChange, { readonly kind: 'deletion' }>;
+export type Deletion = ChangeOfKind<'deletion'>;
 
 export function isCorrection(change: MessageChange): change is Correction {
   return change.kind === 'deletion' || change.kind === 'edit' || change.kind === 'hiding';
@@ -43,10 +35,7 @@ export function isListStep(change: MessageChange | MemberGoneStep): change is Li
 }
 
 /** Only a message's author or an admin may move it to another topic. */
-export function mayMove(
-  move: Extract<MessageChange, { readonly kind: 'move' }>,
-  author: PersonKey,
-): boolean {
+export function mayMove(move: ChangeOfKind<'move'>, author: PersonKey): boolean {
   return move.asAdmin || move.author === author;
 }
 
@@ -114,10 +103,7 @@ function topicAfter(
 function applyAuthorChange(
   content: MessageRowContent,
   author: PersonKey,
-  change: Extract<
-    MessageChange,
-    { readonly kind: 'deletion' | 'edit' | 'link-preview' | 'reduced-picture' }
-  >,
+  change: ChangeOfKind<AuthorChangeKind>,
 ): MessageRowContent {
   if (change.author !== author) return content;
   if (change.kind === 'deletion') return { kind: 'erased' };
@@ -134,10 +120,7 @@ function applyAuthorChange(
 type Reactions = Map<string, Set<PersonKey>>;
 
 /** Each person counts once for each emoji. */
-function react(
-  reactions: Reactions,
-  { author, emoji, isOn }: Extract<MessageChange, { readonly kind: 'reaction' }>,
-): void {
+function react(reactions: Reactions, { author, emoji, isOn }: ChangeOfKind<'reaction'>): void {
   const by = reactions.get(emoji);
   if (isOn) {
     if (by !== undefined) by.add(author);

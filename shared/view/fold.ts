@@ -9,7 +9,7 @@ import { isPermitted } from '../record/group-info.ts';
 import {
   assignedTopicIn,
   type SignatureCheck,
-  type Payload,
+  type PayloadOfKind,
   verifiedPayloadOf,
 } from '../record/payload.ts';
 import { needsAdmin } from '../record/record.ts';
@@ -131,19 +131,16 @@ function foldEntry(
     case 'message':
       return foldMessage(state, entry, hasValidSignature, verdicts);
     case 'voters': {
-      const step = foldVoters(state, entry, verdicts);
+      const byPerson = withPersonAsAuthor(entry, verdicts);
+      const step = foldVoters(state, byPerson, verdicts);
       const isFork = verdicts.forks.some(({ from }) => from === entry.seq);
-      return isFork
-        ? withRow(step.state, withPersonAsAuthor(entry, verdicts), { kind: 'forked' })
-        : step;
+      return isFork ? withRow(step.state, byPerson, { kind: 'forked' }) : step;
     }
     case 'leader':
       return {
         state: { ...state, trailingProtocol: withElection(state.trailingProtocol, entry) },
         change: null,
       };
-    default:
-      return entry.kind;
   }
 }
 
@@ -183,11 +180,7 @@ function foldMessage(
       return deviceOnlyDepartures.has(entry.seq)
         ? { state, change: null }
         : withRow(state, entry, payload);
-    case 'pick': {
-      const { author } = entry;
-      const isMember = isMemberAt(members, entry);
-      return { state, change: isMember ? { ...payload, author, seq: entry.seq } : null };
-    }
+    case 'pick':
     case 'deletion':
     case 'edit':
     case 'reaction':
@@ -197,10 +190,13 @@ function foldMessage(
     case 'closing':
     case 'move':
     case 'hiding':
+      if (payload.kind === 'pick' && !isMemberAt(members, entry)) return { state, change: null };
       return { state, change: { ...payload, author: entry.author, seq: entry.seq } };
     case 'group-name':
+      if (payload.name === state.groupName) return { state, change: null };
+      return withRow({ ...state, groupName: payload.name }, entry, payload);
     case 'mailbox':
-      return foldSetting(state, entry, payload);
+      return foldMailbox(state, entry, payload);
     case 'group-info':
       return foldInfo(state, entry, payload, members);
     case 'member-name':
@@ -238,7 +234,7 @@ function foldMessage(
 function foldRemovalOrRetirement(
   state: BatchState,
   entry: Entry,
-  payload: Extract<Payload, { readonly kind: 'removal' | 'retirement' }>,
+  payload: PayloadOfKind<'removal' | 'retirement'>,
   verdicts: Verdicts,
 ): Step {
   const who = personAt(verdicts, payload.who, entry.seq);
@@ -260,16 +256,8 @@ function foldAdmission(state: BatchState, entry: Entry, who: PersonKey): Step {
   return withRow(state, entry, { kind: 'joined', people: [who] });
 }
 
-/** Adds a row if the group's name changes, or if the mailbox is switched on or off. Replacing the relays adds no row. */
-function foldSetting(
-  state: BatchState,
-  entry: Entry,
-  payload: Extract<Payload, { readonly kind: 'group-name' | 'mailbox' }>,
-): Step {
-  if (payload.kind === 'group-name') {
-    if (payload.name === state.groupName) return { state, change: null };
-    return withRow({ ...state, groupName: payload.name }, entry, payload);
-  }
+/** Adds a row if the mailbox is switched on or off. Replacing the relays adds no row. */
+function foldMailbox(state: BatchState, entry: Entry, payload: PayloadOfKind<'mailbox'>): Step {
   const isOn = payload.relays.length > 0;
   if (isOn === (state.hasMailbox ?? false)) return { state, change: null };
   return withRow({ ...state, hasMailbox: isOn }, entry, { kind: 'mailbox', isOn });
@@ -278,7 +266,7 @@ function foldSetting(
 function foldInfo(
   state: BatchState,
   entry: Entry,
-  payload: Extract<Payload, { readonly kind: 'group-info' }>,
+  payload: PayloadOfKind<'group-info'>,
   members: Verdicts['members'],
 ): Step {
   const { asAdmin, change } = payload;
@@ -290,21 +278,14 @@ function foldInfo(
 }
 
 /** A learner is in no voter set, so its first name comes from the record that follows its admission. */
-function foldLearner(
-  state: BatchState,
-  { member }: Extract<Payload, { readonly kind: 'learner' }>,
-): Step {
+function foldLearner(state: BatchState, { member }: PayloadOfKind<'learner'>): Step {
   const known = state.people[member.key];
   if (known?.name === '') state.people[member.key] = { ...known, name: member.name };
   return { state, change: null };
 }
 
 /** An unchanged name gets no row. */
-function foldName(
-  state: BatchState,
-  entry: Entry,
-  payload: Extract<Payload, { readonly kind: 'member-name' }>,
-): Step {
+function foldName(state: BatchState, entry: Entry, payload: PayloadOfKind<'member-name'>): Step {
   const { author } = entry;
   const known = state.people[author] ?? UNKNOWN_PERSON;
   const was = known.name;
@@ -314,8 +295,7 @@ function foldName(
     : withRow(state, entry, { ...payload, was });
 }
 
-function foldVoters(before: BatchState, signed: Entry, verdicts: Verdicts): Step {
-  const entry = withPersonAsAuthor(signed, verdicts);
+function foldVoters(before: BatchState, entry: Entry, verdicts: Verdicts): Step {
   const decoded = decodeVoters(entry.body);
   if (!decoded.ok || before.voters === null) return { state: before, change: null };
   const listed = decoded.value;

@@ -1,5 +1,6 @@
 /** Detects messages that reached this computer long after they were written. Pure. */
-import type { MessageId, PeerKey, PersonKey, Seq } from '../model.ts';
+import type { MessageId, PersonKey, Seq } from '../model.ts';
+import type { PendingMessage } from '../record/payload.ts';
 import { type Clocks, writtenAt } from './written-at.ts';
 
 /** A message delayed by more than this is late. */
@@ -14,10 +15,7 @@ export interface ArrivalContext {
   readonly shownWhilePending: ReadonlyMap<MessageId, number | undefined>;
 }
 
-interface Written {
-  readonly author: PeerKey;
-  readonly sentAt: number;
-}
+type Written = Pick<PendingMessage, 'author' | 'sentAt'>;
 
 /** The current time if a message that arrives now is late; otherwise undefined. */
 export function lateArrival(message: Written, clocks: Clocks): number | undefined {

@@ -4,7 +4,7 @@
  */
 import type { EpochPair, MessageId, PeerKey, PersonKey, Seq, TopicId } from '../model.ts';
 import type { LinkPreview } from '../record/link-preview.ts';
-import type { Payload } from '../record/payload.ts';
+import type { PayloadOfKind } from '../record/payload.ts';
 
 /** A row's 1-based index in the conversation. */
 export type RowIndex = number;
@@ -41,11 +41,11 @@ export type Row = RowBase & RowContent;
 /** The content of a row: a message, or a change in the group. */
 export type RowContent =
   | MessageRowContent
-  | Extract<Payload, { readonly kind: 'departure' | 'group-info' | 'group-name' | 'removal' }>
+  | PayloadOfKind<'departure' | 'group-info' | 'group-name' | 'removal'>
   /** The author, an admin, retired a device of this person. */
   | { readonly kind: 'retirement'; readonly who: PersonKey }
   /** The author changed their name; `was` is empty if no earlier name was known. */
-  | (Extract<Payload, { readonly kind: 'member-name' }> & { readonly was: string })
+  | (PayloadOfKind<'member-name'> & { readonly was: string })
   /** The author, an admin, switched the mailbox on or off. */
   | { readonly kind: 'mailbox'; readonly isOn: boolean }
   /** The author started the group. */
@@ -57,7 +57,7 @@ export type RowContent =
 
 /** The content of a message row. */
 export type MessageRowContent =
-  | (Extract<Payload, { readonly kind: 'text' }> & {
+  | (PayloadOfKind<'text'> & {
       readonly isEdited?: true;
       readonly reactions?: readonly EmojiReaction[];
       /** Present only while the text contains the previewed URL. */
@@ -65,7 +65,7 @@ export type MessageRowContent =
       /** A screen-sized WebP, shown while the picture's file is missing. */
       readonly reduced?: Uint8Array;
     })
-  | Extract<Payload, { readonly kind: 'erased' | 'unknown' }>
+  | PayloadOfKind<'erased' | 'unknown'>
   /** Hidden by an admin. The row omits the text, so that nothing can display it. */
   | { readonly kind: 'hidden'; readonly by: PersonKey };
 

@@ -98,15 +98,8 @@ export function attachmentKindOf({
 }
 
 /** Whether a search has neither terms nor filters. */
-export function isEmptySearch({
-  after,
-  before,
-  from,
-  has,
-  hasLink,
-  topics,
-  words,
-}: ParsedSearch): boolean {
+export function isEmptySearch(search: ParsedSearch): boolean {
+  const { after, before, from, has, hasLink, topics, words } = search;
   const parts = words.length + from.length + has.length + topics.length;
   return parts === 0 && hasLink !== true && after === null && before === null;
 }

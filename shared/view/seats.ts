@@ -4,12 +4,11 @@
  */
 import type { PersonKey } from '../model.ts';
 import type { List, ListOption } from '../record/list.ts';
-import type { Payload } from '../record/payload.ts';
+import type { PayloadOfKind } from '../record/payload.ts';
 
 /** A member's action on a list. */
-export type ListChange = { readonly author: PersonKey } & Extract<
-  Payload,
-  { readonly kind: 'pick' | 'option' | 'closing' }
+export type ListChange = { readonly author: PersonKey } & PayloadOfKind<
+  'pick' | 'option' | 'closing'
 >;
 
 /** A member was removed or has left the group, which affects all lists. */
