@@ -36,8 +36,9 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     readAttachment: (address) => read({ address }),
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
-      if (joined.ok) trackOutcome(form.invite, true);
-      if (joined.ok) onJoined();
+      if (!joined.ok) return joined;
+      trackOutcome(form.invite, true);
+      onJoined();
       return joined;
     },
     async leaveGroup(args) {

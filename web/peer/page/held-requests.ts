@@ -7,11 +7,12 @@ import { tryStorage } from '../../../renderer/store/site-storage.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { Args } from '../../../shared/ipc/requests.ts';
 import type { WorkerCall } from '../messages.ts';
+import { PAGE_URL } from './document.ts';
 import type { WorkerClient } from './worker-client.ts';
 
 export type WorkerPort = Pick<WorkerClient, 'ask' | 'subscribe'>;
 
-const STORAGE_KEY = `lockstep held texts ${new URL('.', location.href).href}`;
+const STORAGE_KEY = `lockstep held texts ${PAGE_URL}`;
 
 /** The requests that restore the held texts, in replay order: first the drafts, then the unsent messages, which are put above the draft. */
 function heldTexts(): readonly WorkerCall[] {

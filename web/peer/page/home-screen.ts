@@ -3,7 +3,9 @@
  * Safari tab had when the manifest was inserted.
  */
 import { isIphoneHomeScreenApp } from '../../../renderer/browser-kind.ts';
+import { tryStorage } from '../../../renderer/store/site-storage.ts';
 import type { OfferedParcel } from '../messages.ts';
+import { clearFragment } from './document.ts';
 
 const PARCEL = /^#move=(\d*)\.?(.*)$/;
 const USED = 'used-invitation';
@@ -16,12 +18,8 @@ export function insertManifest({ keepsAddress }: { readonly keepsAddress: boolea
 
 /** Whether the URL fragment was already used and must be ignored. A Home Screen app starts with the same fragment every time. */
 export function isFragmentUsed(): boolean {
-  try {
-    return isIphoneHomeScreenApp && localStorage.getItem(USED) === location.hash;
-  } catch {
-    // Storage is blocked; the worker finds that out and says so.
-    return false;
-  }
+  // If the storage is blocked, the worker finds that out and says so.
+  return isIphoneHomeScreenApp && tryStorage(() => localStorage.getItem(USED)) === location.hash;
 }
 
 export function trackFragmentUsed(): void {
@@ -36,6 +34,6 @@ export function parcelInAddress(): OfferedParcel | null {
   const [, until, parcel] = PARCEL.exec(location.hash) ?? [];
   if (parcel === undefined) return null;
   if (isIphoneHomeScreenApp && !isFragmentUsed()) return { parcel, until: Number(until) };
-  history.replaceState(history.state, '', location.pathname + location.search);
+  clearFragment();
   return null;
 }

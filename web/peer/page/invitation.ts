@@ -4,6 +4,7 @@ import { findInvite } from '../../../shared/invites/link.ts';
 import { isDeviceOrPairingLink } from '../../../shared/invites/pairing-link.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import { clearFragment } from './document.ts';
 import { isFragmentUsed, trackFragmentUsed } from './home-screen.ts';
 
 /** The invite link in the fragment, which holds a whole link or only its query; null if none. The start form reports a damaged link. */
@@ -46,5 +47,5 @@ export function forgetLinkOfDevice(): void {
 /** Removes the invite secret from the URL, so that it ends up neither in the browser's history nor in a link that the user shares. */
 export function forgetInvitation(): void {
   trackFragmentUsed();
-  history.replaceState(history.state, '', location.pathname + location.search);
+  clearFragment();
 }

@@ -7,6 +7,7 @@ import { isDeviceOrPairingLink } from '../../../shared/invites/pairing-link.ts';
 import { type LastScreen, readLastScreen } from '../last-screen.ts';
 import type { PageInfo } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
+import { buildSetting } from './document.ts';
 import { hasHeldTexts } from './held-requests.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
 import {
@@ -44,10 +45,6 @@ export type Launch =
       readonly lastScreen: Promise<LastScreen | null>;
     };
 
-function settingOf(name: string): string | null {
-  return document.querySelector<HTMLMetaElement>(`meta[name=${name}]`)?.content ?? null;
-}
-
 function startPeers(client: WorkerClient, arrival: Arrival): void {
   const stunServers = stunServersOfPage();
   const webRtc = new WebRtcHost(stunServers ?? [], (event) =>
@@ -61,9 +58,9 @@ function startPeers(client: WorkerClient, arrival: Arrival): void {
       build: BUILD,
       language: navigator.language,
       records: 'mediaDevices' in navigator && 'MediaRecorder' in window,
-      relays: settingOf('relays')?.split(',') ?? [],
-      fileServers: settingOf('file-servers')?.split(',') ?? [],
-      forwarder: settingOf('forwarder'),
+      relays: buildSetting('relays')?.split(',') ?? [],
+      fileServers: buildSetting('file-servers')?.split(',') ?? [],
+      forwarder: buildSetting('forwarder'),
       notifies: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,
       site: /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null,

@@ -11,15 +11,12 @@ import { stopCaretWhenIdle } from '../../../renderer/resting-caret.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { setAppLanguage, enableDeviceWording } from '../../../shared/i18n/texts.ts';
 import type { TabObstacle } from '../messages.ts';
-import { BetterPlaceScreen } from './better-place-screen.tsx';
+import { BetterPlaceScreen, ObstacleScreen, PageLoading, RetiredScreen } from './screens.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
 import { forgetInvitation, forgetLinkOfDevice, groupNameIn } from './invitation.ts';
 import { type Decision, type Launch, launch } from './launch.ts';
 import { PageNotifications } from './notifications.ts';
-import { ObstacleScreen } from './obstacle-screen.tsx';
-import { PageLoading } from './page-loading.tsx';
-import { RetiredScreen } from './retired-screen.tsx';
 
 const root = createRoot(must(document.querySelector('#root'), 'the root element of index.html'));
 
@@ -73,5 +70,5 @@ if (launch.kind === 'better-place') {
   const { invite, place } = launch;
   const stay = (): void => reloadWith('stays');
   addEventListener('hashchange', () => reloadWith(null));
-  root.render(<BetterPlaceScreen place={place} name={groupNameIn(invite)} onStay={stay} />);
+  root.render(<BetterPlaceScreen place={place} groupName={groupNameIn(invite)} onStay={stay} />);
 }

@@ -11,6 +11,7 @@ import {
   type TapTarget,
   tapTargetIn,
 } from '../push-messages.ts';
+import { buildSetting, clearFragment, PAGE_URL } from './document.ts';
 import { CAN_NOTIFY } from './is-supported.ts';
 import type { WorkerClient } from './worker-client.ts';
 
@@ -31,12 +32,10 @@ interface Stored {
   readonly removals: readonly string[];
 }
 
-const PAGE = new URL('.', location.href).href;
-const STORAGE_KEY = `lockstep push ${PAGE}`;
+const STORAGE_KEY = `lockstep push ${PAGE_URL}`;
 
 /** See `PageInfo.forwarder`. */
-export const FORWARDER =
-  document.querySelector<HTMLMetaElement>('meta[name=forwarder]')?.content ?? null;
+export const FORWARDER = buildSetting('forwarder');
 
 export const useNotificationState = create<NotificationState>(() => 'impossible');
 
@@ -120,7 +119,7 @@ export class PageNotifications {
       );
       useNotificationState.setState(state, true);
       const isAllowed = state === 'on' || state === 'only-while-open';
-      this.#worker.tell({ kind: 'push-target', target, page: PAGE, isAllowed });
+      this.#worker.tell({ kind: 'push-target', target, page: PAGE_URL, isAllowed });
     });
   }
 
@@ -134,12 +133,8 @@ export class PageNotifications {
   }
 }
 
-async function show({
-  body,
-  group,
-  message,
-  title,
-}: Extract<NotificationNews, { kind: 'notify' }>): Promise<void> {
+async function show(news: Extract<NotificationNews, { kind: 'notify' }>): Promise<void> {
+  const { body, group, message, title } = news;
   const options = { body, tag: group, data: groupFragment(group, message), renotify: true };
   await (await navigator.serviceWorker.ready).showNotification(title, options);
 }
@@ -154,7 +149,7 @@ export function onNotificationTap(select: (target: TapTarget) => void): void {
   const selectFromHash = (): void => {
     const target = tapTargetIn(location.hash);
     if (target === null) return;
-    history.replaceState(history.state, '', location.pathname + location.search);
+    clearFragment();
     select(target);
   };
   selectFromHash();

@@ -8,11 +8,12 @@ import {
   UNSENT_BYTES_MAX,
 } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import { stunServersOf } from '../../../shared/webrtc/stun-servers.ts';
+import { buildSetting } from './document.ts';
 
 /** The STUN servers that the site's build has written into the page. Null: no WebRTC. */
 export function stunServersOfPage(): readonly string[] | null {
-  const meta = document.querySelector<HTMLMetaElement>('meta[name="stun-servers"]');
-  return meta === null || !('RTCPeerConnection' in window) ? null : stunServersOf(meta.content, []);
+  const setting = buildSetting('stun-servers');
+  return setting === null || !('RTCPeerConnection' in window) ? null : stunServersOf(setting, []);
 }
 
 export class WebRtcHost {

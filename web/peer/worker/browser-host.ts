@@ -26,7 +26,7 @@ import type { RequestName } from '../../../shared/ipc/requests.ts';
 import type { PageInfo, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 import type { CacheFile } from '../platform/storage/cache-file.ts';
 import type { MountedStorage } from '../platform/storage/mount.ts';
-import { consoleLogger } from './console-logger.ts';
+import { consoleLogger as logger } from './console-logger.ts';
 import { forwardingTransport } from './forwarding-transport.ts';
 import { BootstrapRecords } from './bootstrap-records.ts';
 import { LastScreenWriter } from './last-screen-writer.ts';
@@ -67,7 +67,6 @@ const NO_DISCOVERY = {
 };
 
 export class BrowserHost {
-  readonly #logger = consoleLogger();
   readonly #post: (message: WorkerMessage) => void;
   readonly #store: SettingsStore;
   readonly #manager: GroupManager;
@@ -93,7 +92,7 @@ export class BrowserHost {
     post: (message: WorkerMessage) => void,
   ) {
     this.#post = post;
-    const store = openSettingsStore('/data', this.#logger);
+    const store = openSettingsStore('/data', logger);
     store.shortenWriteDelay();
     this.#store = store;
     storage.tree.onUnsaved = () =>
@@ -115,7 +114,7 @@ export class BrowserHost {
       candidates: pageInfo.relays,
       fileServers: { allowed, candidates: pageInfo.fileServers, isMetered },
       folder: store.folder,
-      logger: this.#logger,
+      logger,
     });
     const { drafts, manager, peers, user } = this.#assembleGroups(storage, quota, pageInfo);
     this.#manager = manager;
@@ -222,7 +221,7 @@ export class BrowserHost {
     if (question.kind === 'file' || (question.kind === 'request' && FILE_STEPS.has(question.name)))
       this.#suspender.trackUse();
     if (question.kind === 'request') {
-      const answer = await answerRequest(question, this.#handlers, this.#logger);
+      const answer = await answerRequest(question, this.#handlers, logger);
       this.#lastScreen.invalidate();
       if (question.name === 'getSnapshot') this.#onSnapshot();
       return answer;
@@ -269,10 +268,8 @@ export class BrowserHost {
     { retention, tree }: MountedStorage,
     quota: DiskQuota,
     { forwarder, hasWebRtc, relays, site }: PageInfo,
-  ): AssembledGroups & {
-    peers: SuspendablePeers;
-  } {
-    const [store, logger, mailbox] = [this.#store, this.#logger, this.#mailbox];
+  ): AssembledGroups & { peers: SuspendablePeers } {
+    const [store, mailbox] = [this.#store, this.#mailbox];
     const openStore = keepingMembership(openSqliteLogStore, tree, retention);
     const relayProvider = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
@@ -308,7 +305,6 @@ export class BrowserHost {
       this.#push.attach(options.data, opened.value);
       return opened;
     });
-    const { openPeerHandle } = peers;
     const notifier = new Notifier({
       settings: () => store.settings(),
       isFocused: () => this.#isFocused,
@@ -317,10 +313,9 @@ export class BrowserHost {
         this.#post({ kind: 'notify', body, group, message, title }),
       hide: (group) => group !== null && this.#post({ kind: 'group-read', group }),
     });
-    const views = new ViewClient(logger);
     const groups = assembleGroups({
-      openPeerHandle,
-      views,
+      openPeerHandle: peers.openPeerHandle,
+      views: new ViewClient(logger),
       store,
       logger,
       notifier,

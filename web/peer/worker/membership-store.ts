@@ -24,38 +24,33 @@ export function keepingMembership(
   retention: Retention,
 ): StoreOpener {
   return async (options) => {
-    const file = new MembershipFile(tree, `${options.folder}/membership`);
-    const opened = await openRestored(openLog, options, file.read());
+    const path = `${options.folder}/membership`;
+    const opened = await openRestored(openLog, options, readMembership(tree, path));
     if (!opened.ok) return opened;
     const tracker = new MembershipTracker(opened.value.stored, retention === 'membership');
-    return ok(guarded(opened.value, tracker, file, options.handlers));
+    const save = (): Promise<void> => writeMembership(tree, path, tracker.takeSnapshot());
+    return ok(guarded(opened.value, tracker, save, options.handlers));
   };
 }
 
-class MembershipFile {
-  readonly #tree: Documents;
-  readonly #path: string;
+function readMembership(tree: Documents, path: string): StoredMembership | null {
+  const node = tree.get(path);
+  return node?.kind === 'document' ? (node.value as StoredMembership | null) : null;
+}
 
-  constructor(tree: Documents, path: string) {
-    this.#tree = tree;
-    this.#path = path;
-  }
-
-  read(): StoredMembership | null {
-    const node = this.#tree.get(this.#path);
-    return node?.kind === 'document' ? (node.value as StoredMembership | null) : null;
-  }
-
-  /** Rolls back to the old membership if the write fails, so that a message that was reported as refused is not sent later. */
-  async write(value: StoredMembership): Promise<void> {
-    const before = this.read();
-    this.#tree.set(this.#path, { kind: 'document', value });
-    try {
-      await this.#tree.saved();
-    } catch (error) {
-      this.#tree.set(this.#path, { kind: 'document', value: before });
-      throw error;
-    }
+/** Rolls back to the old membership if the write fails, so that a message that was reported as refused is not sent later. */
+async function writeMembership(
+  tree: Documents,
+  path: string,
+  value: StoredMembership,
+): Promise<void> {
+  const before = readMembership(tree, path);
+  tree.set(path, { kind: 'document', value });
+  try {
+    await tree.saved();
+  } catch (error) {
+    tree.set(path, { kind: 'document', value: before });
+    throw error;
   }
 }
 
@@ -86,7 +81,7 @@ async function openRestored(
 function guarded(
   log: LogStore,
   tracker: MembershipTracker,
-  file: MembershipFile,
+  save: () => Promise<void>,
   handlers: StoreHandlers,
 ): LogStore {
   /** The calls that wait for the membership to be saved, in order. */
@@ -99,7 +94,7 @@ function guarded(
     isSaving = true;
     while (waiting.length > 0) {
       const calls = waiting.splice(0);
-      if (tracker.hasChanged && !hasFailed) await file.write(tracker.takeSnapshot()).catch(fail);
+      if (tracker.hasChanged && !hasFailed) await save().catch(fail);
       for (const call of calls) call();
     }
     isSaving = false;

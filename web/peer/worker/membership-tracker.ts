@@ -15,7 +15,7 @@ import {
   type Message,
   type MessageId,
 } from '../../../shared/protocol/types.ts';
-import { DELETION, FILE } from '../../../shared/record/record-types.ts';
+import { FILE } from '../../../shared/record/record-types.ts';
 import { deletedIdIn, recordTypeOf } from '../../../shared/record/record.ts';
 import { hexOf } from '../../../main/util/bytes.ts';
 import { crypto } from '../platform/crypto.ts';
@@ -134,21 +134,15 @@ export class MembershipTracker {
     // A copy: the body may be a view of a whole frame, and IndexedDB would store all of that.
     const message = { id, author, after, sentAt, body: body.slice() };
     this.#own.set(id, { message, seq, isPinned: this.#pinsFiles && recordTypeOf(body) === FILE });
-    const deleted = this.#own.get(
-      (recordTypeOf(body) === DELETION ? deletedIdIn(body) : null) ?? '',
-    );
+    const deleted = this.#own.get(deletedIdIn(body) ?? '');
     if (deleted !== undefined) deleted.isPinned = false;
     this.hasChanged = true;
   }
 }
 
 /** The writes that give an empty log this membership. Its own messages are pending again. */
-export function restoringOps({
-  known,
-  lastOwn,
-  own,
-  promised,
-}: StoredMembership): readonly WriteOp[] {
+export function restoringOps(membership: StoredMembership): readonly WriteOp[] {
+  const { known, lastOwn, own, promised } = membership;
   return [
     { kind: 'promise', epoch: promised },
     ...known.map((peer) => ({ kind: 'known-peer', peer }) as const),

@@ -17,33 +17,28 @@ export function showInvitation(isOnPhone: boolean): void {
   addEventListener('hashchange', () => location.reload());
   const other = find('#other-language');
   other.setAttribute('href', `${other.getAttribute('href')}${location.hash}`);
-  const invite = findInvite(location.hash, (link) =>
+  const found = findInvite(location.hash, (link) =>
     link.seeds.length + link.relays.length === 0 ? err('nobody to join through') : ok(link),
   );
-  if (!invite.ok) {
-    refuse('#damaged', isOnPhone);
-    return;
-  }
-  if (hasJoined(invite.value.groupId)) {
+  if (!found.ok) return refuse('#damaged', isOnPhone);
+  const invite = found.value;
+  if (hasJoined(invite.groupId)) {
     document.body.hidden = true;
-    openChat(invite.value);
+    openChat(invite);
     return;
   }
-  showWhomToAsk(sanitizeLine(invite.value.by));
-  if (hasExpired(invite.value, Date.now())) {
-    refuse('#expired', isOnPhone);
-    return;
-  }
-  showFace(invite.value);
-  if (invite.value.people !== null) showPeople(invite.value.people);
+  showWhomToAsk(sanitizeLine(invite.by));
+  if (hasExpired(invite, Date.now())) return refuse('#expired', isOnPhone);
+  showFace(invite);
+  if (invite.people !== null) showPeople(invite.people);
   // The site's browser peer reaches a group only through its mailbox.
-  const isByMailbox = invite.value.relays.length > 0;
-  find('#only-near').hidden = isByMailbox || addressScopeOf(invite.value.seeds) !== 'network';
+  const isByMailbox = invite.relays.length > 0;
+  find('#only-near').hidden = isByMailbox || addressScopeOf(invite.seeds) !== 'network';
   const title = find('#invited-title');
   const { both = '', by = '', group = '' } = title.dataset;
-  title.textContent = titleFor(invite.value, { title: title.innerText, both, by, group });
-  if (isByMailbox) offerBrowser(invite.value);
-  if (!isOnPhone) offerToOpen(invite.value.link);
+  title.textContent = titleFor(invite, { title: title.innerText, both, by, group });
+  if (isByMailbox) offerBrowser(invite);
+  if (!isOnPhone) offerToOpen(invite.link);
   else if (isByMailbox) find('#steps').hidden = true;
   else offerToSend();
 }

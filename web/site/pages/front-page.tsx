@@ -10,18 +10,14 @@ const ICONS: readonly LucideIcon[] = [Lock, MonitorCheck, MessageCircle, UserRou
 
 export function FrontPage({ build, place, texts }: PageProps) {
   const { curious, friends, reasons, steps, title, toPlayground, words } = texts.front;
+  const siteRoot = relativeSiteRoot(place);
   return (
     <PageFrame build={build} place={place} texts={texts} title={title}>
       <main>
         <section className="hero">
           <h1>{title}</h1>
           {/* The script shows it in a browser that has joined a group. */}
-          <a
-            id="open-chat"
-            className="button button-primary"
-            href={`${relativeSiteRoot(place)}app/`}
-            hidden
-          >
+          <a id="open-chat" className="button button-primary" href={`${siteRoot}app/`} hidden>
             {texts.invitation.browserAgain}
           </a>
           <p className="lead">{words}</p>
@@ -29,7 +25,7 @@ export function FrontPage({ build, place, texts }: PageProps) {
           <Downloads build={build} texts={texts} />
           {build.startsGroups && (
             <p>
-              <a className="button" href={`${relativeSiteRoot(place)}app/${START_GROUP_FRAGMENT}`}>
+              <a className="button" href={`${siteRoot}app/${START_GROUP_FRAGMENT}`}>
                 {texts.front.inBrowser}
               </a>
             </p>
@@ -68,7 +64,7 @@ export function FrontPage({ build, place, texts }: PageProps) {
         <section className="curious">
           <h2>{texts.playground}</h2>
           <p>{curious}</p>
-          <a className="button" href={`${relativeSiteRoot(place)}playground/`}>
+          <a className="button" href={`${siteRoot}playground/`}>
             {toPlayground}
           </a>
         </section>

@@ -88,14 +88,11 @@ export function InvitationPage({ build, place, texts }: PageProps) {
 /** Hidden unless the invitation names mailbox relays. */
 function BrowserOffer({ place, texts }: Omit<PageProps, 'build'>) {
   const t = texts.invitation;
+  const chatUrl = `${relativeSiteRoot(place)}app/`;
   return (
-    <form id="in-browser" className="card" data-chat={`${relativeSiteRoot(place)}app/`} hidden>
+    <form id="in-browser" className="card" data-chat={chatUrl} hidden>
       <div id="on-iphone" hidden>
-        <a
-          id="to-home-screen"
-          className="button button-primary"
-          href={`${relativeSiteRoot(place)}app/`}
-        >
+        <a id="to-home-screen" className="button button-primary" href={chatUrl}>
           {t.homeScreenButton}
         </a>
         <p className="quiet">{t.onIphone}</p>

@@ -23,7 +23,9 @@ export function PageFrame(
   const { build, place, texts, title } = props;
   const toTop = relativeSiteRoot(place);
   const sources = sourceRepositoryUrl(build.releases);
-  const home = texts.language === 'de' ? `${toTop}de/` : toTop;
+  const isGerman = texts.language === 'de';
+  const otherLanguage = isGerman ? 'en' : 'de';
+  const home = isGerman ? `${toTop}de/` : toTop;
   return (
     <html lang={texts.language}>
       <head>
@@ -39,11 +41,7 @@ export function PageFrame(
         <meta property="og:site_name" content="Lockstep" />
         {build.site !== null && <meta property="og:image" content={`${build.site}/icon.png`} />}
         <link rel="icon" href={`${toTop}icon.png`} />
-        <link
-          rel="alternate"
-          hrefLang={texts.language === 'de' ? 'en' : 'de'}
-          href={toTop + place.twin}
-        />
+        <link rel="alternate" hrefLang={otherLanguage} href={toTop + place.twin} />
         <style dangerouslySetInnerHTML={{ __html: build.style }} />
         <script dangerouslySetInnerHTML={{ __html: build.script }} />
       </head>
@@ -61,8 +59,8 @@ export function PageFrame(
             {/* Without a query string, the English page redirects visitors who prefer German. */}
             <a
               id="other-language"
-              lang={texts.language === 'de' ? 'en' : 'de'}
-              href={`${toTop}${place.twin}${texts.language === 'de' ? '?en' : ''}`}
+              lang={otherLanguage}
+              href={`${toTop}${place.twin}${isGerman ? '?en' : ''}`}
             >
               {texts.other}
             </a>

@@ -2,7 +2,7 @@
  * A best-effort cache file in OPFS: its content may be lost at any time, but cleared content never reappears. On the first error
  * the file is removed and stays unused for the rest of this run.
  */
-import { onceReleased } from './retry-while-held.ts';
+import { onceReleased } from './retry.ts';
 
 export interface CacheFile {
   /** Durable when it returns. */

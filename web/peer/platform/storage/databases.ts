@@ -2,7 +2,7 @@
 import loadSqlite, { type SAHPoolUtil, type Sqlite3Static } from '@sqlite.org/sqlite-wasm';
 import type { SqlDatabase } from '../../../../main/peer/platform/sql.ts';
 import { fileError } from './file-tree.ts';
-import { onceReleased } from './retry-while-held.ts';
+import { onceReleased } from './retry.ts';
 import { SqliteConnection } from './sqlite-connection.ts';
 
 /** The log and the view, each with its WAL. */

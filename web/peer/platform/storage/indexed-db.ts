@@ -5,8 +5,8 @@
  * iOS drops connections in the background (WebKit bug 197050). A transaction that fails that way runs again on a new one.
  * If none can be opened, as in a WebKit worker that has lost its network process, the page stops and offers a reload.
  */
-import { sleep } from '../../../../main/util/clock.ts';
 import { crypto } from '../crypto.ts';
+import { retry } from './retry.ts';
 
 const NAME = 'lockstep';
 const LEASE = 'lease';
@@ -14,7 +14,6 @@ const STORES = [LEASE, 'tree', 'blocks'] as const;
 /** The names of the errors with which a dropped connection refuses or ends a transaction. */
 const DROPPED = /^(InvalidState|Unknown|Abort)Error$/;
 const OPEN_TRIES = 5;
-const OPEN_PAUSE_MS = 200;
 
 /** Why this worker can store nothing any more: another tab has the lease, or the database can't be opened again. */
 export type StorageLoss =
@@ -44,17 +43,12 @@ function isDropped(error: unknown): boolean {
 }
 
 /** `onMissing` is called, within the upgrade, if there is no such database. */
-async function connect(onMissing: (request: IDBOpenDBRequest) => void): Promise<IDBDatabase> {
-  for (let tries = 1; ; tries++) {
-    try {
-      const request = indexedDB.open(NAME, 1);
-      request.addEventListener('upgradeneeded', () => onMissing(request));
-      return await resultOf(request);
-    } catch (error) {
-      if (!isDropped(error) || tries === OPEN_TRIES) throw error;
-    }
-    await sleep(OPEN_PAUSE_MS);
-  }
+function connect(onMissing: (request: IDBOpenDBRequest) => void): Promise<IDBDatabase> {
+  return retry(OPEN_TRIES, isDropped, () => {
+    const request = indexedDB.open(NAME, 1);
+    request.addEventListener('upgradeneeded', () => onMissing(request));
+    return resultOf(request);
+  });
 }
 
 export class LeasedDatabase {

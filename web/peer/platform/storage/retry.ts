@@ -1,0 +1,28 @@
+/** Retries for opening storage that is briefly unavailable. */
+import { sleep } from '../../../../main/util/clock.ts';
+
+const PAUSE_MS = 200;
+const TRIES_WHILE_HELD = 25;
+
+/** Calls `open` up to `tries` times, while it fails with a transient error. `attempt` counts from 1. */
+export async function retry<Opened>(
+  tries: number,
+  isTransient: (error: unknown) => boolean,
+  open: (attempt: number) => Promise<Opened>,
+): Promise<Opened> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await open(attempt);
+    } catch (error) {
+      if (!isTransient(error) || attempt === tries) throw error;
+    }
+    await sleep(PAUSE_MS);
+  }
+}
+
+/** Retries while another worker holds the OPFS files: that of a reloaded page may outlive its page's lock a little. */
+export function onceReleased<Opened>(open: (attempt: number) => Promise<Opened>): Promise<Opened> {
+  const isHeld = (error: unknown): boolean =>
+    /^(NoModificationAllowed|InvalidState)Error$/.test((error as Error).name);
+  return retry(TRIES_WHILE_HELD, isHeld, open);
+}
