@@ -75,10 +75,11 @@ export async function readArchive(
   const head = new Map<string, string>();
   const messages: { -readonly [Key in keyof ArchivedMessage]: ArchivedMessage[Key] }[] = [];
   // Joined once: appending line by line would keep an object for each of up to 32 million lines.
-  const further: string[] = [];
-  const endMessage = (): void => {
+  const continuationLines: string[] = [];
+  const flushContinuationLines = (): void => {
     const last = messages.at(-1);
-    if (last !== undefined && further.length > 0) last.text += `\n${further.splice(0).join('\n')}`;
+    if (last !== undefined && continuationLines.length > 0)
+      last.text += `\n${continuationLines.splice(0).join('\n')}`;
   };
   let [line, length, isInHead] = [0, 0, true];
   for await (const batch of batches) {
@@ -93,22 +94,22 @@ export async function readArchive(
         continue;
       }
       if (text.startsWith('\t') && messages.length > 0) {
-        further.push(text.slice(1));
+        continuationLines.push(text.slice(1));
         length += text.length;
       } else {
-        endMessage();
+        flushContinuationLines();
         const [start = '', time = '', attachment, author = ''] = MESSAGE.exec(text) ?? [];
         if (!isLocalTime(time)) return err({ kind: 'bad-line', line });
         const hadAttachment = attachment !== undefined;
         messages.push({ time, author, text: text.slice(start.length), hadAttachment });
         length = text.length - start.length;
       }
-      const refusal = exceededLimit(messages.length, length, line);
-      if (refusal !== null) return err(refusal);
+      const error = exceededLimit(messages.length, length, line);
+      if (error !== null) return err(error);
     }
   }
-  endMessage();
-  const source = SOURCES.find((one) => one === head.get('From'));
+  flushContinuationLines();
+  const source = SOURCES.find((name) => name === head.get('From'));
   if (source === undefined) return err({ kind: 'not-archive' });
   if (head.get('Messages') !== String(messages.length)) return err({ kind: 'damaged' });
   if (messages.length === 0) return err({ kind: 'empty' });

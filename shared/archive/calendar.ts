@@ -22,8 +22,8 @@ export function twoDigits(value: number): string {
  */
 export function gregorianDay(year: number, month: number, day: number): LocalDay | null {
   if (month > 12 || day > 31) return null;
-  if (year >= 1380 && year < 1430) return converted(PERSIAN, [year, month, day]);
-  if (year >= 1430 && year < 1500) return converted(HIJRI, [year, month, day]);
+  if (year >= 1380 && year < 1430) return toGregorianDay(PERSIAN, [year, month, day]);
+  if (year >= 1430 && year < 1500) return toGregorianDay(HIJRI, [year, month, day]);
   const full = gregorianYear(year);
   const isDay = full >= 1970 && full < 2100 && isGregorian(full, month, day);
   return isDay ? `${full}-${twoDigits(month)}-${twoDigits(day)}` : null;
@@ -48,15 +48,15 @@ const PERSIAN = { name: 'persian', year: 1400, firstDay: 18_707, yearDays: 365.2
 const HIJRI = { name: 'islamic-umalqura', year: 1443, firstDay: 18_848, yearDays: 354.367 };
 
 /** `Intl` converts only from Gregorian dates, so the days around an estimate are tried. */
-function converted(
+function toGregorianDay(
   calendar: typeof PERSIAN,
   date: readonly [number, number, number],
 ): LocalDay | null {
   const [year, month, day] = date;
   const years = year - calendar.year + (month - 1) / 12;
   const estimate = Math.round(calendar.firstDay + years * calendar.yearDays) + day - 1;
-  for (const off of [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5]) {
-    const at = (estimate + off) * DAY_MS;
+  for (const offset of [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5]) {
+    const at = (estimate + offset) * DAY_MS;
     if (dateIn(calendar.name, at).join() === date.join())
       return gregorianDay(...dateIn('gregory', at));
   }

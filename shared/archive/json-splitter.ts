@@ -29,7 +29,7 @@ export class JsonSplitter {
   #expectsKey = false;
   #hasEnded = false;
   /** The key or wanted value being read: its text in earlier chunks, and its depth. */
-  #cut: { readonly isKey: boolean; readonly depth: number; before: string } | null = null;
+  #capture: { readonly isKey: boolean; readonly depth: number; before: string } | null = null;
 
   /** `isWanted` selects the values to extract, by path. Only strings, objects and arrays can be selected. */
   constructor(isWanted: (path: JsonPath) => boolean) {
@@ -52,7 +52,7 @@ export class JsonSplitter {
         if (!this.#endsString(char)) continue;
       } else if (char === '"' || char === '{' || char === '[') {
         if (this.#hasEnded || path.length >= DEPTH_MAX) return null;
-        if (this.#cut === null) from = at;
+        if (this.#capture === null) from = at;
         this.#open(char);
         continue;
       } else if (char === '}' || char === ']') {
@@ -61,19 +61,19 @@ export class JsonSplitter {
         this.#expectsKey = false;
       } else {
         if (char === '\n') this.#line += 1;
-        else if (char === ',') this.#next();
+        else if (char === ',') this.#handleComma();
         continue;
       }
       // A string, an object or an array ends here.
-      const cut = this.#cut;
-      if (cut?.depth !== path.length) continue;
-      const json = cut.before + chunk.slice(from, at + 1);
-      if (cut.isKey) path[path.length - 1] = json.slice(1, -1);
+      const capture = this.#capture;
+      if (capture?.depth !== path.length) continue;
+      const json = capture.before + chunk.slice(from, at + 1);
+      if (capture.isKey) path[path.length - 1] = json.slice(1, -1);
       else values.push({ path: [...path], json, line: this.#line });
-      this.#cut = null;
+      this.#capture = null;
     }
-    if (this.#cut !== null) this.#cut.before += chunk.slice(from);
-    return (this.#cut?.before.length ?? 0) > VALUE_LENGTH_MAX ? null : values;
+    if (this.#capture !== null) this.#capture.before += chunk.slice(from);
+    return (this.#capture?.before.length ?? 0) > VALUE_LENGTH_MAX ? null : values;
   }
 
   /**
@@ -94,21 +94,22 @@ export class JsonSplitter {
     if (!isClosed && char !== '\n') return false;
     if (!isClosed) this.#line += 1;
     this.#isInString = false;
-    this.#isAfterString = isClosed && this.#cut !== null && this.#cut.depth < this.#path.length;
+    this.#isAfterString =
+      isClosed && this.#capture !== null && this.#capture.depth < this.#path.length;
     return true;
   }
 
   #open(char: '"' | '{' | '['): void {
     const isKey = this.#expectsKey && char === '"';
-    if (this.#cut === null && (isKey || this.#isWanted(this.#path))) {
-      this.#cut = { isKey, depth: this.#path.length, before: '' };
+    if (this.#capture === null && (isKey || this.#isWanted(this.#path))) {
+      this.#capture = { isKey, depth: this.#path.length, before: '' };
     }
     this.#expectsKey = char === '{';
     if (char === '"') this.#isInString = true;
     else this.#path.push(char === '{' ? '' : 0);
   }
 
-  #next(): void {
+  #handleComma(): void {
     const last = this.#path.at(-1);
     if (typeof last === 'number') this.#path[this.#path.length - 1] = last + 1;
     else this.#expectsKey = true;

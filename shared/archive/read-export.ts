@@ -34,7 +34,7 @@ export interface ReadOptions {
   readonly chat?: string;
 }
 
-/** The content decides the format, not the name. */
+/** Reads a WhatsApp or Telegram export, plain or zipped. The content decides the format, not the name. */
 export function readExport(
   file: ExportFile,
   host: ReaderHost,
@@ -49,7 +49,9 @@ async function read(
   { chat = '', latestDay }: ReadOptions,
 ): Promise<Result<ReadExport, ArchiveError>> {
   const entry = isZip(await file.read(0, 4))
-    ? await findChat(file, file.name, host, (one) => isChat(textOf(unpack(file, one, host), host)))
+    ? await findChat(file, file.name, host, (candidate) =>
+        isChat(textOf(unpack(file, candidate, host), host)),
+      )
     : null;
   const { size } = entry ?? file;
   const text = () => textOf(entry === null ? chunksOf(file) : unpack(file, entry, host), host);

@@ -27,6 +27,7 @@ const FIRST_DAY = '2009-01-01';
 /** Dates in real exports sometimes go backwards (travel, late notices), so a few such steps do not rule out a reading. */
 const STEPS_BACK_TOLERATED = 2;
 
+/** One way to read the time of day. */
 interface Clock extends Pick<TimestampReading, 'guess'> {
   readonly hourOf: (timestamp: Timestamp) => number | null;
 }
@@ -36,10 +37,10 @@ export function readingsOf(
   timestamps: readonly Timestamp[],
   latestDay: LocalDay,
 ): readonly TimestampReading[] {
-  const shape = ownShape(timestamps.map((one) => one.shape));
-  const usual = timestamps.filter((one) => one.shape === shape);
-  const dates = usual.map(({ date }) => date).filter((date, at, all) => date !== all[at - 1]);
-  const clocks = clocksOf(usual);
+  const shape = ownShape(timestamps.map((timestamp) => timestamp.shape));
+  const own = timestamps.filter((timestamp) => timestamp.shape === shape);
+  const dates = own.map(({ date }) => date).filter((date, at, all) => date !== all[at - 1]);
+  const clocks = clocksOf(own);
   return likelyOrders(dates, latestDay).flatMap(({ dayOf, order }) =>
     clocks.map(({ guess, hourOf }): TimestampReading => {
       const timeOf = (timestamp: Timestamp): LocalTime | null => {
@@ -61,7 +62,7 @@ function ownShape(shapes: readonly string[]): string | undefined {
   const runs = shapes.filter((shape, at) => shape !== shapes[at - 1]);
   const [commonest] = byFrequency(shapes);
   const [mostRuns] = byFrequency(runs);
-  const runsOf = (shape: string | undefined): number => runs.filter((one) => one === shape).length;
+  const runsOf = (shape: string | undefined): number => runs.filter((run) => run === shape).length;
   return runsOf(mostRuns) > runsOf(commonest) ? mostRuns : commonest;
 }
 
@@ -87,7 +88,7 @@ function likelyOrders(dates: readonly string[], latestDay: LocalDay) {
     ({ faults, stepsBack }) => faults + stepsBack <= fewest + STEPS_BACK_TOLERATED,
   );
   return likely.filter(
-    ({ days }, at) => !likely.slice(0, at).some((one) => one.days.join() === days.join()),
+    ({ days }, at) => !likely.slice(0, at).some((earlier) => earlier.days.join() === days.join()),
   );
 }
 

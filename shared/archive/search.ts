@@ -15,9 +15,9 @@ export async function searchArchive(
   const { after, before, from, has, words } = search;
   const authors = new Map<string, boolean>();
   const isFrom = (author: string): boolean => {
-    const isOne = authors.get(author) ?? from.some((part) => nameMatches(author, part));
-    authors.set(author, isOne);
-    return isOne;
+    const isMatch = authors.get(author) ?? from.some((part) => nameMatches(author, part));
+    authors.set(author, isMatch);
+    return isMatch;
   };
   const hits: number[] = [];
   let searched = 0;

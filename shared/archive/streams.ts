@@ -29,7 +29,7 @@ export class StreamRefusal extends Error {
   }
 }
 
-/** Rethrows any other error. */
+/** Converts a {@link StreamRefusal} into an error value. Rethrows any other error. */
 export function archiveErrorOf(error: unknown): Result<never, ArchiveError> {
   if (error instanceof StreamRefusal) return err(error.reason);
   throw error;
@@ -80,17 +80,17 @@ export async function* linesOf(
   { keepsCr = false } = {},
 ): AsyncGenerator<readonly string[]> {
   const ends = keepsCr ? /\n|\r(?!\r?\n)/ : /\r{0,2}\n|\r/;
-  let [open, count] = ['', 0];
+  let [partialLine, count] = ['', 0];
   for await (const chunk of chunks) {
-    const text = open + chunk;
+    const text = partialLine + chunk;
     // The LF may be in the next chunk.
-    const held = /\r{0,2}$/.exec(text.slice(-2))?.[0] ?? '';
-    const lines = text.slice(0, text.length - held.length).split(ends);
-    open = (lines.pop() ?? '') + held;
+    const trailingCrs = /\r{0,2}$/.exec(text.slice(-2))?.[0] ?? '';
+    const lines = text.slice(0, text.length - trailingCrs.length).split(ends);
+    partialLine = (lines.pop() ?? '') + trailingCrs;
     count += lines.length;
     yield lines;
-    if (open.length > LINE_LENGTH_MAX)
+    if (partialLine.length > LINE_LENGTH_MAX)
       throw new StreamRefusal({ kind: 'too-long', line: count + 1 });
   }
-  if (open !== '') yield [open.replace(/\r{1,2}$/, '')];
+  if (partialLine !== '') yield [partialLine.replace(/\r{1,2}$/, '')];
 }

@@ -13,24 +13,24 @@ export function parseTelegramJson(json: string): unknown {
   const text = json.replace(EMPTY_TEXT, '');
   return (
     parseJson(text) ??
-    parseJson(text.replaceAll(ESCAPE, escaped).split('\n').map(quoted).join('\n'))
+    parseJson(text.replaceAll(ESCAPE, toJsonEscape).split('\n').map(quoteInvalidValue).join('\n'))
   );
 }
 
 /** Telegram writes control characters as `\x0C`. */
-function escaped(found: string): string {
+function toJsonEscape(found: string): string {
   if (found.startsWith('\\x')) return `\\u00${found.slice(2)}`;
   return found.length === 1 ? JSON.stringify(found).slice(1, -1) : found;
 }
 
 /** Quotes a field's value if it is not valid JSON. Telegram 4.1 omits the quotation marks around a custom emoji's file path. */
-function quoted(line: string): string {
+function quoteInvalidValue(line: string): string {
   const [, key = '', rest = ''] = FIELD.exec(line) ?? [];
   const value = rest.replace(/,$/, '');
   // Quoting a line with several fields would hide all but the first.
   if (key === '' || value.includes('":') || parseJson(value) !== undefined) return line;
   const inner = value
     .replace(/^"(.*)"$/s, '$1')
-    .replaceAll(/\\.|["\t]/g, (found) => (found.length === 1 ? escaped(found) : found));
+    .replaceAll(/\\.|["\t]/g, (found) => (found.length === 1 ? toJsonEscape(found) : found));
   return `${key}"${inner}"${rest.slice(value.length)}`;
 }

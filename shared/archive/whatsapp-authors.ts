@@ -65,9 +65,9 @@ export class WhatsAppAuthors {
     this.#colon = wide * 2 < colons.length ? COLON : EITHER_COLON;
   }
 
-  /** To be called for all messages before {@link split}. */
+  /** The first pass: adds a message to the statistics. Call it for all messages before {@link split}. */
   survey(message: RawMessage): void {
-    const [name, text] = this.#firstCut(message);
+    const [name, text] = this.#splitOffHead(message);
     if (name === '') return;
     const head = this.#heads.get(name) ?? {
       name,
@@ -81,7 +81,7 @@ export class WhatsAppAuthors {
     };
     this.#heads.set(name, head);
     head.hasOtherTexts ||= text !== head.firstText;
-    const [label, after] = this.#cut(text);
+    const [label, after] = this.#splitAtColon(text);
     const isLabel = LABEL.test(label);
     head.hasTyped ||= !startsWithMark(isLabel ? after : text);
     if (!isLabel) return void head.plain.push(text);
@@ -92,11 +92,11 @@ export class WhatsAppAuthors {
 
   split(message: RawMessage): AuthoredText {
     const { rest } = message;
-    const [name, text] = this.#firstCut(message);
+    const [name, text] = this.#splitOffHead(message);
     const head = this.#heads.get(name);
     if (head === undefined) return { author: '', text: rest, isDoubtful: false };
     const verdict = this.#verdictOn(head);
-    const [label, after] = verdict.labels.size > 0 ? this.#cut(text) : ['', text];
+    const [label, after] = verdict.labels.size > 0 ? this.#splitAtColon(text) : ['', text];
     const isLabelled = verdict.labels.has(label);
     // `Choir: Ada left`
     if (!isLabelled && verdict.isPrefix) return { author: '', text: rest, isDoubtful: false };
@@ -136,14 +136,14 @@ export class WhatsAppAuthors {
   }
 
   /** A notice may have a colon inside quotation marks: `Ada created group "Trip: May"`. */
-  #firstCut({ isIphone, rest }: RawMessage): readonly [name: string, text: string] {
-    const [name, text] = this.#cut(rest);
+  #splitOffHead({ isIphone, rest }: RawMessage): readonly [name: string, text: string] {
+    const [name, text] = this.#splitAtColon(rest);
     const isQuoted = (name.match(/["“”„«»「」]/g)?.length ?? 0) % 2 === 1;
     if (isQuoted && (!isIphone || /["“”«»」]\.?$/.test(text))) return ['', rest];
     return [this.#nameOf(name), text];
   }
 
-  #cut(text: string): readonly [before: string, after: string] {
+  #splitAtColon(text: string): readonly [before: string, after: string] {
     const colon = this.#colon.exec(text.slice(0, NAME_LENGTH_MAX + 16));
     const before = text.slice(0, colon?.index ?? 0);
     if (colon === null || before.includes('\n')) return ['', text];

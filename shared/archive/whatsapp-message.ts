@@ -7,7 +7,7 @@ import type { ArchivedMessage } from './archive.ts';
 import { MARKS } from './timestamp.ts';
 
 /** Bidi control characters that WhatsApp puts around its own texts, numbers and mentions. */
-const STEERING = /[\u200e\u202a-\u202e\u2066-\u2069\ufeff]|^\u200f+/g;
+const BIDI_CONTROLS = /[\u200e\u202a-\u202e\u2066-\u2069\ufeff]|^\u200f+/g;
 
 /** Android without media: `<Media omitted>`. */
 const PLACEHOLDER = /^<[^<>\d\n]{2,60}>$/;
@@ -29,8 +29,8 @@ const ATTACHED_WORD =
 const OMITTED_WORD =
   /\u200e[^\u200e\n]{1,30}(?:omitted|weggelassen|omitid[oa]|ocultad[oa]|absente?|omis|omess[oa]|weggelaten|отсутствует)$/iu;
 
-/** An iPhone marks a shared place like a notice: `Location: https://…`. */
-const PLACE = /: https?:\/\/\S+$/;
+/** An iPhone marks a shared location like a notice: `Location: https://…`. */
+const LOCATION = /: https?:\/\/\S+$/;
 
 const STARTS_WITH_MARK = new RegExp(`^[${MARKS}]`);
 
@@ -75,7 +75,7 @@ export class WhatsAppMessages {
     { isIphone, isMarked }: RawMessage,
     { author, isGroup = false, text: raw }: AuthoredText,
   ): Omit<ArchivedMessage, 'time'> {
-    const text = raw.replaceAll(STEERING, '').trimEnd();
+    const text = raw.replaceAll(BIDI_CONTROLS, '').trimEnd();
     const isFirst = this.#isFirst;
     this.#isFirst = false;
     if (author === '') return { author, text, hadAttachment: false };
@@ -89,7 +89,7 @@ export class WhatsAppMessages {
     const isOmitted =
       isIphone && ((isMarked && /[\u200e\u200f]/.test(raw)) || OMITTED_WORD.test(raw));
     if (isOmitted || this.#isAttachment(text)) return { author, text, hadAttachment: true };
-    if (!isIphone || !raw.startsWith(this.#noticeMark) || PLACE.test(text))
+    if (!isIphone || !raw.startsWith(this.#noticeMark) || LOCATION.test(text))
       return { author, text, hadAttachment: false };
     // Calls, polls and deleted messages have the same mark as notices, so prepend the author's name unless the text begins with it.
     const isNamed = !text.includes('\n') && text.startsWith(`${author} `);

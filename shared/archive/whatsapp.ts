@@ -65,8 +65,8 @@ export async function readWhatsApp(
   const preamble: number[] = [];
   let [line, followsCrlf] = [0, true];
   for await (const batch of batches) {
-    for (const ended of batch) {
-      const text = ended.replace(/\r+$/, '');
+    for (const rawLine of batch) {
+      const text = rawLine.replace(/\r+$/, '');
       line += 1;
       const [timestamp, rest = ''] = splitTimestamp(text) ?? [];
       const last = blocks.at(-1);
@@ -76,7 +76,7 @@ export async function readWhatsApp(
       else if (line > PREAMBLE_LINES_MAX) return err({ kind: 'unknown-format' });
       else if (text.trim() !== '') preamble.push(line);
       if (blocks.length > ARCHIVE_MESSAGES_MAX) return err({ kind: 'too-many' });
-      followsCrlf = text !== ended;
+      followsCrlf = text !== rawLine;
     }
   }
   if (blocks.length === 0) return err({ kind: preamble.length === 0 ? 'empty' : 'unknown-format' });
@@ -87,7 +87,9 @@ export async function readWhatsApp(
     results.push(await chatOf({ blocks, preamble, pasted }, reading, options));
   }
   const chats = results.flatMap((result) => (result.ok ? [result.value] : []));
-  return chats.length > 0 ? ok(chats) : (results.find((one) => !one.ok) ?? err({ kind: 'empty' }));
+  return chats.length > 0
+    ? ok(chats)
+    : (results.find((result) => !result.ok) ?? err({ kind: 'empty' }));
 }
 
 /**
@@ -103,14 +105,14 @@ function pastedBlocks(blocks: readonly Block[], latestDay: LocalDay): ReadonlySe
     blocks.map(({ timestamp }) => timestamp),
     latestDay,
   );
-  let [holder, fitting] = ['', 0];
+  let [outerTime, fitting] = ['', 0];
   const newer: LocalTime[] = [];
   for (const [at, { followsCrlf, timestamp }] of blocks.entries()) {
     const time = reading?.timeOf(timestamp) ?? '';
     if (at === 0 || followsCrlf) {
-      fitting += newer.splice(0).filter((one) => one <= time).length;
-      holder = time;
-    } else if (time > holder) newer.push(time);
+      fitting += newer.splice(0).filter((innerTime) => innerTime <= time).length;
+      outerTime = time;
+    } else if (time > outerTime) newer.push(time);
   }
   return new Set(fitting + newer.length > Math.max(1, inner.length / 2) ? [] : inner);
 }
@@ -124,8 +126,8 @@ async function messagesOf(
   const messages: DatedMessage[] = [];
   const skipped = [...preamble];
   const keptAsText: number[] = [];
-  // A paste into one message counts as one misfit, however many lines it has. `open` counts the misfits since the latest message.
-  let [misfits, open, firstMisfit, shape] = [0, 0, 0, ''];
+  // A paste into one message counts as one misfit, however many lines it has. `recentMisfits` counts the misfits since the latest message.
+  let [misfits, recentMisfits, firstMisfit, shape] = [0, 0, 0, ''];
   for (const [index, block] of blocks.entries()) {
     if (index % BATCH === 0) await pause();
     const { line, restAt, text, timestamp } = block;
@@ -139,8 +141,8 @@ async function messagesOf(
         isIphone,
         isMarked: startsWithMark(text),
       });
-      misfits += last === undefined ? open : Math.min(open, 1);
-      [open, shape] = [0, timestamp.shape];
+      misfits += last === undefined ? recentMisfits : Math.min(recentMisfits, 1);
+      [recentMisfits, shape] = [0, timestamp.shape];
       continue;
     }
     if (last === undefined) {
@@ -150,10 +152,10 @@ async function messagesOf(
       last.rest += `\n${text}`;
       if (pasted.has(block) || timestamp.shape !== shape) continue;
     }
-    open += 1;
+    recentMisfits += 1;
     firstMisfit ||= line;
   }
-  const isMisread = misfits + open > Math.max(2, blocks.length * MISFIT_SHARE_MAX);
+  const isMisread = misfits + recentMisfits > Math.max(2, blocks.length * MISFIT_SHARE_MAX);
   return messages.length === 0 || isMisread
     ? err<ArchiveError>({ kind: 'bad-dates', line: firstMisfit })
     : ok({ messages, skipped, keptAsText });
@@ -199,7 +201,7 @@ async function chatOf(
 /** `WhatsApp Chat with Lake weekend (2).zip`. In other languages the file's whole name is the title. */
 function titleIn(fileName: string): string {
   const stem = archivedName(fileName).replace(/(?: \(\d+\))?(?:\.(?:txt|zip))+$/i, '');
-  const before =
+  const prefix =
     /^(?:\p{L}+ ){0,2}WhatsApp(?:[ -]chat)? (?:-|with|mit|con|com|avec|met|med|с|z) /iu;
-  return /^_?chat$/i.test(stem) ? '' : stem.replace(before, '');
+  return /^_?chat$/i.test(stem) ? '' : stem.replace(prefix, '');
 }

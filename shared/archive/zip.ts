@@ -53,11 +53,11 @@ export async function findChat(
     .map((entry) => ({ entry, rank: entry.depth * 3 + nameRank(entry.name, stem) }))
     .sort((a, b) => a.rank - b.rank);
   let found: (typeof ranked)[number] | undefined;
-  for (const one of ranked) {
-    if (found !== undefined && one.rank > found.rank) break;
-    if (ranked.length > 1 && !(await isChat(one.entry))) continue;
+  for (const candidate of ranked) {
+    if (found !== undefined && candidate.rank > found.rank) break;
+    if (ranked.length > 1 && !(await isChat(candidate.entry))) continue;
     if (found !== undefined) throw new StreamRefusal({ kind: 'several-chats' });
-    found = one;
+    found = candidate;
   }
   if (found === undefined) throw new StreamRefusal({ kind: 'no-chat' });
   return found.entry;
@@ -128,7 +128,7 @@ function u64(view: DataView, at: number): number {
   return Number(view.getBigUint64(at, true));
 }
 
-/** Never yields more than the entry's declared size, which the caller has checked. */
+/** Decompresses an entry, and checks its CRC. Never yields more than the entry's declared size, which the caller has checked. */
 export async function* unpack(
   source: ByteSource,
   entry: ZipEntry,

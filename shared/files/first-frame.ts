@@ -67,7 +67,7 @@ const FRAME_HEAD = 16;
 function partsOfWebp(view: DataView): readonly FilePart[] | null {
   if (view.getUint32(12) !== VP8X || (view.getUint8(20) & WEBP_ANIMATION_FLAG) === 0) return null;
   let at = 12;
-  while (view.getUint32(at) !== ANMF) at += 8 + even(view.getUint32(at + 4, true));
+  while (view.getUint32(at) !== ANMF) at += 8 + paddedLength(view.getUint32(at + 4, true));
   const [from, to] = [at + 8 + FRAME_HEAD, at + 8 + view.getUint32(at + 4, true)];
   const head = new Uint8Array(30);
   const w = viewOf(head);
@@ -80,6 +80,6 @@ function partsOfWebp(view: DataView): readonly FilePart[] | null {
   return [head, [from, to]];
 }
 
-function even(length: number): number {
+function paddedLength(length: number): number {
   return length + (length % 2);
 }

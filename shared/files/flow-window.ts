@@ -7,16 +7,16 @@
 /** The smallest window. A chat message then waits behind at most this much file data: 17 ms at 2 Mbit/s. */
 const WINDOW_BYTES_MIN = 4 * 1024;
 const WINDOW_BYTES_MAX = 4 * 1024 * 1024;
-const WINDOW_BYTES_FIRST = 32 * 1024;
+const WINDOW_BYTES_INITIAL = 32 * 1024;
 /** Tolerated delay above the minimum round-trip time. */
 const DELAY_TARGET_MS = 12;
 /** One reply delayed by this much shrinks the window. Smaller delays must recur to do so. */
 const LATE_MS = 100;
-const LATE_ANSWERS = 3;
+const LATE_REPLIES_MAX = 3;
 
 export class CongestionWindow {
   /** The limit on bytes in flight. */
-  bytes = WINDOW_BYTES_FIRST;
+  bytes = WINDOW_BYTES_INITIAL;
   #minRttMs = Infinity;
   #hasBeenLate = false;
   /** Late replies minus timely ones since the window last shrank; never below 0. */
@@ -33,7 +33,7 @@ export class CongestionWindow {
     }
     this.#hasBeenLate = true;
     this.#late += 1;
-    if (lateMs <= LATE_MS && this.#late < LATE_ANSWERS) return;
+    if (lateMs <= LATE_MS && this.#late < LATE_REPLIES_MAX) return;
     this.#late = 0;
     this.#resize(0.5);
   }

@@ -15,7 +15,7 @@ export const MANIFEST_INDEX = 0xffff_ffff;
 /** The most bytes that one WANT requests. */
 export const PART_BYTES_MAX = 64 * 1024;
 
-const PIECES_BYTES_MAX = fileChunkCount(FILE_BYTES_MAX) / 8;
+const BITMAP_BYTES_MAX = fileChunkCount(FILE_BYTES_MAX) / 8;
 
 export type FileFrame =
   | { readonly kind: 'find'; readonly digest: string }
@@ -71,7 +71,7 @@ function readFrame(r: ByteReader, bytes: Uint8Array): FileFrame | null {
     case 'find':
       return { kind, digest };
     case 'have':
-      if (r.remaining > PIECES_BYTES_MAX) r.fail('too many pieces');
+      if (r.remaining > BITMAP_BYTES_MAX) r.fail('too many pieces');
       return { kind, digest, pieces: r.bytes(r.remaining) };
     case 'want': {
       const [piece, from, length] = [r.u32(), r.u32(), r.u32()];
@@ -89,10 +89,10 @@ function readFrame(r: ByteReader, bytes: Uint8Array): FileFrame | null {
 }
 
 /** The bitmap of the chunks that are present. */
-export function chunkBitmapOf(count: number, isHere: (piece: number) => boolean): Uint8Array {
+export function chunkBitmapOf(count: number, isPresent: (piece: number) => boolean): Uint8Array {
   const bits = new Uint8Array(Math.ceil(count / 8));
   for (let piece = 0; piece < count; piece++) {
-    if (isHere(piece)) bits[piece >> 3] = (bits[piece >> 3] as number) | (1 << (piece & 7));
+    if (isPresent(piece)) bits[piece >> 3] = (bits[piece >> 3] as number) | (1 << (piece & 7));
   }
   return bits;
 }
@@ -105,10 +105,10 @@ export function bitmapHas(bits: Uint8Array, piece: number): boolean {
 export function bitmapHasAny(
   bits: Uint8Array,
   count: number,
-  isSought: (piece: number) => boolean,
+  isWanted: (piece: number) => boolean,
 ): boolean {
   for (let piece = 0; piece < count; piece++)
-    if (bitmapHas(bits, piece) && isSought(piece)) return true;
+    if (bitmapHas(bits, piece) && isWanted(piece)) return true;
   return false;
 }
 

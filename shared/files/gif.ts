@@ -21,11 +21,11 @@ const KEPT_EXTENSIONS = [
   '\xff\vICCRGBG1012',
 ];
 
-/** Like a decoder, this skips stray zeros, and stops at an unknown block. Null if no frame comes before that. */
+/** Removes comments and XMP. Like a decoder, this skips stray zeros, and stops at an unknown block. Null if no frame comes before that. */
 export function stripGif(bytes: Uint8Array): Uint8Array | null {
   const view = viewOf(bytes);
   const out = new ByteWriter();
-  let at = HEAD + coloursIn(view.getUint8(10));
+  let at = HEAD + paletteBytesOf(view.getUint8(10));
   let hasFrame = false;
   out.bytes(bytes.subarray(0, at));
   for (;;) {
@@ -33,7 +33,7 @@ export function stripGif(bytes: Uint8Array): Uint8Array | null {
     const [from, isFrame] = [at, bytes[at] === FRAME];
     if (!isFrame && bytes[at] !== EXTENSION) break;
     const end = unlessMalformed(() =>
-      isFrame ? endOfFrame(view, from) : behindBlocks(view, from + 2),
+      isFrame ? endOfFrame(view, from) : endOfSubBlocks(view, from + 2),
     );
     if (end === null && !isFrame) break;
     const block = bytes.subarray(at, end ?? bytes.length);
@@ -50,21 +50,21 @@ export function stripGif(bytes: Uint8Array): Uint8Array | null {
 
 /** The byte range of the first frame; null if another block is in its place. */
 export function frameOfGif(view: DataView): { readonly at: number; readonly end: number } | null {
-  const at = beginningOfFrame(view);
+  const at = startOfFirstFrame(view);
   if (view.getUint8(at) !== FRAME) return null;
   return { at, end: endOfFrame(view, at) };
 }
 
 function endOfFrame(view: DataView, at: number): number {
   // Skips the image descriptor, the local palette and the LZW code size.
-  return behindBlocks(view, at + 11 + coloursIn(view.getUint8(at + 9)));
+  return endOfSubBlocks(view, at + 11 + paletteBytesOf(view.getUint8(at + 9)));
 }
 
 /** Decoders draw the whole first frame even if it is larger than the declared screen size. */
 export function sizeOfGif(view: DataView): Size {
   const declared = { width: view.getUint16(6, true), height: view.getUint16(8, true) };
   const enlarged = unlessMalformed(() => {
-    const at = beginningOfFrame(view);
+    const at = startOfFirstFrame(view);
     if (view.getUint8(at) !== FRAME) return null;
     const right = view.getUint16(at + 1, true) + view.getUint16(at + 5, true);
     const bottom = view.getUint16(at + 3, true) + view.getUint16(at + 7, true);
@@ -73,19 +73,19 @@ export function sizeOfGif(view: DataView): Size {
   return enlarged ?? declared;
 }
 
-function beginningOfFrame(view: DataView): number {
-  let at = HEAD + coloursIn(view.getUint8(10));
-  while (view.getUint8(at) === EXTENSION) at = behindBlocks(view, at + 2);
+function startOfFirstFrame(view: DataView): number {
+  let at = HEAD + paletteBytesOf(view.getUint8(10));
+  while (view.getUint8(at) === EXTENSION) at = endOfSubBlocks(view, at + 2);
   return at;
 }
 
 /** The length of the palette that a flags byte declares. */
-function coloursIn(flags: number): number {
+function paletteBytesOf(flags: number): number {
   return (flags & 0x80) === 0 ? 0 : 3 * 2 ** ((flags & 7) + 1);
 }
 
 /** Skips length-prefixed sub-blocks, up to the empty one that terminates them. */
-function behindBlocks(view: DataView, from: number): number {
+function endOfSubBlocks(view: DataView, from: number): number {
   let at = from;
   for (;;) {
     const length = view.getUint8(at);

@@ -77,7 +77,7 @@ export function headerOfJpeg(
   return null;
 }
 
-/** Null if it is too damaged to tell the image from the metadata. */
+/** Removes the metadata, except the orientation. Null if the file is too damaged to tell the image from the metadata. */
 export function stripJpeg(bytes: Uint8Array): Uint8Array | null {
   const out = new ByteWriter();
   out.bytes(bytes.subarray(0, 2));
@@ -89,7 +89,7 @@ export function stripJpeg(bytes: Uint8Array): Uint8Array | null {
     hasScan ||= segment.marker === SOS;
     isComplete = segment.marker === EOI;
     if (!isExif(segment)) {
-      const kept = keptOf(segment);
+      const kept = keptBytesOf(segment);
       // A truncated segment's declared length extends into the next segment, which may be metadata.
       mayLeak ||= !isComplete && bytes[end] !== 0xff && embedsCameraMetadata(kept);
       out.bytes(kept);
@@ -113,7 +113,7 @@ function exifSegment(orientation: number): Uint8Array {
 const NOTHING = new Uint8Array(0);
 
 /** Keeps only the application segments that affect colour. */
-function keptOf({ bytes, marker }: Segment): Uint8Array {
+function keptBytesOf({ bytes, marker }: Segment): Uint8Array {
   if (isImageData(marker) || marker === EOI) return bytes;
   if (marker === APP0 && bytes.length >= JFIF_BYTES && hasSignature(bytes, 4, 'JFIF\0')) {
     // Without its thumbnail.

@@ -79,16 +79,16 @@ function stripChild(bytes: Uint8Array, box: Box, isSound: boolean): void {
   if (STRUCTURE.test(box.type)) return;
   if (box.type === 'uuid' && hasSignature(bytes, box.body, SPHERICAL)) return;
   if (box.type !== 'udta') {
-    if (!isSound || namesLocation(bytes, box)) blankBox(bytes, box);
+    if (!isSound || containsLocation(bytes, box)) blankBox(bytes, box);
     return;
   }
   for (const child of childrenOf(bytes, box)) {
-    const isKept = isSound ? !namesLocation(bytes, child) : KEPT_USER_DATA.test(child.type);
+    const isKept = isSound ? !containsLocation(bytes, child) : KEPT_USER_DATA.test(child.type);
     if (!isKept) blankBox(bytes, child);
   }
 }
 
-function namesLocation(bytes: Uint8Array, { at, end, type }: Box): boolean {
+function containsLocation(bytes: Uint8Array, { at, end, type }: Box): boolean {
   if (type === 'loci') return true;
   return LOCATION_KEYS.some((key) => indexOfLatin1(bytes.subarray(at, end), key) >= 0);
 }

@@ -20,21 +20,21 @@ export function isFileName(name: string): boolean {
 }
 
 /** Extensions of documents, pictures, audio, video and archives. Other programs do not run code on opening these. */
-const OPENED =
+const SAFE_EXTENSION =
   /\.(?:7z|avif|bmp|csv|docx?|epub|flac|gif|gpx|gz|hei[cf]|ics|jpe?g|kml|log|m4[av]|md|mkv|mov|mp[34]|od[gpst]|og[ag]|opus|pdf|png|pptx?|rtf|tar|tiff?|txt|vcf|wav|webm|webp|xlsx?|zip)$/i;
 
 /** Whether another program may open a file of this name. Programs and scripts can only be saved. */
 export function canBeOpened(name: string): boolean {
-  return OPENED.test(portableFileName(name));
+  return SAFE_EXTENSION.test(portableFileName(name));
 }
 
 /** Windows reserves these device names, with any extension. */
-const DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
+const WINDOWS_DEVICE = /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i;
 
 /** A name that is valid on every operating system, with its extension still visible. */
 export function portableFileName(name: string): string {
   const clean = name.replaceAll(/[<>:"|?*]/g, '_').replace(/[. ]+$/, '');
-  return DEVICE.test(clean) || clean === '' ? `_${clean}` : clean;
+  return WINDOWS_DEVICE.test(clean) || clean === '' ? `_${clean}` : clean;
 }
 
 /** Sanitises a name: drops forbidden characters and truncates it, keeping the extension. */

@@ -8,7 +8,7 @@ export function isPng(head: Uint8Array): boolean {
   return hasSignature(head, 0, '\x89PNG\r\n\x1a\n');
 }
 
-/** Each with its length, type and checksum. */
+/** Yields the chunks, each with its length, type and checksum. */
 function* chunksOf(bytes: Uint8Array): Generator<readonly [type: string, chunk: Uint8Array]> {
   const view = viewOf(bytes);
   for (let at = 8; at + 8 <= bytes.length;) {
@@ -31,7 +31,7 @@ export function orientationOfPng(head: Uint8Array): number | null {
 const KEPT =
   /^(?:IHDR|CgBI|PLTE|IDAT|IEND|tRNS|cHRM|gAMA|iCCP|sBIT|sRGB|cICP|mDCV|cLLI|bKGD|pHYs|hIST|sPLT|acTL|fcTL|fdAT)$/;
 
-/** Null if it is too damaged to tell the image from the metadata. */
+/** Removes the metadata, except the orientation. Null if the file is too damaged to tell the image from the metadata. */
 export function stripPng(bytes: Uint8Array): Uint8Array | null {
   const out = new ByteWriter();
   out.bytes(bytes.subarray(0, 8));

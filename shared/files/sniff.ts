@@ -24,7 +24,7 @@ export interface SniffedMedia {
 }
 
 /** Magic bytes of audio and video formats: offset, signature and MIME type. */
-const PLAYED: readonly (readonly [at: number, signs: string, type: string])[] = [
+const PLAYABLE_FORMATS: readonly (readonly [at: number, signature: string, type: string])[] = [
   [4, 'ftypM4A', 'audio/mp4'],
   [4, 'ftyp', 'video/mp4'],
   [0, '\x1a\x45\xdf\xa3', 'video/webm'],
@@ -41,14 +41,14 @@ const PLAYED: readonly (readonly [at: number, signs: string, type: string])[] = 
   [8, 'WAVE', 'audio/wav'],
 ];
 
-/** Null for files that may only be saved, such as programs, HTML and SVG. */
+/** Detects a picture, sound or video. Null for files that may only be saved, such as programs, HTML and SVG. */
 export function sniffMedia(head: Uint8Array): SniffedMedia | null {
   const picture = unlessMalformed(() => pictureIn(head));
   if (picture !== null) return picture;
   // HEIF and Canon raw pictures use the MP4 container, but Chromium cannot play them.
   if (heifFormatOf(head) !== null || brandsOf(head)[0] === 'crx ') return null;
-  const played = PLAYED.find(([at, signs]) => hasSignature(head, at, signs));
-  return played === undefined ? null : { type: played[2], size: null };
+  const format = PLAYABLE_FORMATS.find(([at, signature]) => hasSignature(head, at, signature));
+  return format === undefined ? null : { type: format[2], size: null };
 }
 
 /** In a JPEG file, up to 16 MB of ICC profile, and depth maps too, may precede the frame header with the picture's size. */

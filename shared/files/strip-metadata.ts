@@ -58,10 +58,10 @@ export async function stripMetadata(source: ByteSource): Promise<Stripped> {
     return { metadata: boxes.isComplete && !hasPictures ? 'stripped' : 'kept', parts: boxes.parts };
   }
   const hasTags = TAGGED.some((signature) => hasSignature(head, 0, signature));
-  const tells = (bytes: Uint8Array): boolean =>
+  const mayHoldLocation = (bytes: Uint8Array): boolean =>
     embedsCameraMetadata(bytes) ||
     (hasTags && LOCATION_TAGS.some((tag) => indexOfLatin1(bytes, tag) >= 0));
-  return unchanged((await endsOf(source)).some(tells) ? 'kept' : 'none');
+  return unchanged((await endsOf(source)).some(mayHoldLocation) ? 'kept' : 'none');
 }
 
 /** The head and tail of a file, where containers store their metadata. */

@@ -41,7 +41,7 @@ export function isWebp(head: Uint8Array): boolean {
   return hasSignature(head, 0, 'RIFF') && hasSignature(head, 8, 'WEBP');
 }
 
-/** Each with its type, length and padding. The last one may be cut off. */
+/** Yields the chunks, each with its type, length and padding. The last one may be cut off. */
 function* chunksOf(bytes: Uint8Array): Generator<readonly [type: string, chunk: Uint8Array]> {
   const view = viewOf(bytes);
   const last = Math.min(bytes.length, 8 + view.getUint32(4, true));
@@ -81,7 +81,7 @@ export function isOpaqueWebp(head: Uint8Array): boolean {
   return format === 'VP8 ' || (format === 'VP8X' && ((head[FLAGS_AT] ?? 0) & ALPHA_FLAG) === 0);
 }
 
-/** Null if it is too damaged to tell the image from the metadata. */
+/** Removes the metadata, except the orientation. Null if the file is too damaged to tell the image from the metadata. */
 export function stripWebp(
   bytes: Uint8Array,
   orientation = traitsOfWebp(bytes).orientation,

@@ -34,14 +34,15 @@ export interface PictureRecord extends PictureFile, Attribution {
   readonly device: PeerKey;
 }
 
-interface Origin extends Attribution {
+/** Which record made a change, who wrote it, and when. */
+interface RecordSource extends Attribution {
   readonly id: MessageId;
   readonly device: PeerKey;
 }
 
 /** A record, with its author's rights at that point of the log. */
 interface Step {
-  readonly record: Origin;
+  readonly record: RecordSource;
   readonly payload: Payload;
   readonly isAdmin: boolean;
   /** Verifies a deletion's signature lazily, only once a pin depends on it. The signatures of other steps are already verified. */
@@ -84,7 +85,7 @@ class InfoState {
     }
   }
 
-  #change(change: InfoChange, record: Origin): void {
+  #change(change: InfoChange, record: RecordSource): void {
     const made = { by: record.by, at: record.at };
     switch (change.verb) {
       case 'pin': {
@@ -128,6 +129,7 @@ class InfoState {
   }
 }
 
+/** Derives the group info from the final records, with the pending ones applied on top. */
 export class GroupInfo {
   readonly #hasValidSignature: SignatureCheck;
   readonly #final = new InfoState();
@@ -235,17 +237,17 @@ export class GroupInfo {
     const { isRestricted, memberPictures, picture } = this.#current;
     const candidates = new Map<string, readonly [PersonKey | null, PictureRecord | null]>();
     for (const { isAdmin, record, payload } of this.#pending.values()) {
-      const note = (of: PersonKey | null, file: PictureFile | null): unknown =>
+      const addCandidate = (of: PersonKey | null, file: PictureFile | null): unknown =>
         candidates.set(`${of} ${record.device}`, [of, file && pictureRecordOf(file, record)]);
-      if (payload.kind === 'member-picture') note(record.by, payload.picture);
+      if (payload.kind === 'member-picture') addCandidate(record.by, payload.picture);
       if (payload.kind !== 'group-info' || payload.change.verb !== 'picture') continue;
-      if (isAdmin || !isRestricted) note(null, payload.change.picture);
+      if (isAdmin || !isRestricted) addCandidate(null, payload.change.picture);
     }
     const all = [[null, picture] as const, ...memberPictures, ...candidates.values()];
-    return all.flatMap(([of, one]) => (one === null ? [] : [{ of, picture: one }]));
+    return all.flatMap(([of, kept]) => (kept === null ? [] : [{ of, picture: kept }]));
   }
 }
 
-function pictureRecordOf(file: PictureFile, { id, ...origin }: Origin): PictureRecord {
-  return { message: id, ...file, ...origin };
+function pictureRecordOf(file: PictureFile, { id, ...source }: RecordSource): PictureRecord {
+  return { message: id, ...file, ...source };
 }

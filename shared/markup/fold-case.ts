@@ -4,14 +4,14 @@
  */
 
 /** Accents of Latin, Greek and Cyrillic letters, and the points of Hebrew and Arabic, which most texts leave out. */
-const LEFT_OUT =
+const OPTIONAL_MARKS =
   /[\u0300-\u036f\u0591-\u05bd\u05bf\u05c1\u05c2\u05c4\u05c5\u05c7\u0610-\u061a\u064b-\u065f\u0670\u0640]/gu;
 
 /** Invisible characters, such as soft hyphens and bidi controls. */
-const UNSEEN = /[\p{Cf}\ufe0e\ufe0f]/gu;
+const INVISIBLE = /[\p{Cf}\ufe0e\ufe0f]/gu;
 
 /** Letters with a stroke, and ligatures, which Unicode does not decompose. */
-const WHOLE: Readonly<Record<string, string>> = {
+const LETTER_FOLDS: Readonly<Record<string, string>> = {
   ß: 'ss',
   æ: 'ae',
   œ: 'oe',
@@ -26,7 +26,7 @@ const WHOLE: Readonly<Record<string, string>> = {
   ς: 'σ',
   ґ: 'г',
 };
-const WHOLES = new RegExp(`[${Object.keys(WHOLE).join('')}]`, 'gu');
+const UNDECOMPOSED_LETTER = new RegExp(`[${Object.keys(LETTER_FOLDS).join('')}]`, 'gu');
 
 /** Folds character by character: folding a concatenation equals concatenating the folded parts. */
 export function foldCaseAndDiacritics(text: string): string {
@@ -34,8 +34,8 @@ export function foldCaseAndDiacritics(text: string): string {
   return text
     .normalize('NFKD')
     .toLowerCase()
-    .replaceAll(LEFT_OUT, '')
-    .replaceAll(UNSEEN, '')
-    .replaceAll(WHOLES, (letter) => WHOLE[letter] ?? letter)
+    .replaceAll(OPTIONAL_MARKS, '')
+    .replaceAll(INVISIBLE, '')
+    .replaceAll(UNDECOMPOSED_LETTER, (letter) => LETTER_FOLDS[letter] ?? letter)
     .normalize('NFC');
 }

@@ -28,14 +28,14 @@ const CLOSING =
   /(?<=[^\s([{<])(?:\*+(?!\*)|_(?!_)|~+(?!~))(?=[.,;:!?)\]}>"'”’»…*_~]{0,9}(?:\s|$))/y;
 
 /** Delimiter rules for scripts without spaces. Only double delimiters count there: 宽*高*深 is a multiplication. */
-const BLANKLESS_SIGNS = `${CJK_PUNCTUATION}・…`;
+const SPACELESS_PUNCTUATION = `${CJK_PUNCTUATION}・…`;
 const DOUBLE = String.raw`(?:\*{2}(?!\*)|~~(?!~))`;
 const OPENING_INSIDE = new RegExp(
-  String.raw`(?<=[${SPACELESS_OR_HANGUL}${BLANKLESS_SIGNS}])${DOUBLE}(?![\s.,;:!?)\]}>"'”’»]|$)`,
+  String.raw`(?<=[${SPACELESS_OR_HANGUL}${SPACELESS_PUNCTUATION}])${DOUBLE}(?![\s.,;:!?)\]}>"'”’»]|$)`,
   'uy',
 );
 const CLOSING_INSIDE = new RegExp(
-  String.raw`(?<=[^\s([{<])${DOUBLE}(?=[${SPACELESS_OR_HANGUL}${BLANKLESS_SIGNS}])`,
+  String.raw`(?<=[^\s([{<])${DOUBLE}(?=[${SPACELESS_OR_HANGUL}${SPACELESS_PUNCTUATION}])`,
   'uy',
 );
 
@@ -43,11 +43,11 @@ const CLOSING_INSIDE = new RegExp(
  * `[label](url)`. The label may not contain a dot, colon, slash or at sign, so it cannot pose as a URL. The URL is
  * literal: no title, escapes or entities.
  */
-const LABELLED =
+const LABELLED_LINK =
   /\[(?=[^[\]]*[\p{L}\p{Nd}])[\p{L}\p{M}\p{Nd} ,!?'’"“”&+–-]+\]\((?:[^\s()<>"\\&]|&(?!#?\w+;)|\([^\s()<>"\\&]*\))+\)/uy;
 
 /** The prefix of a URL without a scheme. */
-const BARE = 'www.';
+const BARE_URL_PREFIX = 'www.';
 
 /** An invite link after its scheme: any URL characters, ending in a letter, digit or dash. */
 const INVITATION = /\/\/join\/?\?[\w.~!*'()%:&=+-]*[\w-]/iy;
@@ -57,7 +57,7 @@ const { block, core, inline, linkify } = markdown;
 
 // Only text with a URL prefix is linkified, at any length. It is shown and opened as typed.
 linkify.set({ fuzzyEmail: false, fuzzyLink: false, urlAuth: true, maxLength: TEXT_BYTES_MAX });
-linkify.add(BARE, {
+linkify.add(BARE_URL_PREFIX, {
   validate: (text, at, { re }) => {
     const rest = re.get_relative_proto_validator();
     rest.lastIndex = at;
@@ -84,7 +84,7 @@ inline.ruler.enableOnly(['text', 'backticks', 'strikethrough', 'emphasis', 'link
 
 /** The href for a typed URL. */
 export function hrefOf(typed: string): string {
-  return typed.toLowerCase().startsWith(BARE) ? `https://${typed}` : typed;
+  return typed.toLowerCase().startsWith(BARE_URL_PREFIX) ? `https://${typed}` : typed;
 }
 
 /** Whether a URL may be rendered as a link. The main process checks again before opening it. */
@@ -98,7 +98,7 @@ export function isOpenable(url: string): boolean {
 
 /** A bracket that can't begin a link is text. */
 inline.ruler.before('link', 'bracket', (state, silent) => {
-  if (state.src.charAt(state.pos) !== '[' || matchesAt(LABELLED, state.src, state.pos))
+  if (state.src.charAt(state.pos) !== '[' || matchesAt(LABELLED_LINK, state.src, state.pos))
     return false;
   if (!silent) state.pending += '[';
   state.pos += 1;
@@ -109,8 +109,8 @@ inline.State = class extends inline.State {
   /** 2*3*4, __init__.py and *.ts stay as typed. */
   override scanDelims(start: number) {
     return {
-      can_open: [OPENING, OPENING_INSIDE].some((one) => matchesAt(one, this.src, start)),
-      can_close: [CLOSING, CLOSING_INSIDE].some((one) => matchesAt(one, this.src, start)),
+      can_open: [OPENING, OPENING_INSIDE].some((pattern) => matchesAt(pattern, this.src, start)),
+      can_close: [CLOSING, CLOSING_INSIDE].some((pattern) => matchesAt(pattern, this.src, start)),
       length: super.scanDelims(start, false).length,
     };
   }

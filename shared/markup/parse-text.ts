@@ -37,13 +37,15 @@ function parseWithSpoilers(text: string): readonly TextNode[] {
     hidden.next();
     return CONCEALED;
   };
-  const fill = (nodes: readonly TextNode[], standIn: () => TextNode): readonly TextNode[] =>
+  const fill = (nodes: readonly TextNode[], replacement: () => TextNode): readonly TextNode[] =>
     nodes.flatMap((node) => {
       if (typeof node === 'string')
-        return node.split(PLACEHOLDER).flatMap((run, at) => (at === 0 ? [run] : [standIn(), run]));
+        return node
+          .split(PLACEHOLDER)
+          .flatMap((run, at) => (at === 0 ? [run] : [replacement(), run]));
       // A code block holds only text.
-      const inside = node.tag === 'pre' ? skipSpoiler : standIn;
-      return [{ ...node, children: fill(node.children, inside).filter((one) => one !== '') }];
+      const inside = node.tag === 'pre' ? skipSpoiler : replacement;
+      return [{ ...node, children: fill(node.children, inside).filter((child) => child !== '') }];
     });
   const visible = runs.map((run, at) =>
     at % 2 === 0 ? run.replaceAll(PLACEHOLDER, '') : PLACEHOLDER,
@@ -56,7 +58,7 @@ function parseBlocks(text: string): readonly TextNode[] {
   const lines = `${text.replaceAll(/\r\n?/g, '\n')}\n`;
   const nodes = toNodes(markdown.parse(lines, {}).values());
   // Delimiters around nothing would render as an invisible message.
-  return nodes.some(isSeen) ? nodes : [{ tag: 'p', children: [text] }];
+  return nodes.some(isVisible) ? nodes : [{ tag: 'p', children: [text] }];
 }
 
 /** Consumes tokens up to the one that closes the current element. */
@@ -64,15 +66,15 @@ function toNodes(tokens: ArrayIterator<Token>): readonly TextNode[] {
   const nodes: TextNode[] = [];
   for (const token of tokens) {
     const isMark = token.nesting !== 0 && !token.block && token.tag !== 'a';
-    if (isMark && token.level >= MARKS_MAX) add(nodes, token.markup);
+    if (isMark && token.level >= MARKS_MAX) appendNode(nodes, token.markup);
     else if (token.nesting === -1) break;
-    else if (token.nesting === 1) add(nodes, element(token, toNodes(tokens)));
-    else for (const node of leaf(token)) add(nodes, node);
+    else if (token.nesting === 1) appendNode(nodes, toElement(token, toNodes(tokens)));
+    else for (const node of toLeafNodes(token)) appendNode(nodes, node);
   }
   return nodes;
 }
 
-function element(token: Token, children: readonly TextNode[]): TextNode {
+function toElement(token: Token, children: readonly TextNode[]): TextNode {
   const node = { tag: token.tag as TextTag, children };
   const href = token.attrGet('href');
   if (typeof href === 'string') return { ...node, href };
@@ -80,7 +82,7 @@ function element(token: Token, children: readonly TextNode[]): TextNode {
   return typeof indent === 'number' ? { ...node, indent } : node;
 }
 
-function leaf({ children, content, info, type }: Token): readonly TextNode[] {
+function toLeafNodes({ children, content, info, type }: Token): readonly TextNode[] {
   const language = info.trim();
   switch (type) {
     case 'inline':
@@ -104,7 +106,7 @@ function leaf({ children, content, info, type }: Token): readonly TextNode[] {
  * URL boundaries: invisible characters, and words in scripts without spaces. If the URL's path contains such words,
  * only sentence punctuation ends it.
  */
-const AROUND_ADDRESSES = new RegExp(
+const URL_BOUNDARY = new RegExp(
   String.raw`[\p{Cf}${CJK_PUNCTUATION}]|(?<=[a-z0-9])[${SPACELESS_OR_HANGUL}]|[${SPACELESS_OR_HANGUL}](?=(?:https?:|mailto:|lockstep:|www\.))`,
   'giu',
 );
@@ -113,8 +115,8 @@ const AROUND_ADDRESSES = new RegExp(
 export function linkify(text: string): readonly TextNode[] {
   const nodes: TextNode[] = [];
   let at = 0;
-  const seen = text.replaceAll(AROUND_ADDRESSES, (character) => ' '.repeat(character.length));
-  for (const { index, lastIndex } of markdown.linkify.match(seen) ?? []) {
+  const searchable = text.replaceAll(URL_BOUNDARY, (character) => ' '.repeat(character.length));
+  for (const { index, lastIndex } of markdown.linkify.match(searchable) ?? []) {
     const typed = text.slice(index, lastIndex);
     const href = hrefOf(typed);
     if (!isOpenable(href)) continue;
@@ -125,13 +127,13 @@ export function linkify(text: string): readonly TextNode[] {
 }
 
 /** Merges adjacent text nodes, since a message may have very many lines. */
-function add(nodes: TextNode[], node: TextNode): void {
+function appendNode(nodes: TextNode[], node: TextNode): void {
   const last = nodes.at(-1);
   if (typeof last === 'string' && typeof node === 'string') nodes[nodes.length - 1] = last + node;
   else if (node !== '') nodes.push(node);
 }
 
-function isSeen(node: TextNode): boolean {
+function isVisible(node: TextNode): boolean {
   if (typeof node === 'string') return node.trim() !== '';
-  return node.language !== undefined || node.children.some(isSeen);
+  return node.language !== undefined || node.children.some(isVisible);
 }

@@ -7,7 +7,7 @@ import type { TextNode, TextTag } from './text-node.ts';
 const BLOCKS: ReadonlySet<TextTag> = new Set(['p', 'item', 'pre', 'blockquote']);
 
 export function plainText(text: string): string {
-  return wordsOf(parseText(text));
+  return textOf(parseText(text));
 }
 
 /**
@@ -16,25 +16,23 @@ export function plainText(text: string): string {
  */
 export function plainOwnText(text: string): string {
   const nodes = parseText(text);
-  const own = wordsOf(
-    nodes.filter((node) => typeof node === 'string' || node.tag !== 'blockquote'),
-  );
-  return own.trim() === '' ? wordsOf(nodes) : own;
+  const own = textOf(nodes.filter((node) => typeof node === 'string' || node.tag !== 'blockquote'));
+  return own.trim() === '' ? textOf(nodes) : own;
 }
 
-function wordsOf(nodes: readonly TextNode[]): string {
+function textOf(nodes: readonly TextNode[]): string {
   return nodes
     .map((node, index) => {
       const before = nodes[index - 1];
-      const begins = before !== undefined && (isBlock(before) || isBlock(node));
-      return (begins ? '\n' : '') + wordsOfNode(node);
+      const startsLine = before !== undefined && (isBlock(before) || isBlock(node));
+      return (startsLine ? '\n' : '') + textOfNode(node);
     })
     .join('');
 }
 
-function wordsOfNode(node: TextNode): string {
+function textOfNode(node: TextNode): string {
   if (typeof node === 'string') return node;
-  return node.tag === 'spoiler' ? CONCEALED : wordsOf(node.children);
+  return node.tag === 'spoiler' ? CONCEALED : textOf(node.children);
 }
 
 function isBlock(node: TextNode): boolean {

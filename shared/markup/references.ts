@@ -13,8 +13,8 @@ export function withReferences(
   mentions: readonly Mention[],
 ): readonly TextNode[] {
   const all = mentions.length === 0 ? NUMBERS : patternFor(mentions);
-  const splitAll = (some: readonly TextNode[], pattern: RegExp): readonly TextNode[] =>
-    some.flatMap((node) => {
+  const splitAll = (siblings: readonly TextNode[], pattern: RegExp): readonly TextNode[] =>
+    siblings.flatMap((node) => {
       if (typeof node === 'string') return splitText(node, pattern, mentions);
       if (node.tag === 'a' || node.tag === 'code' || node.tag === 'pre') return [node];
       const inside = node.tag === 'blockquote' ? NUMBERS : pattern;
@@ -42,7 +42,7 @@ function splitText(
   for (const { 0: found, 1: number, 2: name, index } of text.matchAll(pattern)) {
     if (index > at) nodes.push(text.slice(at, index));
     at = index + found.length;
-    const mention = mentions.find((one) => one.name === name);
+    const mention = mentions.find((candidate) => candidate.name === name);
     if (mention === undefined)
       nodes.push({ tag: 'number', children: [found], seq: Number(number) });
     else nodes.push({ tag: 'mention', children: [found], who: mention.who });

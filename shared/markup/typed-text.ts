@@ -38,13 +38,13 @@ const TYPED_LIST = new RegExp(
 /** The quote and list markers of a line, and the rest of it. */
 export const LINE_PARTS = /^((?:>+ )*[ \t]*(?:(?:[-*+•]|\d{1,9}[.)]) +)?)([^]*)$/u;
 
-/** `before` is the stored text that an edit replaces. A literal `||` or list dash in it is not converted. */
+/** Marks the spoilers and bullet lists in a typed text. `before` is the stored text that an edit replaces. A literal `||` or list dash in it is not converted. */
 export function storedText(typed: string, before = ''): string {
   const listed = replaceGroup(withoutSpoilerMarks(typed), TYPED_LIST, 'items', (items) =>
     withBullets(items, before),
   );
   return replaceGroup(listed, TYPED_SPOILER, 'words', (words) =>
-    before.includes(`||${words}||`) ? `||${words}||` : hidden(words),
+    before.includes(`||${words}||`) ? `||${words}||` : asMultilineSpoiler(words),
   );
 }
 
@@ -69,7 +69,7 @@ function withBullets(items: string, before: string): string {
 }
 
 /** Marks each line as a spoiler. The quote and list markers of continuation lines stay outside, so that the quote or list continues. */
-function hidden(words: string): string {
+function asMultilineSpoiler(words: string): string {
   return words
     .split('\n')
     .map((line, index) => {

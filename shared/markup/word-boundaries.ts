@@ -26,6 +26,6 @@ export const REFERENCE_START = String.raw`(?<![\p{sc=Latn}\p{sc=Grek}\p{sc=Cyrl}
  * continue.
  */
 export function wordEndAfter(last: string): string {
-  const isBlankless = new RegExp(`[${SPACELESS_OR_HANGUL}]$`, 'u').test(last);
-  return isBlankless ? String.raw`(?!\p{M})` : String.raw`(?!\p{M}|${IN_WORD})`;
+  const isSpaceless = new RegExp(`[${SPACELESS_OR_HANGUL}]$`, 'u').test(last);
+  return isSpaceless ? String.raw`(?!\p{M})` : String.raw`(?!\p{M}|${IN_WORD})`;
 }

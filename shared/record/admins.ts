@@ -9,7 +9,7 @@
 import type { ForkPoint, PeerKey, PersonKey, Seq } from '../model.ts';
 
 /** The rank of a member who has never been an admin. */
-const NONE = Infinity;
+const NO_RANK = Infinity;
 
 /** Maps a device to its person: forks and voter sets list devices, but admin rank is per person. */
 type PersonOf = (device: PeerKey) => PersonKey;
@@ -99,7 +99,7 @@ export class Admins {
   /** Whether the member has admin rights at this seq. */
   isAdmin(who: PersonKey, seq: Seq): boolean {
     const rank = this.#rankOf(who, seq);
-    return rank !== NONE && rank <= this.#rankInForce(seq);
+    return rank !== NO_RANK && rank <= this.#rankInForce(seq);
   }
 
   /** Whether admin `by` may remove or dismiss `who`. */
@@ -113,7 +113,7 @@ export class Admins {
   }
 
   dismiss(who: PersonKey, seq: Seq): void {
-    this.#ranked.set(who, { rank: NONE, since: seq });
+    this.#ranked.set(who, { rank: NO_RANK, since: seq });
   }
 
   /** All admins at this seq. */
@@ -126,10 +126,10 @@ export class Admins {
   }
 
   #rankOf(who: PersonKey, seq: Seq): number {
-    const { rank, since } = this.#ranked.get(who) ?? { rank: NONE, since: 0 };
+    const { rank, since } = this.#ranked.get(who) ?? { rank: NO_RANK, since: 0 };
     const fork = this.#forks.lastBy(who, seq, this.#personOf);
-    const isOlder = fork > 0 && since < this.#forks.startOf(fork);
-    return isOlder ? Math.min(rank, fork) : rank;
+    const predatesFork = fork > 0 && since < this.#forks.startOf(fork);
+    return predatesFork ? Math.min(rank, fork) : rank;
   }
 
   /** The lowest rank among the admins in the current fork. Interim admins of a higher rank have no rights. */

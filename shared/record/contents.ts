@@ -74,9 +74,9 @@ export function encodeText({ mentions = [], re, text }: Text): Uint8Array {
 export function decodeText(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
   const re = r.flag() ? r.uuid() : null;
-  const words = readText(r);
-  if (re === null) return words?.mentions === undefined ? null : words;
-  return words === null ? null : { ...words, re };
+  const body = readText(r);
+  if (re === null) return body?.mentions === undefined ? null : body;
+  return body === null ? null : { ...body, re };
 }
 
 export function encodeFile({
@@ -98,8 +98,8 @@ export function decodeFile(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
   const re = r.flag() ? r.uuid() : null;
   const file = readAttachment(r);
-  const words = readText(r);
-  return words === null ? null : { ...words, file, ...(re !== null && { re }) };
+  const body = readText(r);
+  return body === null ? null : { ...body, file, ...(re !== null && { re }) };
 }
 
 export function encodeList(
@@ -116,8 +116,8 @@ export function encodeList(
 export function decodeList(content: Uint8Array): Text | null {
   const r = new ByteReader(content);
   const list = readList(r);
-  const words = readText(r);
-  return words === null ? null : { ...words, list };
+  const body = readText(r);
+  return body === null ? null : { ...body, list };
 }
 
 export function encodeEdit({ mentions = [], message, text }: Edit): Uint8Array {
@@ -131,8 +131,8 @@ export function encodeEdit({ mentions = [], message, text }: Edit): Uint8Array {
 export function decodeEdit(content: Uint8Array): Edit | null {
   const r = new ByteReader(content);
   const message = r.uuid();
-  const words = readText(r);
-  return words === null ? null : { ...words, message };
+  const body = readText(r);
+  return body === null ? null : { ...body, message };
 }
 
 export function encodeReaction({ emoji, isOn, message }: Reaction): Uint8Array {
@@ -243,13 +243,13 @@ function readText(r: ByteReader): Pick<Text, 'text' | 'mentions'> | null {
     mentions.push({ name: decodeUtf8(name) ?? '', who: key === EVERYBODY ? null : key });
   }
   const text = decodeUtf8(r.bytes(r.remaining));
-  if (r.error !== null || text === null || !areIn(text, mentions)) return null;
+  if (r.error !== null || text === null || !areMentionsValid(text, mentions)) return null;
   return mentions.length === 0 ? { text } : { text, mentions };
 }
 
 /** Whether each mentioned name occurs in the text and is unique among the mentions, so that none is ambiguous. */
-function areIn(text: string, mentions: readonly Mention[]): boolean {
+function areMentionsValid(text: string, mentions: readonly Mention[]): boolean {
   const names = new Set(mentions.map(({ name }) => name));
-  const isThere = (name: string): boolean => name !== '' && text.includes(`@${name}`);
-  return names.size === mentions.length && [...names].every(isThere);
+  const isInText = (name: string): boolean => name !== '' && text.includes(`@${name}`);
+  return names.size === mentions.length && [...names].every(isInText);
 }

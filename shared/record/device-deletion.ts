@@ -67,7 +67,7 @@ export function isPathTo({ by, path }: DeviceDeletion, author: PeerKey): boolean
   const makers = new Map(path.map(({ invite, who }) => [who, invite.maker]));
   const ancestorsOf = (device: PeerKey): ReadonlySet<PeerKey> => {
     const found = new Set([device]);
-    for (const each of found) found.add(makers.get(each) ?? each);
+    for (const ancestor of found) found.add(makers.get(ancestor) ?? ancestor);
     return found;
   };
   const ofAuthor = ancestorsOf(author);

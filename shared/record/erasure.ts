@@ -25,8 +25,10 @@ function deleterOf(
   deletion: Uint8Array,
 ): PeerKey | null {
   if (deletedIdIn(deletion) === id) return author;
-  const ofDevice = deviceDeletionIn(deletion);
-  return ofDevice?.message === id && isPathTo(ofDevice, author) ? ofDevice.by : null;
+  const deviceDeletion = deviceDeletionIn(deletion);
+  return deviceDeletion?.message === id && isPathTo(deviceDeletion, author)
+    ? deviceDeletion.by
+    : null;
 }
 
 /** Length of the `after` and `time` fields that precede the embedded deletion. */
@@ -41,8 +43,8 @@ export function erase(sha256: Sha256, message: Message, deletion: Message): Uint
   if (deleterOf(message, body) !== author) return null;
   // The author's own deletion follows the message, so it is never that device's first record.
   if (after === null && author === message.author) return null;
-  const isThere = chainedLength(message.body) !== null;
-  if (!isThere || isControlRecord(message.body) || isErased(message.body)) return null;
+  const isWellFormed = chainedLength(message.body) !== null;
+  if (!isWellFormed || isControlRecord(message.body) || isErased(message.body)) return null;
   const w = new ByteWriter();
   w.bytes(chainedPart(sha256, message.body));
   // `after` is null if the deletion is the deleting device's first record. Encode null as the deleted message's id. That is unambiguous,

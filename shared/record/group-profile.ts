@@ -18,10 +18,10 @@ type Persons = Pick<
 /** A name set by a control record. */
 interface Naming {
   /** The device that has announced its person's name; null if this is the group's name. */
-  readonly whom: PeerKey | null;
+  readonly device: PeerKey | null;
   readonly name: string;
   /** The record that set the name. */
-  readonly by: MessageId;
+  readonly id: MessageId;
 }
 
 export class GroupProfile {
@@ -35,6 +35,7 @@ export class GroupProfile {
   readonly #departed = new Set<PeerKey>();
   /** The features that each member's app has announced. */
   readonly #features = new Map<PeerKey, Features>();
+  /** See {@link sinceOf} and {@link joinedOf}. */
   readonly #since = new Map<PeerKey, Seq>();
   readonly #joined = new Map<PeerKey, Seq>();
 
@@ -50,14 +51,14 @@ export class GroupProfile {
     const naming = this.#namingIn(message);
     if (naming === null) return false;
     this.#trackReturn(naming);
-    const { name, whom } = naming;
-    if (this.#pending.get(whom)?.by === naming.by) this.#pending.delete(whom);
-    if (whom === null) this.#final.set(null, naming);
-    if (whom === null || this.#persons().isRetirementFinal(whom)) return true;
-    const person = this.#persons().finalPersonOf(whom);
+    const { name, device } = naming;
+    if (this.#pending.get(device)?.id === naming.id) this.#pending.delete(device);
+    if (device === null) this.#final.set(null, naming);
+    if (device === null || this.#persons().isRetirementFinal(device)) return true;
+    const person = this.#persons().finalPersonOf(device);
     if (this.#final.get(person)?.name !== name) this.#since.set(person, message.seq);
-    this.#trackJoined(whom, message.seq);
-    this.#announced.set(whom, name);
+    this.#trackJoined(device, message.seq);
+    this.#announced.set(device, name);
     this.#final.set(person, naming);
     return true;
   }
@@ -76,8 +77,8 @@ export class GroupProfile {
     const naming = this.#namingIn(message);
     if (naming === null) return false;
     this.#trackReturn(naming);
-    this.#pending.delete(naming.whom);
-    this.#pending.set(naming.whom, naming);
+    this.#pending.delete(naming.device);
+    this.#pending.set(naming.device, naming);
     return true;
   }
 
@@ -151,8 +152,8 @@ export class GroupProfile {
   }
 
   /** Announcing a name cancels a member's departure. */
-  #trackReturn({ whom }: Naming): void {
-    if (whom !== null) this.#departed.delete(whom);
+  #trackReturn({ device }: Naming): void {
+    if (device !== null) this.#departed.delete(device);
   }
 
   #namingIn(message: Message): Naming | null {
@@ -160,7 +161,7 @@ export class GroupProfile {
     const payload = payloadOf(message.body);
     const isNaming = payload.kind === 'group-name' || payload.kind === 'member-name';
     if (!isNaming || !this.#hasValidSignature(message)) return null;
-    const whom = payload.kind === 'group-name' ? null : message.author;
-    return { whom, name: payload.name, by: message.id };
+    const device = payload.kind === 'group-name' ? null : message.author;
+    return { device, name: payload.name, id: message.id };
   }
 }

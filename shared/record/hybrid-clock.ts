@@ -8,21 +8,21 @@ export const CLOCK_LEAD_MAX_MS = 24 * 3_600_000;
 
 /** `now` is always the wall clock, milliseconds since 1970. */
 export class HybridClock {
-  /** The latest time that was observed or given out. */
+  /** The latest time that was observed or issued. */
   #latest = 0;
   /** The wall time at which {@link next} last returned `#latest`; null if `#latest` came from {@link observe}. */
-  #givenAt: number | null = null;
+  #issuedAt: number | null = null;
 
   /** Advances the clock to the timestamp of a stored record. */
   observe(sentAt: number, now: number): void {
     if (sentAt >= this.#latestAt(now) && sentAt < now + CLOCK_LEAD_MAX_MS)
-      [this.#latest, this.#givenAt] = [sentAt, null];
+      [this.#latest, this.#issuedAt] = [sentAt, null];
   }
 
   /** The time for a new record. Records of one millisecond share it, so that a burst does not outrun the wall clock. */
   next(now: number): number {
-    if (now !== this.#givenAt) this.#latest = Math.max(now, this.#latestAt(now) + 1);
-    this.#givenAt = now;
+    if (now !== this.#issuedAt) this.#latest = Math.max(now, this.#latestAt(now) + 1);
+    this.#issuedAt = now;
     return this.#latest;
   }
 

@@ -31,10 +31,9 @@ export class LearnerDirectory {
   #isForbidden = false;
   readonly #pendingPolicies = new Map<MessageId, BrowserPolicy & Pick<Message, 'author'>>();
 
-  /** `rights` is the group's roster. */
-  constructor(hasValidSignature: SignatureCheck, rights: () => Rights) {
+  constructor(hasValidSignature: SignatureCheck, roster: () => Rights) {
     this.#hasValidSignature = hasValidSignature;
-    this.#roster = rights;
+    this.#roster = roster;
   }
 
   /** Applies a final message; call in log order. Returns true if the state may have changed. */
@@ -86,9 +85,9 @@ export class LearnerDirectory {
   memberOf(key: PeerKey): Member | null {
     const rights = this.#roster();
     let newest = this.#final.get(key);
-    for (const each of this.#pending.values()) {
-      if (each.member.key !== key || !rights.isMember(key)) continue;
-      if (isAuthorised(each, rights, newest !== undefined)) newest = each;
+    for (const statement of this.#pending.values()) {
+      if (statement.member.key !== key || !rights.isMember(key)) continue;
+      if (isAuthorised(statement, rights, newest !== undefined)) newest = statement;
     }
     return newest?.isLearner === true ? newest.member : null;
   }

@@ -30,7 +30,7 @@ export interface AddedLinkPreview {
 
 const ADDRESS_BYTES_MAX = 2048;
 /** Length limit of the title and of the site name. */
-const WORDS_BYTES_MAX = 255;
+const LINE_BYTES_MAX = 255;
 
 /** An https URL with a host, and without whitespace or user info. */
 const ADDRESS = /^https:\/\/[^\s/?#\\@]+(?:[/?#]\S*)?$/i;
@@ -61,20 +61,18 @@ export function isAddress(text: string): boolean {
 
 function isLine(text: string): boolean {
   return (
-    text.trim() === text &&
-    !CONTROL_OR_BIDI.test(text) &&
-    encodeUtf8(text).length <= WORDS_BYTES_MAX
+    text.trim() === text && !CONTROL_OR_BIDI.test(text) && encodeUtf8(text).length <= LINE_BYTES_MAX
   );
 }
 
 /** Reduces text from a web page to one line that is valid in a record, truncating it if necessary. */
-export function linkPreviewLine(words: string): string {
-  const clean = words
+export function linkPreviewLine(text: string): string {
+  const clean = text
     .replaceAll(/\s+/g, ' ')
     .replaceAll(new RegExp(CONTROL_OR_BIDI, 'gu'), '')
     .trim();
-  if (encodeUtf8(clean).length <= WORDS_BYTES_MAX) return clean;
-  return `${truncateToBytes(clean, WORDS_BYTES_MAX - encodeUtf8('…').length).trimEnd()}…`;
+  if (encodeUtf8(clean).length <= LINE_BYTES_MAX) return clean;
+  return `${truncateToBytes(clean, LINE_BYTES_MAX - encodeUtf8('…').length).trimEnd()}…`;
 }
 
 /** Whether the text contains this URL. A preview is shown only while it does. */
@@ -95,9 +93,9 @@ export function writeLinkPreview(
   const bytes = encodeUtf8(address);
   w.u16(bytes.length);
   w.bytes(bytes);
-  for (const words of [title, site].map(encodeUtf8)) {
-    w.u8(words.length);
-    w.bytes(words);
+  for (const line of [title, site].map(encodeUtf8)) {
+    w.u8(line.length);
+    w.bytes(line);
   }
   w.u16(picture.length);
   w.bytes(picture);

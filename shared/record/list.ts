@@ -85,7 +85,7 @@ export function listProblem({ options }: NewList): string | null {
   if (options.length < 1 || options.length > OPTIONS_MAX) {
     return `a list has 1 to ${OPTIONS_MAX} options`;
   }
-  return options.map(listOptionProblem).find((wrong) => wrong !== null) ?? null;
+  return options.map(listOptionProblem).find((problem) => problem !== null) ?? null;
 }
 
 /** Returns why the option is invalid, or null if it is valid. */
@@ -130,7 +130,7 @@ function readOption(r: ByteReader): NewOption {
   return { label: label ?? '', seats };
 }
 
-function readNumber(r: ByteReader): number {
+function readOptionNumber(r: ByteReader): number {
   const option = r.u8();
   if (option < 1 || option > OPTIONS_MAX) r.fail('no such option');
   return option;
@@ -150,7 +150,7 @@ export function encodePick({ isOn, message, option }: OptionPick): Uint8Array {
 export function decodePick(content: Uint8Array): OptionPick | null {
   return decodeWhole(content, (r) => ({
     message: r.uuid(),
-    option: readNumber(r),
+    option: readOptionNumber(r),
     isOn: r.flag(),
   }));
 }
@@ -167,7 +167,7 @@ export function encodeOption(added: AddedOption): Uint8Array {
 export function decodeOption(content: Uint8Array): AddedOption | null {
   return decodeWhole(content, (r) => ({
     message: r.uuid(),
-    option: readNumber(r),
+    option: readOptionNumber(r),
     ...readOption(r),
   }));
 }

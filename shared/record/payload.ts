@@ -239,44 +239,44 @@ function decodePayload(bytes: Uint8Array): Payload {
       return text === null ? UNKNOWN : { kind: 'text', text };
     }
     case types.REFERRING_TEXT:
-      return as('text', decodeText(content));
+      return withKind('text', decodeText(content));
     case types.FILE:
-      return as('text', decodeFile(content));
+      return withKind('text', decodeFile(content));
     case types.LIST:
-      return as('text', decodeList(content));
+      return withKind('text', decodeList(content));
     case types.EDIT:
-      return as('edit', decodeEdit(content));
+      return withKind('edit', decodeEdit(content));
     case types.REACTION:
-      return as('reaction', decodeReaction(content));
+      return withKind('reaction', decodeReaction(content));
     case types.LINK_PREVIEW:
-      return as('link-preview', decodeLinkPreview(content));
+      return withKind('link-preview', decodeLinkPreview(content));
     case types.REDUCED_PICTURE:
-      return as('reduced-picture', decodeReducedPicture(content));
+      return withKind('reduced-picture', decodeReducedPicture(content));
     case types.DELETION:
     case types.DEVICE_DELETION: {
       const message = deletionTargetOf(bytes);
       return message === null ? UNKNOWN : { kind: 'deletion', message };
     }
     case types.HIDING:
-      return as('hiding', decodeHiding(content));
+      return withKind('hiding', decodeHiding(content));
     case types.PICK:
-      return as('pick', decodePick(content));
+      return withKind('pick', decodePick(content));
     case types.OPTION:
-      return as('option', decodeOption(content));
+      return withKind('option', decodeOption(content));
     case types.CLOSING:
     case types.ADMIN_CLOSING: {
       const closing = decodeClosing(content);
-      return as('closing', closing && { ...closing, asAdmin: type === types.ADMIN_CLOSING });
+      return withKind('closing', closing && { ...closing, asAdmin: type === types.ADMIN_CLOSING });
     }
     case types.TOPIC_ASSIGNMENT:
-      return as('topic-assignment', decodeTopicAssignment(content));
+      return withKind('topic-assignment', decodeTopicAssignment(content));
     case types.MOVE:
     case types.ADMIN_MOVE: {
       const move = decodeMove(content);
-      return as('move', move && { ...move, asAdmin: type === types.ADMIN_MOVE });
+      return withKind('move', move && { ...move, asAdmin: type === types.ADMIN_MOVE });
     }
     case types.TOPIC:
-      return as('topic', decodeTopicAction(content));
+      return withKind('topic', decodeTopicAction(content));
     default:
       return decodeGroupRecord(type, content);
   }
@@ -285,18 +285,18 @@ function decodePayload(bytes: Uint8Array): Payload {
 /** The records about the group and its members. */
 function decodeGroupRecord(type: number, content: Uint8Array): Payload {
   // Older apps know only INVITE and ADMISSION, so a record of those types must never link a device.
-  const fits = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
+  const matchesType = ({ device }: Pick<MadeInvite, 'device'>): boolean =>
     (device !== undefined) === (type === types.DEVICE_INVITE || type === types.DEVICE_ADMISSION);
   switch (type) {
     case types.INVITE:
     case types.DEVICE_INVITE: {
       const invite = decodeInvite(content);
-      return as('invite', invite && fits(invite) ? invite : null);
+      return withKind('invite', invite && matchesType(invite) ? invite : null);
     }
     case types.ADMISSION:
     case types.DEVICE_ADMISSION: {
       const admission = decodeAdmission(content);
-      return as('admission', admission && fits(admission.invite) ? admission : null);
+      return withKind('admission', admission && matchesType(admission.invite) ? admission : null);
     }
     case types.REVOCATION: {
       const invite = decodeKey(content);
@@ -310,7 +310,7 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
         : { kind: type === types.REMOVAL ? 'removal' : 'retirement', who };
     }
     case types.APPOINTMENT:
-      return as('appointment', decodeAppointment(content));
+      return withKind('appointment', decodeAppointment(content));
     case types.GROUP_NAME:
     case types.MEMBER_NAME: {
       const name = nameIn(content);
@@ -322,26 +322,26 @@ function decodeGroupRecord(type: number, content: Uint8Array): Payload {
     case types.GROUP_INFO:
     case types.ADMIN_GROUP_INFO: {
       const change = decodeInfoChange(content);
-      return as('group-info', change && { asAdmin: type === types.ADMIN_GROUP_INFO, change });
+      return withKind('group-info', change && { asAdmin: type === types.ADMIN_GROUP_INFO, change });
     }
     case types.MEMBER_PICTURE:
-      return as('member-picture', decodePicture(content));
+      return withKind('member-picture', decodePicture(content));
     case types.FEATURES:
-      return as('features', decodeFeatures(content));
+      return withKind('features', decodeFeatures(content));
     case types.MAILBOX:
-      return as('mailbox', decodeRelayChoice(content));
+      return withKind('mailbox', decodeRelayChoice(content));
     case types.FILE_SERVERS:
-      return as('file-servers', decodeFileServerChoice(content));
+      return withKind('file-servers', decodeFileServerChoice(content));
     case types.BLOB_POINTER:
-      return as('blob-pointer', decodeBlobPointer(content));
+      return withKind('blob-pointer', decodeBlobPointer(content));
     case types.MAILBOX_KEY:
-      return as('mailbox-key', decodeMailKeys(content));
+      return withKind('mailbox-key', decodeMailKeys(content));
     case types.LEARNER:
-      return as('learner', decodeLearner(content));
+      return withKind('learner', decodeLearner(content));
     case types.BROWSER_POLICY:
-      return as('browsers', decodeBrowserPolicy(content));
+      return withKind('browsers', decodeBrowserPolicy(content));
     case types.CHECKPOINT:
-      return as('checkpoint', decodeCheckpointRecord(content));
+      return withKind('checkpoint', decodeCheckpointRecord(content));
     default:
       return UNKNOWN;
   }
@@ -353,7 +353,8 @@ export function assignedTopicIn(body: Uint8Array): TopicId | null {
   return payload?.kind === 'topic-assignment' ? payload.topic : null;
 }
 
-function as<Kind extends string, Content extends object>(
+/** Tags decoded content with its kind; malformed content (null) is `unknown`. */
+function withKind<Kind extends string, Content extends object>(
   kind: Kind,
   content: Content | null,
 ): ({ readonly kind: Kind } & Content) | typeof UNKNOWN {

@@ -50,7 +50,7 @@ export type AdmissionProblem =
   | 'removed';
 
 /** Whether all signatures of an admission are valid. */
-export type AreSigned = (admission: Admission) => boolean;
+export type AdmissionSignatureCheck = (admission: Admission) => boolean;
 
 /** The seq used for a pending message: it sorts after all final ones. */
 export const PENDING_SEQ: Seq = Infinity;
@@ -132,7 +132,7 @@ export class RosterState {
   }
 
   /** Applies a membership record. Records by non-members are ignored. */
-  apply(message: Message, seq: Seq | null, areSigned: AreSigned): void {
+  apply(message: Message, seq: Seq | null, isSigned: AdmissionSignatureCheck): void {
     if (!this.isMember(message.author)) return;
     if (recordTypeOf(message.body) === DIRECT) return this.#becomeDirect(message);
     const payload = payloadOf(message.body);
@@ -140,7 +140,7 @@ export class RosterState {
       case 'invite':
         return this.#applyInvite(message, payload);
       case 'admission':
-        return this.#admit(payload, { message, seq, areSigned });
+        return this.#admit(payload, { message, seq, isSigned });
       case 'revocation':
         return this.#revoke(message, payload.invite, seq ?? PENDING_SEQ);
       case 'removal':
@@ -185,11 +185,15 @@ export class RosterState {
 
   #admit(
     admission: Admission,
-    { areSigned, message, seq }: { message: Message; seq: Seq | null; areSigned: AreSigned },
+    {
+      isSigned,
+      message,
+      seq,
+    }: { message: Message; seq: Seq | null; isSigned: AdmissionSignatureCheck },
   ): void {
     const { invite, who } = admission;
     if (this.admittedDevices.has(who)) return;
-    if (this.problemWith(admission, message.sentAt, areSigned) !== null) return;
+    if (this.problemWith(admission, message.sentAt, isSigned) !== null) return;
     const unrecorded = { ...invite, nonce: null, used: 0, isRevoked: false };
     const known = this.invites.get(invite.key) ?? unrecorded;
     this.invites.set(invite.key, { ...known, used: known.used + 1 });
@@ -239,10 +243,10 @@ export class RosterState {
     if (!this.mayRetire(by.author, device, seq)) return;
     this.removed.set(device, by);
     this.#admins = null;
-    const cameWith = this.admittedDevices.get(device)?.admission?.invite.key;
+    const ownInviteKey = this.admittedDevices.get(device)?.admission?.invite.key;
     for (const invite of this.invites.values()) {
       const isMadeBy = invite.maker === device && !isRecordedRecovery(invite);
-      if (isMadeBy || (invite.key === cameWith && invite.device === 'link'))
+      if (isMadeBy || (invite.key === ownInviteKey && invite.device === 'link'))
         this.#markRevoked(invite, by);
     }
   }
@@ -279,7 +283,11 @@ export class RosterState {
   }
 
   /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
-  problemWith(admission: Admission, at: number, areSigned: AreSigned): AdmissionProblem | null {
+  problemWith(
+    admission: Admission,
+    at: number,
+    isSigned: AdmissionSignatureCheck,
+  ): AdmissionProblem | null {
     const { invite, who } = admission;
     if (this.removed.has(who)) return 'removed';
     if (!this.admittedDevices.has(invite.maker)) return 'unknown';
@@ -293,7 +301,7 @@ export class RosterState {
     }
     if (invite.until !== 0 && at > invite.until) return 'expired';
     if (invite.uses !== 0 && (known?.used ?? 0) >= invite.uses) return 'used';
-    return areSigned(admission) ? null : 'invalid';
+    return isSigned(admission) ? null : 'invalid';
   }
 }
 

@@ -30,7 +30,7 @@ import {
 import {
   type AdmissionProblem,
   type AdmittedDevice,
-  type AreSigned,
+  type AdmissionSignatureCheck,
   RosterState,
   type InviteState,
   PENDING_SEQ,
@@ -47,6 +47,7 @@ export interface RosterChecks {
   readonly verify: Verify;
 }
 
+/** Tracks the members, admins and invites twice: by the final records alone, and with the pending ones applied on top. */
 export class Roster {
   readonly #checks: RosterChecks;
   readonly #final: RosterState;
@@ -190,13 +191,14 @@ export class Roster {
     this.#withPending = null;
   }
 
-  readonly #areSigned: AreSigned = (admission) => verifyAdmission(admission, this.#checks.verify);
+  readonly #isSigned: AdmissionSignatureCheck = (admission) =>
+    verifyAdmission(admission, this.#checks.verify);
 
   #applyTo(state: RosterState, message: Message, seq: Seq | null): void {
     state.apply(message, seq, (admission) => {
-      const areSigned = this.#signatureCache.get(message) ?? this.#areSigned(admission);
-      this.#signatureCache.set(message, areSigned);
-      return areSigned;
+      const isSigned = this.#signatureCache.get(message) ?? this.#isSigned(admission);
+      this.#signatureCache.set(message, isSigned);
+      return isSigned;
     });
   }
 
@@ -212,10 +214,10 @@ export class Roster {
   get #current(): RosterState {
     if (this.#pending.size === 0) return this.#final;
     if (this.#withPending !== null) return this.#withPending;
-    const expected = new RosterState(this.#final);
-    for (const message of this.#pending.values()) this.#applyTo(expected, message, null);
-    this.#withPending = expected;
-    return expected;
+    const state = new RosterState(this.#final);
+    for (const message of this.#pending.values()) this.#applyTo(state, message, null);
+    this.#withPending = state;
+    return state;
   }
 
   /** The roster's verdicts that the fold needs for the entries from `seq` on. */
@@ -223,7 +225,7 @@ export class Roster {
     const removals = [...this.#final.removed.values()]
       .filter(({ body }) => recordTypeOf(body) !== RETIREMENT)
       .map(({ id }) => id);
-    const before = this.#byAdmins.findLastIndex((number) => number < seq) + 1;
+    const before = this.#byAdmins.findLastIndex((adminSeq) => adminSeq < seq) + 1;
     return {
       forks: this.#forks.all,
       removals,
@@ -264,7 +266,7 @@ export class Roster {
     if (!this.#checks.hasValidSignature(message)) return false;
     const pending = [...this.#pending.values()].filter(({ id }) => id !== message.id);
     this.#pending.clear();
-    for (const each of [...before, message, ...pending]) this.#pending.set(each.id, each);
+    for (const record of [...before, message, ...pending]) this.#pending.set(record.id, record);
     this.#withPending = null;
     return true;
   }
@@ -410,7 +412,7 @@ export class Roster {
 
   /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
   problemWith(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#current.problemWith(admission, at, this.#areSigned);
+    return this.#current.problemWith(admission, at, this.#isSigned);
   }
 
   /** Like {@link problemWith}, but cheap: it skips the signature checks. */
@@ -427,7 +429,7 @@ export class Roster {
 
   /** Like {@link problemWith}, by final messages alone. */
   finalProblemWith(admission: Admission, at: number): AdmissionProblem | null {
-    return this.#final.problemWith(admission, at, this.#areSigned);
+    return this.#final.problemWith(admission, at, this.#isSigned);
   }
 
   /**
@@ -446,6 +448,7 @@ export class Roster {
   }
 }
 
+/** Whether the message is a removal or retirement that takes effect in this state. */
 function excludes(state: RosterState, { author, body }: Message): boolean {
   const payload = state.isMember(author) ? payloadOf(body) : null;
   if (payload?.kind === 'retirement') return state.mayRetire(author, payload.who, PENDING_SEQ);

@@ -18,7 +18,7 @@ export const TOPICS_MAX = 1_000;
 interface TopicStep {
   readonly author: PersonKey;
   readonly isAdmin: boolean;
-  readonly act: TopicAction;
+  readonly action: TopicAction;
 }
 
 /** Normalises a name: names with the same result denote the same topic. */
@@ -50,10 +50,10 @@ export class TopicDirectory {
   /** Applies a final message; call in log order. Returns true if the topics may have changed. */
   applyFinal(message: Message & { readonly seq: Seq }, rights: Rights): boolean {
     const { author, id, seq } = message;
-    const act = this.#actIn(message);
-    if (act === null) return false;
+    const action = this.#actionIn(message);
+    if (action === null) return false;
     const [person, isAdmin] = [rights.finalPersonOf(author), rights.isFinalAdmin(author, seq)];
-    if (rights.isFinalMember(author)) apply(this.#final, { act, author: person, isAdmin });
+    if (rights.isFinalMember(author)) apply(this.#final, { action, author: person, isAdmin });
     this.#pending.delete(id);
     this.#withPending = null;
     return true;
@@ -61,15 +61,15 @@ export class TopicDirectory {
 
   /** Applies a pending message. Returns true if the topics may have changed. */
   applyPending(message: Message, rights: Rights): boolean {
-    const act = this.#actIn(message);
-    if (act === null || !rights.isMember(message.author)) return false;
+    const action = this.#actionIn(message);
+    if (action === null || !rights.isMember(message.author)) return false;
     const author = rights.personOf(message.author);
-    this.#pending.set(message.id, { act, author, isAdmin: rights.admins.has(message.author) });
+    this.#pending.set(message.id, { action, author, isAdmin: rights.admins.has(message.author) });
     this.#withPending = null;
     return true;
   }
 
-  #actIn(message: Message): TopicAction | null {
+  #actionIn(message: Message): TopicAction | null {
     if (recordTypeOf(message.body) !== TOPIC) return null;
     const payload = verifiedPayloadOf(message, this.#hasValidSignature);
     return payload.kind === 'topic' ? payload : null;
@@ -86,14 +86,14 @@ export class TopicDirectory {
 }
 
 /** Two members who open the same name concurrently derive the same id. The first in the log counts as the opener. */
-function apply(topics: Map<TopicId, TopicView>, { act, author, isAdmin }: TopicStep): void {
-  const id = act.topic;
+function apply(topics: Map<TopicId, TopicView>, { action, author, isAdmin }: TopicStep): void {
+  const id = action.topic;
   const known = topics.get(id);
-  if (act.verb === 'open') {
+  if (action.verb === 'open') {
     if (known !== undefined || topics.size >= TOPICS_MAX) return;
-    topics.set(id, { id, name: act.name, by: author, isClosed: false });
+    topics.set(id, { id, name: action.name, by: author, isClosed: false });
   } else if (known !== undefined && (isAdmin || known.by === author)) {
-    const change = 'name' in act ? { name: act.name } : { isClosed: act.verb === 'close' };
+    const change = 'name' in action ? { name: action.name } : { isClosed: action.verb === 'close' };
     topics.set(id, { ...known, ...change });
   }
 }

@@ -102,11 +102,11 @@ export function decodeMove(content: Uint8Array): Move | null {
   }));
 }
 
-export function encodeTopicAction(act: TopicAction): Uint8Array {
+export function encodeTopicAction(action: TopicAction): Uint8Array {
   writer.reset();
-  writeTopic(act.topic);
-  writer.u8(VERBS.indexOf(act.verb));
-  if ('name' in act) writer.bytes(encodeUtf8(act.name));
+  writeTopic(action.topic);
+  writer.u8(VERBS.indexOf(action.verb));
+  if ('name' in action) writer.bytes(encodeUtf8(action.name));
   return writer.take();
 }
 

@@ -25,7 +25,7 @@ const FIRST_OF_GROUP: ReadonlyMap<string, string> = new Map(
     .split(/\s+/)
     .flatMap((group) => {
       const [first = '', ...others] = group;
-      return others.map((sign) => [sign, first] as const);
+      return others.map((character) => [character, first] as const);
     }),
 );
 
@@ -34,6 +34,8 @@ const STYLED = /[\u{1d400}-\u{1d7ff}\uff01-\uff5e\u2100-\u2138\u2160-\u217f\ufb0
 
 /** The name's skeleton, which is equal for confusable names. */
 export function skeletonOf(name: string): string {
-  const plain = name.replaceAll(STYLED, (sign) => sign.normalize('NFKC')).normalize('NFD');
-  return Array.from(plain, (sign) => FIRST_OF_GROUP.get(sign) ?? sign).join('');
+  const plain = name
+    .replaceAll(STYLED, (character) => character.normalize('NFKC'))
+    .normalize('NFD');
+  return Array.from(plain, (character) => FIRST_OF_GROUP.get(character) ?? character).join('');
 }

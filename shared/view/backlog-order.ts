@@ -44,7 +44,7 @@ const URGENT: ReadonlySet<Payload['kind']> = new Set([
   'closing',
 ]);
 
-/** `messages` must be in arrival order. Of several with one id, the first is kept. O(n log n). */
+/** Sorts pending messages into backlog order. `messages` must be in arrival order. Of several with one id, the first is kept. O(n log n). */
 export function orderBacklog<Item extends Message>(
   messages: readonly Item[],
   context: BacklogContext & { readonly personOf: (device: PeerKey) => PersonKey },
@@ -67,7 +67,7 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
   const items = [...byId.values()];
   const predecessors = predecessorsOf(items, byId);
   const vertices = verticesOf(items, predecessors, context);
-  hastenPredecessors(vertices, predecessors);
+  capPredecessorTimes(vertices, predecessors);
   const link = (from: Item | undefined, to: Item, edges: 'successors' | 'dependents'): void => {
     const [first, second] = [from && vertices.get(from), vertices.get(to)];
     if (first === undefined || second === undefined || first === second) return;
@@ -77,7 +77,7 @@ export function orderDecodedBacklog<Item extends BacklogItem>(
   };
   for (const item of items) link(predecessors.get(item), item, 'successors');
   for (const [needed, item] of dependenciesOf(items)) link(needed, item, 'dependents');
-  return sorted([...new Set(vertices.values())]).flatMap((vertex) => vertex.items);
+  return sortTopologically([...new Set(vertices.values())]).flatMap((vertex) => vertex.items);
 }
 
 function deviceOf({ author, device }: BacklogItem): PeerKey {
@@ -146,7 +146,7 @@ function verticesOf<Item extends BacklogItem>(
  * Caps the sort time of an urgent record's predecessors at that record's time. The record must follow its author's earlier records, so
  * without the cap a predecessor stamped by a fast clock would delay it.
  */
-function hastenPredecessors<Item>(
+function capPredecessorTimes<Item>(
   vertices: ReadonlyMap<Item, Vertex<Item>>,
   predecessors: ReadonlyMap<Item, Item>,
 ): void {
@@ -190,6 +190,7 @@ function* dependenciesOf<Item extends BacklogItem>(
   }
 }
 
+/** The key of what a record creates, such as a member or a topic, on which other records may depend. */
 function providedBy(payload: Payload): string | null {
   switch (payload.kind) {
     case 'admission':
@@ -207,7 +208,7 @@ function providedBy(payload: Payload): string | null {
   }
 }
 
-/** Message ids, and the results of {@link providedBy}. */
+/** What a record depends on: message ids, and the keys of {@link providedBy}. */
 function* neededBy({ author, device = author, payload }: BacklogItem): Generator<string> {
   const { kind } = payload;
   yield `member ${device}`;
@@ -247,23 +248,23 @@ function isBefore(a: Vertex<unknown>, b: Vertex<unknown>): boolean {
  * The topological sort. It breaks a cycle at a vertex whose author's previous message is already placed. Ids are hashes, so among
  * verified messages the `after` edges alone form no cycle.
  */
-function sorted<Item>(vertices: readonly Vertex<Item>[]): readonly Vertex<Item>[] {
-  const free = new MinHeap<Vertex<Item>>(isBefore);
+function sortTopologically<Item>(vertices: readonly Vertex<Item>[]): readonly Vertex<Item>[] {
+  const unblocked = new MinHeap<Vertex<Item>>(isBefore);
   const inAuthorOrder = new MinHeap<Vertex<Item>>(isBefore);
   for (const vertex of vertices) {
-    if (vertex.blockers === 0) free.push(vertex);
+    if (vertex.blockers === 0) unblocked.push(vertex);
     else if (!vertex.hasPredecessor) inAuthorOrder.push(vertex);
   }
   const order: Vertex<Item>[] = [];
   const rest = vertices.values();
   while (order.length < vertices.length) {
-    const next = free.pop() ?? inAuthorOrder.pop() ?? rest.next().value;
+    const next = unblocked.pop() ?? inAuthorOrder.pop() ?? rest.next().value;
     if (next === undefined || next.isPlaced) continue;
     next.isPlaced = true;
     order.push(next);
     for (const vertex of next.successors)
-      (--vertex.blockers === 0 ? free : inAuthorOrder).push(vertex);
-    for (const vertex of next.dependents) if (--vertex.blockers === 0) free.push(vertex);
+      (--vertex.blockers === 0 ? unblocked : inAuthorOrder).push(vertex);
+    for (const vertex of next.dependents) if (--vertex.blockers === 0) unblocked.push(vertex);
   }
   return order;
 }

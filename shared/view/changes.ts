@@ -56,7 +56,7 @@ export function contentAfterChanges(
   let hiddenBy: PersonKey | null = null;
   for (const change of changes) {
     if (isListStep(change) || change.kind === 'move') continue;
-    if (change.kind === 'reaction') react(reactions, change);
+    if (change.kind === 'reaction') applyReaction(reactions, change);
     else if (change.kind === 'hiding')
       hiddenBy = change.isHidden ? (hiddenBy ?? change.author) : null;
     else current = applyAuthorChange(current, author, change);
@@ -120,7 +120,10 @@ function applyAuthorChange(
 type Reactions = Map<string, Set<PersonKey>>;
 
 /** Each person counts once for each emoji. */
-function react(reactions: Reactions, { author, emoji, isOn }: ChangeOfKind<'reaction'>): void {
+function applyReaction(
+  reactions: Reactions,
+  { author, emoji, isOn }: ChangeOfKind<'reaction'>,
+): void {
   const by = reactions.get(emoji);
   if (isOn) {
     if (by !== undefined) by.add(author);
@@ -131,7 +134,7 @@ function react(reactions: Reactions, { author, emoji, isOn }: ChangeOfKind<'reac
 /** The messages that pending records hide, and the admin who hid each. */
 export type PendingHidings = ReadonlyMap<MessageId, PersonKey>;
 
-/** `messages` must be in their current order, and their hidings must be by admins. */
+/** Finds the messages that pending records hide. `messages` must be in their current order, and their hidings must be by admins. */
 export function pendingHidingsOf(messages: readonly PendingMessage[]): PendingHidings {
   const hiders = new Map<MessageId, PersonKey>();
   for (const { author, payload } of messages) {

@@ -123,12 +123,12 @@ export function parseSearch(query: string): ParsedSearch {
   const has: AttachmentKind[] = [];
   const days = new Map<string, string>();
   let hasLink = false;
-  for (const [, by = '', quoted, closed, word = ''] of query
+  for (const [, prefix = '', quoted, closed, word = ''] of query
     .slice(0, QUERY_LENGTH_MAX)
     .matchAll(QUERY_TOKEN)) {
     const text = (quoted ?? word).trim();
-    const filterName = FILTER_NAMES[by.toLowerCase()];
-    if (wordsIn(text).length === 0) continue;
+    const filterName = FILTER_NAMES[prefix.toLowerCase()];
+    if (tokenize(text).length === 0) continue;
     if (filterName === undefined) words.push({ text, isExact: closed === '"' });
     else if (filterName === 'from') from.push(text);
     else if (filterName === 'in') topics.push(text);
@@ -155,7 +155,7 @@ function kindsNamed(name: string): readonly AttachmentKind[] {
 export type HighlightRange = readonly [from: number, to: number];
 
 /** A normalised token and its range in the text. */
-interface Word {
+interface Token {
   readonly plain: string;
   readonly at: HighlightRange;
 }
@@ -181,7 +181,7 @@ const ASCII_WORD = /[a-z0-9]+/g;
  */
 export function normalizeForSearch(text: string): string {
   if (isAscii(text)) return text.toLowerCase();
-  return wordsIn(text)
+  return tokenize(text)
     .map(({ plain }) => plain)
     .join(' ');
 }
@@ -191,7 +191,7 @@ const SUBSTRING_LETTERS_MIN = 3;
 
 /** The substring that a term may match anywhere in a word; null if it gets no substring match. */
 export function substringOfTerm({ isExact, text }: SearchTerm): string | null {
-  const [word, ...others] = wordsIn(text);
+  const [word, ...others] = tokenize(text);
   if (isExact || word === undefined || others.length > 0) return null;
   return Array.from(word.plain).length < SUBSTRING_LETTERS_MIN ? null : word.plain;
 }
@@ -212,7 +212,7 @@ interface Phrase {
 
 /** Matches all terms in one pass, since the text may be long and the terms many. */
 export function matchSearchTerms(text: string, { words }: Pick<ParsedSearch, 'words'>): Matches {
-  const tokens = wordsIn(text);
+  const tokens = tokenize(text);
   const wanted = words.map(phraseOf);
   const missing = new Set(wanted);
   const marks: HighlightRange[] = [];
@@ -228,7 +228,7 @@ export function matchSearchTerms(text: string, { words }: Pick<ParsedSearch, 'wo
 }
 
 function phraseOf(word: SearchTerm): Phrase {
-  const words = wordsIn(word.text).map(({ plain }) => plain);
+  const words = tokenize(word.text).map(({ plain }) => plain);
   return { words, isExact: word.isExact, part: substringOfTerm(word) };
 }
 
@@ -247,11 +247,11 @@ function withoutOverlaps(marks: readonly HighlightRange[]): readonly HighlightRa
 /** The range of a phrase that starts in token `first`; null if it does not match there. */
 function matchAt(
   text: string,
-  tokens: readonly Word[],
+  tokens: readonly Token[],
   first: number,
   { isExact, part, words }: Phrase,
 ): HighlightRange | null {
-  const word = tokens[first] as Word;
+  const word = tokens[first] as Token;
   if (part !== null) {
     const from = word.plain.indexOf(part);
     return from === -1 ? null : rangeIn(text, word, from, from + part.length);
@@ -273,7 +273,7 @@ const WITH_MARKS = /\P{M}[\p{M}\p{Cf}]*/gu;
 /** Maps a range of a normalised token back to the text. A letter that was folded to two is included whole. */
 function rangeIn(
   text: string,
-  { at: [start, end], plain }: Word,
+  { at: [start, end], plain }: Token,
   from: number,
   to: number,
 ): HighlightRange {
@@ -284,7 +284,7 @@ function rangeIn(
   for (const [letter] of word.matchAll(WITH_MARKS)) {
     if (letters >= to) break;
     if (letters <= from) markStart = markEnd;
-    letters += plainWord(letter).length;
+    letters += normalizeToken(letter).length;
     markEnd += letter.length;
   }
   return [markStart, markEnd];
@@ -293,24 +293,24 @@ function rangeIn(
 /** Whether a name matches the typed text, by the same rules as a message. */
 export function nameMatches(name: string, query: string): boolean {
   const phrase = phraseOf({ text: query, isExact: false });
-  const tokens = wordsIn(name);
+  const tokens = tokenize(name);
   return (
     phrase.words.length === 0 || tokens.some((_, i) => matchAt(name, tokens, i, phrase) !== null)
   );
 }
 
-function wordsIn(text: string): readonly Word[] {
-  const isPlain = isAscii(text);
-  const found = (isPlain ? text.toLowerCase() : text).matchAll(isPlain ? ASCII_WORD : WORD);
-  const words = Array.from(found, (match): Word => {
+function tokenize(text: string): readonly Token[] {
+  const isAsciiText = isAscii(text);
+  const found = (isAsciiText ? text.toLowerCase() : text).matchAll(isAsciiText ? ASCII_WORD : WORD);
+  const words = Array.from(found, (match): Token => {
     const [word] = match;
     return {
-      plain: isPlain ? word : plainWord(word),
+      plain: isAsciiText ? word : normalizeToken(word),
       at: [match.index, match.index + word.length],
     };
   });
   // A lone combining mark may normalise to the empty string.
-  return isPlain ? words : words.filter(({ plain }) => plain !== '');
+  return isAsciiText ? words : words.filter(({ plain }) => plain !== '');
 }
 
 /** Selects the fast path, which most texts take. */
@@ -319,17 +319,17 @@ function isAscii(text: string): boolean {
 }
 
 /** Skin tone modifiers, and the ASCII punctuation that characters like ⑴ decompose to. */
-const NO_PART_OF_WORDS = /[\p{EMod}\t-\r -/:-@[-`{-~]/gu;
+const NON_WORD_CHARACTERS = /[\p{EMod}\t-\r -/:-@[-`{-~]/gu;
 
 /** Characters that need no folding. Chinese texts have thousands of them, each a token. */
-const IS_PLAIN = /^[a-z0-9\u4e00-\u9fff]*$/;
+const NEEDS_NO_FOLDING = /^[a-z0-9\u4e00-\u9fff]*$/;
 
-function plainWord(word: string): string {
-  if (IS_PLAIN.test(word)) return word;
+function normalizeToken(word: string): string {
+  if (NEEDS_NO_FOLDING.test(word)) return word;
   const plain = foldCaseAndDiacritics(word);
-  if (IS_PLAIN.test(plain)) return plain;
+  if (NEEDS_NO_FOLDING.test(plain)) return plain;
   // Korean is typed jamo by jamo, so syllables are decomposed: 하 is a prefix of 학교.
   return plain
     .replaceAll(/[가-힣]+/gu, (syllables) => syllables.normalize('NFD'))
-    .replaceAll(NO_PART_OF_WORDS, '');
+    .replaceAll(NON_WORD_CHARACTERS, '');
 }

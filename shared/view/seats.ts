@@ -31,7 +31,9 @@ export type ListStep = ListChange | MemberGoneStep;
 export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep[]): List {
   if (list.isClosed || steps.length === 0) return list;
   // A set keeps insertion order and needs no copy per step: a thousand people may be on one list.
-  const options = new Map(list.options.map((one) => [one.number, { ...one, by: new Set(one.by) }]));
+  const options = new Map(
+    list.options.map((option) => [option.number, { ...option, by: new Set(option.by) }]),
+  );
   const clearPicksOf = (who: PersonKey): void => options.forEach(({ by }) => by.delete(who));
   let isClosed = false;
   for (const step of steps) {
@@ -52,8 +54,8 @@ export function listAfter(list: List, owner: PersonKey, steps: readonly ListStep
     }
     if (isClosed) break;
   }
-  const now = Array.from(options.values(), (one) => ({ ...one, by: [...one.by] }));
-  return { ...list, options: now, isClosed };
+  const updated = Array.from(options.values(), (option) => ({ ...option, by: [...option.by] }));
+  return { ...list, options: updated, isClosed };
 }
 
 /** The people who have the seats of an option. */
