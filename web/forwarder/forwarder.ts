@@ -48,7 +48,7 @@ const batch = v.pipe(
   v.maxLength(PUSHES_MAX, `must be at most ${PUSHES_MAX}`),
 );
 
-/** Never rejects. */
+/** Handles one request: posts its pushes, and answers with their statuses. Never rejects. */
 export async function forward(
   request: Request,
   env: ForwarderEnv,
@@ -81,10 +81,10 @@ async function readBody({ body }: Request, timeoutMs: number): Promise<Result<st
   if (body === null) return ok('');
   const [reader, decoder] = [body.getReader(), new TextDecoder()];
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<null>((resolve) => (timer = setTimeout(resolve, timeoutMs, null)));
+  const timeout = new Promise<null>((resolve) => (timer = setTimeout(resolve, timeoutMs, null)));
   try {
     for (let json = '', bytes = 0; bytes <= REQUEST_BYTES_MAX;) {
-      const chunk = await Promise.race([reader.read().catch(() => null), late]);
+      const chunk = await Promise.race([reader.read().catch(() => null), timeout]);
       if (chunk === null) return err({ status: 408, cause: 'the request did not arrive in time' });
       if (chunk.done) return ok(json);
       bytes += chunk.value.length;

@@ -3,7 +3,7 @@ import type { HostCommand, HostEvent } from '../../main/peer/network/webrtc/peer
 import type { GroupRef, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { RequestName } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
-import type { NotificationNews, PushTargetMessage } from './push-messages.ts';
+import type { NotificationMessage, PushTargetMessage } from './push-messages.ts';
 
 /** Group memberships that a Safari tab of an earlier release encoded into the Home Screen icon's URL. `until`: milliseconds since 1970. */
 export interface OfferedParcel {
@@ -28,8 +28,8 @@ export interface PageInfo {
    */
   readonly resumes: boolean;
   readonly language: string;
-  readonly records: boolean;
-  readonly notifies: boolean;
+  readonly canRecord: boolean;
+  readonly canNotify: boolean;
   /** The page runs peer connections for the worker. */
   readonly hasWebRtc: boolean;
   /** The relays that a group may pick for its mailbox: a setting of the site's build. None if a member serves the page. */
@@ -61,8 +61,8 @@ export type WorkerCall =
 
 export type PageMessage =
   | PushTargetMessage
-  | { readonly kind: 'start'; readonly facts: PageInfo }
-  | { readonly kind: 'question'; readonly id: number; readonly question: WorkerCall }
+  | { readonly kind: 'start'; readonly pageInfo: PageInfo }
+  | { readonly kind: 'call'; readonly id: number; readonly call: WorkerCall }
   | { readonly kind: 'webrtc'; readonly event: HostEvent }
   /** The page is on screen again, or the device has a network again. */
   | { readonly kind: 'returned' }
@@ -76,7 +76,7 @@ export type TabObstacle =
   | { readonly kind: 'no-storage' | 'newer-data' | 'crashed'; readonly reason: string };
 
 export type WorkerMessage =
-  | NotificationNews
+  | NotificationMessage
   | { readonly kind: 'started' }
   /** An earlier release moved this storage's groups to the Home Screen app, so this tab runs no peer. */
   | { readonly kind: 'retired' }

@@ -13,7 +13,7 @@ export interface PushTargetMessage {
 }
 
 /** Sent by the worker to the page. */
-export type NotificationNews =
+export type NotificationMessage =
   | {
       readonly kind: 'notify';
       readonly group: GroupRef;

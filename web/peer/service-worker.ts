@@ -26,20 +26,20 @@ async function install(): Promise<void> {
   await cache.put(scope, page);
   // By the time an update is activated, the server may no longer have its files, so cache them all now. On the first
   // installation the page requests this later.
-  if (self.registration.active !== null) await complete();
+  if (self.registration.active !== null) await completeCache();
 }
 
 /** Caches the files that load on demand, since the next release removes them from the server. A failed download does not stop the rest. */
-async function complete(): Promise<void> {
+async function completeCache(): Promise<void> {
   const cache = await caches.open(CACHE);
-  const keep = async (url: string): Promise<void> => {
+  const cacheFile = async (url: string): Promise<void> => {
     if ((await cache.match(url, { ignoreVary: true })) !== undefined) return;
     // A name contains the hash of its content, so an earlier build's file will do.
     const response =
       (await caches.match(url, { ignoreVary: true })) ?? (await fetch(url, { priority: 'low' }));
     if (response.ok) await cache.put(url, response);
   };
-  for (const file of BUILD.onDemand) await keep(scope + file).catch(() => undefined);
+  for (const file of BUILD.onDemand) await cacheFile(scope + file).catch(() => undefined);
 }
 
 async function activate(): Promise<void> {
@@ -112,7 +112,7 @@ self.addEventListener('notificationclick', (event) => {
 self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('message', (event) =>
-  event.waitUntil(event.data === 'complete' ? complete() : self.skipWaiting()),
+  event.waitUntil(event.data === 'complete' ? completeCache() : self.skipWaiting()),
 );
 self.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(event.request.url);

@@ -13,13 +13,13 @@ export interface Share {
 
 /** Stores the shared content, replacing any that was not picked up, and redirects to the page. */
 export async function storeShare(request: Request): Promise<Response> {
-  const keep = async (form: FormData): Promise<void> =>
+  const store = async (form: FormData): Promise<void> =>
     (await caches.open(SHARE)).put(SHARE, new Response(form));
   await request
     .formData()
-    .then(keep)
+    .then(store)
     // Malformed, or too large for the storage: the page says that nothing has arrived.
-    .catch(() => keep(new FormData()))
+    .catch(() => store(new FormData()))
     // If even that cannot be stored, the page reports the broken storage.
     .catch(() => undefined);
   return Response.redirect(request.url, 303);
@@ -28,9 +28,9 @@ export async function storeShare(request: Request): Promise<Response> {
 /** Null if none is waiting, or if the browser has no caches. */
 export async function takeShare(): Promise<Share | null> {
   try {
-    const kept = await caches.match(SHARE, { cacheName: SHARE });
-    if (kept === undefined) return null;
-    const form = await kept.formData().catch(() => new FormData());
+    const stored = await caches.match(SHARE, { cacheName: SHARE });
+    if (stored === undefined) return null;
+    const form = await stored.formData().catch(() => new FormData());
     await caches.delete(SHARE);
     return shareIn(form);
   } catch {

@@ -16,7 +16,7 @@ import { RECOVERY_FILE_NAME } from '../../../shared/ipc/recovery.ts';
 import { ok } from '../../../shared/util/result.ts';
 import type { WantedFile } from '../messages.ts';
 import type { WorkerPort } from './held-requests.ts';
-import { trackOutcome } from './invitation.ts';
+import { trackJoinOutcome } from './invitation.ts';
 
 /** How long a download's URL stays valid: the browser may ask the user first. */
 const DOWNLOAD_URL_TTL_MS = 60_000;
@@ -37,7 +37,7 @@ export function createBridge(worker: WorkerPort, onJoined: () => void): Lockstep
     async joinGroup(form) {
       const joined = await inWorker.joinGroup(form);
       if (!joined.ok) return joined;
-      trackOutcome(form.invite, true);
+      trackJoinOutcome(form.invite, true);
       onJoined();
       return joined;
     },

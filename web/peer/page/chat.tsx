@@ -21,7 +21,12 @@ import { createBridge } from './bridge.ts';
 import { holdUntilOpen, restoreHeldTexts } from './held-requests.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallMenuItem, InstallHint, useInstallPrompt } from './install-hint.tsx';
-import { forgetInvitation, groupNameIn, invitationInAddress, trackOutcome } from './invitation.ts';
+import {
+  forgetInvitation,
+  groupNameIn,
+  invitationInAddress,
+  trackJoinOutcome,
+} from './invitation.ts';
 import { NotificationHint, NotificationPermission } from './notification-hint.tsx';
 import { onNotificationTap, type PageNotifications } from './notifications.ts';
 import { PageLoading } from './screens.tsx';
@@ -50,6 +55,7 @@ function onJoined(): void {
   if (isSecureContext) void navigator.storage.persist();
 }
 
+/** Connects the renderer's store to the worker, and returns the page's root element. */
 export function openChat(
   worker: WorkerClient,
   notifications: PageNotifications,
@@ -69,7 +75,7 @@ export function openChat(
   // Sent before the store's first request, so that the invite has left the URL before the back stack pushes history entries.
   if (link !== null)
     void bridge.getApp({}).then(({ selected }) => {
-      trackOutcome(link, selected !== null);
+      trackJoinOutcome(link, selected !== null);
       if (selected !== null) onJoined();
     });
   Object.assign(window, { lockstep: bridge });
@@ -107,7 +113,7 @@ function ChatPage(props: {
   const warnsOfStorage = useChat(
     ({ app }) => app.selected === null && (retention === 'membership' || isIphoneTab),
   );
-  const isEmptyIcon = useChat(
+  const isEmptyHomeScreenApp = useChat(
     ({ app }) => isIphoneHomeScreenApp && app.groups.length === 0 && app.selected === null,
   );
   // The colour tokens are `light-dark()` pairs.
@@ -121,7 +127,7 @@ function ChatPage(props: {
   };
   const { update } = pageTexts();
   const loading = <PageLoading name={title || props.invitedTo} />;
-  const offer = <Offers worker={props.worker} onNotify={props.onNotify} />;
+  const hints = <ComposerHints worker={props.worker} onNotify={props.onNotify} />;
   return (
     <div className="page-chat">
       {warnsOfStorage && (
@@ -129,7 +135,7 @@ function ChatPage(props: {
           <StorageHint retention={retention} />
         </Banner>
       )}
-      {isEmptyIcon && (
+      {isEmptyHomeScreenApp && (
         <Banner kind="paste-link">
           <PasteHint worker={props.worker} />
         </Banner>
@@ -151,7 +157,7 @@ function ChatPage(props: {
         </Banner>
       )}
       <div className="page-app">
-        <HostHint value={offer}>
+        <HostHint value={hints}>
           <HostMenuItems value={<InstallMenuItem />}>
             <NotificationPermission onAccept={props.onNotify}>
               <LoadingScreen value={loading}>
@@ -166,7 +172,7 @@ function ChatPage(props: {
 }
 
 /** The page's banners above the composer. */
-function Offers(props: { readonly worker: WorkerClient; readonly onNotify: () => void }) {
+function ComposerHints(props: { readonly worker: WorkerClient; readonly onNotify: () => void }) {
   const step = useInstallPrompt();
   const isExplained = step === 'explained';
   const unasked = isIphoneTab ? 'iphone-icon' : 'install';

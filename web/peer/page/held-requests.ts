@@ -25,13 +25,13 @@ function forgetTexts(): void {
   tryStorage(() => localStorage.removeItem(STORAGE_KEY));
 }
 
-function holdText(question: WorkerCall): void {
-  if (question.kind !== 'request' || !['saveDraft', 'sendText'].includes(question.name)) return;
-  const { group, text, topic } = question.args as Args<'saveDraft'>;
-  const name = question.name === 'saveDraft' ? 'saveDraft' : 'returnToDraft';
+function holdText(call: WorkerCall): void {
+  if (call.kind !== 'request' || !['saveDraft', 'sendText'].includes(call.name)) return;
+  const { group, text, topic } = call.args as Args<'saveDraft'>;
+  const name = call.name === 'saveDraft' ? 'saveDraft' : 'returnToDraft';
   const replay: WorkerCall = { kind: 'request', name, args: { group, text, topic } };
   const all = heldTexts();
-  const drafts = all.filter((one) => one.kind === 'request' && one.name === 'saveDraft');
+  const drafts = all.filter((other) => other.kind === 'request' && other.name === 'saveDraft');
   const held = [...drafts, replay, ...all.slice(drafts.length)];
   tryStorage(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(held)));
 }
@@ -42,7 +42,7 @@ export function hasHeldTexts(): boolean {
 }
 
 export async function restoreHeldTexts(worker: WorkerPort): Promise<void> {
-  await Promise.all(heldTexts().map((question) => worker.ask(question)));
+  await Promise.all(heldTexts().map((call) => worker.ask(call)));
   forgetTexts();
 }
 
@@ -54,9 +54,9 @@ export function holdUntilOpen(worker: WorkerPort, group: GroupRef): WorkerPort {
     forgetTexts();
   });
   return {
-    ask(question) {
-      if (!isOpen) holdText(question);
-      return opened.then(() => worker.ask(question));
+    ask(call) {
+      if (!isOpen) holdText(call);
+      return opened.then(() => worker.ask(call));
     },
     subscribe(listener) {
       const subscribed = opened.then(() => worker.subscribe(listener));

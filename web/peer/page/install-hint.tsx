@@ -20,7 +20,7 @@ type InstallPrompt = Event & { readonly prompt: () => Promise<unknown> };
 const ANSWERED_KEY = 'lockstep install answered';
 
 const useInstall = create(() => ({
-  offer: null as InstallPrompt | null,
+  browserPrompt: null as InstallPrompt | null,
   step: 'unasked' as 'unasked' | 'explained' | 'answered',
   /** The group in which the hint was shown, until it is closed. */
   seenIn: null as GroupRef | null,
@@ -31,17 +31,17 @@ export function watchInstallPrompt(): void {
   addEventListener('beforeinstallprompt', (event) => {
     // The browser's own bar would cover the composer.
     event.preventDefault();
-    useInstall.setState({ offer: event as InstallPrompt });
+    useInstall.setState({ browserPrompt: event as InstallPrompt });
   });
   addEventListener('appinstalled', closeInstallPrompt);
 }
 
 /** Opens the browser's install prompt, or shows instructions if there is none. */
 export function install(): void {
-  const { offer } = useInstall.getState();
-  if (offer === null) return useInstall.setState({ step: 'explained' });
-  void offer.prompt();
-  useInstall.setState({ offer: null });
+  const { browserPrompt } = useInstall.getState();
+  if (browserPrompt === null) return useInstall.setState({ step: 'explained' });
+  void browserPrompt.prompt();
+  useInstall.setState({ browserPrompt: null });
   closeInstallPrompt();
 }
 
@@ -53,8 +53,8 @@ export function closeInstallPrompt(): void {
 function useCanInstall(): boolean {
   const isPhoneTab =
     useMediaQuery('(pointer: coarse) and (display-mode: browser)') && !isIphoneHomeScreenApp;
-  const keeps = useChat(({ app }) => app.capabilities.retention === 'everything');
-  return isIphoneTab || (isPhoneTab && keeps && !isWebView);
+  const hasPersistentLog = useChat(({ app }) => app.capabilities.retention === 'everything');
+  return isIphoneTab || (isPhoneTab && hasPersistentLog && !isWebView);
 }
 
 /**
@@ -70,12 +70,12 @@ export function useInstallPrompt(): 'unasked' | 'explained' | null {
   }, [isLeft, seenIn]);
   const isOpen = useChat(({ phase }) => phase.kind === 'open');
   const hasWritten = useChat(({ lastSent }) => lastSent !== null);
-  const hasIcon = useChat(
+  const hasOtherPhone = useChat(
     ({ app }) => app.devices?.list.some(({ isSelf, kind }) => !isSelf && kind === 'phone') === true,
   );
   if (!useCanInstall() || !isOpen || step === 'answered') return null;
   const isDue = isIphoneTab
-    ? !hasIcon
+    ? !hasOtherPhone
     : seenIn !== null || (hasWritten && localStorage.getItem(ANSWERED_KEY) === null);
   return isDue || step === 'explained' ? step : null;
 }

@@ -31,7 +31,7 @@ export function isLinkOfOwnGroup(link: string | null): boolean {
 }
 
 /** Tells the site's invitation page whether to lead straight to the chat the next time. */
-export function trackOutcome(link: string, isJoined: boolean): void {
+export function trackJoinOutcome(link: string, isJoined: boolean): void {
   const invite = findInvite(link, ok);
   if (invite.ok) trackJoined(invite.value.groupId, isJoined);
 }
@@ -40,7 +40,7 @@ export function trackOutcome(link: string, isJoined: boolean): void {
  * Removes a device link from the URL. Such a link opens a dialog, which pushes a history entry; closing the dialog must not go back
  * to an entry that still has the link.
  */
-export function forgetLinkOfDevice(): void {
+export function forgetDeviceLink(): void {
   if (isDeviceOrPairingLink(location.hash)) forgetInvitation();
 }
 

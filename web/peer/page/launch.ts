@@ -12,7 +12,7 @@ import { hasHeldTexts } from './held-requests.ts';
 import { insertManifest, parcelInAddress } from './home-screen.ts';
 import {
   acceptedAs,
-  forgetLinkOfDevice,
+  forgetDeviceLink,
   invitationInAddress,
   isLinkOfOwnGroup,
 } from './invitation.ts';
@@ -25,11 +25,13 @@ import { WorkerClient } from './worker-client.ts';
 const DECISIONS = ['takes-over', 'stays', 'resumes'] as const;
 export type Decision = (typeof DECISIONS)[number];
 
+/** What the page's URL and history entry say about this visit. */
 type Arrival = Pick<PageInfo, 'acceptedAs' | 'invite' | 'parcel' | 'resumes' | 'tapped'>;
 
 /** Identifies the build: this chunk's file name contains a hash of its content, which includes the worker's hash. */
 const BUILD = import.meta.url;
 
+/** What the page shows first. */
 export type Launch =
   | { readonly kind: 'unsupported' }
   | {
@@ -53,15 +55,15 @@ function startPeers(client: WorkerClient, arrival: Arrival): void {
   client.onWebRtc = (command) => webRtc.execute(command);
   client.tell({
     kind: 'start',
-    facts: {
+    pageInfo: {
       ...arrival,
       build: BUILD,
       language: navigator.language,
-      records: 'mediaDevices' in navigator && 'MediaRecorder' in window,
+      canRecord: 'mediaDevices' in navigator && 'MediaRecorder' in window,
       relays: buildSetting('relays')?.split(',') ?? [],
       fileServers: buildSetting('file-servers')?.split(',') ?? [],
       forwarder: buildSetting('forwarder'),
-      notifies: CAN_NOTIFY,
+      canNotify: CAN_NOTIFY,
       hasWebRtc: stunServers !== null,
       site: /^(.*)\/app\/(?:index\.html)?$/.exec(location.origin + location.pathname)?.[1] ?? null,
     },
@@ -69,7 +71,7 @@ function startPeers(client: WorkerClient, arrival: Arrival): void {
   addEventListener('hashchange', () => {
     const link = invitationInAddress();
     if (link !== null) client.tell({ kind: 'invite', link });
-    forgetLinkOfDevice();
+    forgetDeviceLink();
   });
   const tellVisibility = (): void =>
     client.tell({
@@ -91,7 +93,7 @@ function startPeers(client: WorkerClient, arrival: Arrival): void {
 function launchPage(): Launch {
   const parcel = parcelInAddress();
   const invite = invitationInAddress();
-  const decision = DECISIONS.find((one) => one === history.state) ?? null;
+  const decision = DECISIONS.find((choice) => choice === history.state) ?? null;
   if (decision !== null) history.replaceState(null, '');
   const isOwn = isLinkOfOwnGroup(invite);
   const isNewInvite = invite !== null && !isOwn && decision === null;
@@ -110,8 +112,8 @@ function launchPage(): Launch {
   // Create the worker before the tab lock is held, so that its code loads in parallel. It touches no storage before `start`.
   const worker = new WorkerClient();
   const onLost = (): void => worker.stop({ kind: 'other-tab' });
-  const isPlain = invite === null && parcel === null && !hasHeldTexts();
-  const cached = isPlain ? readLastScreen(BUILD, tapped) : null;
+  const mayUseCache = invite === null && parcel === null && !hasHeldTexts();
+  const cached = mayUseCache ? readLastScreen(BUILD, tapped) : null;
   const lastScreen = lockTab({ steals, onLost }).then((isHeld) => {
     if (isHeld) startPeers(worker, arrival);
     else onLost();

@@ -14,7 +14,7 @@ import type { TabObstacle } from '../messages.ts';
 import { BetterPlaceScreen, ObstacleScreen, PageLoading, RetiredScreen } from './screens.tsx';
 import { askAboutHistory, openChat } from './chat.tsx';
 import { watchInstallPrompt } from './install-hint.tsx';
-import { forgetInvitation, forgetLinkOfDevice, groupNameIn } from './invitation.ts';
+import { forgetInvitation, forgetDeviceLink, groupNameIn } from './invitation.ts';
 import { type Decision, type Launch, launch } from './launch.ts';
 import { PageNotifications } from './notifications.ts';
 
@@ -43,18 +43,18 @@ function showChat({ arrival, lastScreen, worker }: Extract<Launch, { kind: 'chat
     isWaiting = false;
     root.render(openChat(worker, notifications, screen));
   });
-  worker.listen((news) => {
+  worker.listen((event) => {
     const wasWaiting = isWaiting;
-    if (['started', 'stopped', 'retired'].includes(news.kind)) isWaiting = false;
-    if (news.kind === 'stopped') showObstacle(news.obstacle);
-    else if (news.kind === 'long-history') askAboutHistory(news);
-    else if (news.kind === 'retired')
+    if (['started', 'stopped', 'retired'].includes(event.kind)) isWaiting = false;
+    if (event.kind === 'stopped') showObstacle(event.obstacle);
+    else if (event.kind === 'long-history') askAboutHistory(event);
+    else if (event.kind === 'retired')
       root.render(<RetiredScreen onResume={() => reloadWith('resumes')} />);
-    else if (news.kind === 'started') {
+    else if (event.kind === 'started') {
       if (arrival.parcel !== null) forgetInvitation();
-      forgetLinkOfDevice();
+      forgetDeviceLink();
       if (wasWaiting) root.render(openChat(worker, notifications, null));
-    } else notifications.handle(news);
+    } else notifications.handle(event);
   });
 }
 

@@ -52,13 +52,13 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   );
   const [dismissed, dismiss] = useState<typeof state | null>(null);
   const isJoining = useChat(({ phase }) => phase.kind === 'joining');
-  const reach = useChat(({ status }) =>
+  const availability = useChat(({ status }) =>
     ringAvailabilityOf(isJoining ? null : status, FORWARDER !== null),
   );
   // A founder's first invite switches the mailbox on, so a warning before that would be premature.
   const isPremature = useChat(
     ({ status }) =>
-      reach === 'never' && status?.members.length === 1 && status.mailbox === undefined,
+      availability === 'never' && status?.members.length === 1 && status.mailbox === undefined,
   );
   const lastSent = useChat(
     (chat) => chat.lastSent ?? selectedGroup(chat.app)?.early?.length ?? null,
@@ -66,7 +66,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
   const [accepted, setAccepted] = useState<{ readonly lastSent: typeof lastSent } | null>(null);
   if (!isWanted || isPremature || state === 'impossible' || state === dismissed) return null;
   // Notifications that are on are confirmed only to name a limit: from the tap that accepts them until the user's next message.
-  if (state === 'on' && (reach === 'always' || accepted?.lastSent !== lastSent)) return null;
+  if (state === 'on' && (availability === 'always' || accepted?.lastSent !== lastSent)) return null;
   if (isJoining && state === 'needs-home-screen') return null;
   const texts = pageTexts().notifications;
   const text = {
@@ -76,7 +76,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
     'needs-home-screen': texts.needsHomeScreen,
     'only-while-open': texts.onlyWhileOpen,
   }[state];
-  const isLimited = reach !== 'always' && state !== 'blocked' && state !== 'only-while-open';
+  const isLimited = availability !== 'always' && state !== 'blocked' && state !== 'only-while-open';
   const close = (): void => {
     if (state === 'on' || state === 'only-while-open' || settings.notifications === 'off')
       dismiss(state);
@@ -91,7 +91,7 @@ export function NotificationHint({ onAccept }: Pick<Props, 'onAccept'>) {
     <Banner kind="notifications">
       <ComposerHint Icon={Bell} action={action} onClose={close}>
         {text}
-        {isLimited && <small className="page-note-limit"> {texts.limits[reach]}</small>}
+        {isLimited && <small className="page-note-limit"> {texts.limits[availability]}</small>}
       </ComposerHint>
     </Banner>
   );

@@ -7,7 +7,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { PushTarget } from '../../../shared/push/subscription.ts';
 import {
   groupFragment,
-  type NotificationNews,
+  type NotificationMessage,
   type TapTarget,
   tapTargetIn,
 } from '../push-messages.ts';
@@ -25,10 +25,10 @@ export type NotificationState =
   | 'on';
 
 /** Stored in `localStorage` once the user has enabled notifications. */
-interface Stored {
+interface KeyState {
   /** The VAPID key pair. Null until it is generated, and when a new removal requires rotating it. */
   readonly vapid: { readonly privateKey: string; readonly publicKey: string } | null;
-  /** The removals (see `NotificationNews`) that predate the key. Any other removal rotates it. */
+  /** The removals (see `NotificationMessage`) that predate the key. Any other removal rotates it. */
   readonly removals: readonly string[];
 }
 
@@ -39,15 +39,15 @@ export const FORWARDER = buildSetting('forwarder');
 
 export const useNotificationState = create<NotificationState>(() => 'impossible');
 
-function stored(): Stored | null {
-  return JSON.parse(localStorage.getItem(STORAGE_KEY) ?? 'null') as Stored | null;
+function loadKeyState(): KeyState | null {
+  return JSON.parse(localStorage.getItem(STORAGE_KEY) ?? 'null') as KeyState | null;
 }
 
-function store(value: Stored): void {
+function saveKeyState(value: KeyState): void {
   localStorage.setItem(STORAGE_KEY, JSON.stringify(value));
 }
 
-async function createVapidKey(): Promise<NonNullable<Stored['vapid']>> {
+async function createVapidKey(): Promise<NonNullable<KeyState['vapid']>> {
   const { subtle } = crypto;
   const pair = await subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign']);
   const { d = '' } = await subtle.exportKey('jwk', pair.privateKey);
@@ -59,9 +59,9 @@ async function createVapidKey(): Promise<NonNullable<Stored['vapid']>> {
  * Reuses the browser's push subscription if it was made with the stored VAPID key. Otherwise it unsubscribes, which makes the old key
  * useless to members who hold it, and subscribes anew.
  */
-async function subscribe(before: Stored): Promise<PushTarget> {
+async function subscribe(before: KeyState): Promise<PushTarget> {
   const vapid = before.vapid ?? (await createVapidKey());
-  store({ ...before, vapid });
+  saveKeyState({ ...before, vapid });
   const { pushManager } = await navigator.serviceWorker.ready;
   const old = await pushManager.getSubscription();
   const oldKey = new Uint8Array(old?.options.applicationServerKey ?? new ArrayBuffer(0));
@@ -74,6 +74,7 @@ async function subscribe(before: Stored): Promise<PushTarget> {
   return { endpoint: subscription.endpoint, p256dh, auth, vapidKey: vapid.privateKey };
 }
 
+/** Keeps the permission state and the push subscription current, and shows the worker's notifications. */
 export class PageNotifications {
   readonly #worker: Pick<WorkerClient, 'tell'>;
   /** The changes to key and subscription, one at a time. */
@@ -98,17 +99,17 @@ export class PageNotifications {
   /** Call from a tap handler: browsers prompt for the permission only during a user gesture. */
   async accept(): Promise<void> {
     if ((await Notification.requestPermission()) === 'granted')
-      store({ vapid: null, removals: [] });
+      saveKeyState({ vapid: null, removals: [] });
     this.#refreshState();
   }
 
-  handle(news: NotificationNews): void {
+  handle(message: NotificationMessage): void {
     if (!CAN_NOTIFY) return;
-    if (news.kind === 'removals') {
-      for (const one of news.removals) this.#removals.add(one);
+    if (message.kind === 'removals') {
+      for (const removal of message.removals) this.#removals.add(removal);
       this.#refreshState();
-    } else if (Notification.permission === 'granted' && stored() !== null) {
-      void (news.kind === 'notify' ? show(news) : hide(news.group));
+    } else if (Notification.permission === 'granted' && loadKeyState() !== null) {
+      void (message.kind === 'notify' ? show(message) : hide(message.group));
     }
   }
 
@@ -124,7 +125,7 @@ export class PageNotifications {
   }
 
   async #currentState(): Promise<readonly [NotificationState, PushTarget | null]> {
-    const before = stored();
+    const before = loadKeyState();
     if (Notification.permission === 'denied') return ['blocked', null];
     if (Notification.permission !== 'granted' || before === null) return ['unasked', null];
     const removals = [...new Set([...before.removals, ...this.#removals])];
@@ -133,8 +134,8 @@ export class PageNotifications {
   }
 }
 
-async function show(news: Extract<NotificationNews, { kind: 'notify' }>): Promise<void> {
-  const { body, group, message, title } = news;
+async function show(notification: Extract<NotificationMessage, { kind: 'notify' }>): Promise<void> {
+  const { body, group, message, title } = notification;
   const options = { body, tag: group, data: groupFragment(group, message), renotify: true };
   await (await navigator.serviceWorker.ready).showNotification(title, options);
 }

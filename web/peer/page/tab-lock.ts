@@ -16,7 +16,7 @@ export interface TabLockOptions {
   readonly onLost: () => void;
 }
 
-/** False if another tab holds the lock. It is held until the page ends. */
+/** Takes the tab lock; false if another tab holds the lock. It is held until the page ends. */
 export function lockTab(options: TabLockOptions): Promise<boolean> {
   return 'locks' in navigator ? acquireWebLock(options) : askOtherTabs(options);
 }
@@ -49,23 +49,23 @@ function acquireWebLock({ onLost, steals }: TabLockOptions): Promise<boolean> {
 function askOtherTabs({ onLost, steals }: TabLockOptions): Promise<boolean> {
   const channel = new BroadcastChannel(NAME);
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a BroadcastChannel takes no origin
-  const say = (word: 'who' | 'me' | 'taken'): void => channel.postMessage(word);
+  const broadcast = (message: 'who' | 'me' | 'taken'): void => channel.postMessage(message);
   return new Promise((resolve) => {
     let isHeld = false;
     const acquire = (): void => {
       isHeld = true;
-      say('taken');
+      broadcast('taken');
       resolve(true);
     };
     const timer = setTimeout(acquire, steals ? 0 : WAIT_MS);
     channel.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
-      if (data === 'who') return isHeld ? say('me') : undefined;
+      if (data === 'who') return isHeld ? broadcast('me') : undefined;
       if (data === 'me' && isHeld) return;
       clearTimeout(timer);
       channel.close();
       if (isHeld) onLost();
       else resolve(false);
     });
-    if (!steals) say('who');
+    if (!steals) broadcast('who');
   });
 }

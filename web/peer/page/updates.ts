@@ -23,14 +23,14 @@ export class PageUpdates {
     checkWaiting();
     registration.addEventListener('updatefound', checkWaiting);
     // Completes the cache after the first load, and whenever the page returns, since a download may have failed.
-    const complete = (): void =>
+    const completeCache = (): void =>
       void navigator.serviceWorker.ready.then(({ active }) => active?.postMessage('complete', []));
-    setTimeout(complete, isJoining ? PRECACHE_DELAY_MS : 0);
+    setTimeout(completeCache, isJoining ? PRECACHE_DELAY_MS : 0);
     // The browser checks for updates on navigation, and an installed page may run for weeks without one.
     addEventListener('visibilitychange', () => {
       if (document.hidden) return;
       registration.update().catch(() => undefined);
-      complete();
+      completeCache();
     });
   }
 

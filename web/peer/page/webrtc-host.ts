@@ -62,20 +62,20 @@ export class WebRtcHost {
       if (connection.connectionState === 'failed') this.#close(id);
     });
     await connection.setLocalDescription();
-    await gathered(connection);
+    await waitForIceGathering(connection);
     this.#emit({ kind: 'described', id, sdp: connection.localDescription?.sdp ?? '' });
   }
 
   #close(id: number, flush = false): void {
-    const ending = this.#open.get(id);
+    const entry = this.#open.get(id);
     this.#open.delete(id);
     this.#emit({ kind: 'closed', id });
-    ending?.channel.close();
-    setTimeout(() => ending?.connection.close(), flush ? FLUSH_MS : 0);
+    entry?.channel.close();
+    setTimeout(() => entry?.connection.close(), flush ? FLUSH_MS : 0);
   }
 }
 
-function gathered(connection: RTCPeerConnection): Promise<void> {
+function waitForIceGathering(connection: RTCPeerConnection): Promise<void> {
   return new Promise((resolve) => {
     const check = (): void => {
       if (connection.iceGatheringState === 'complete') resolve();

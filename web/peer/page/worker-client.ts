@@ -1,14 +1,15 @@
-/** The page's end of the worker. */
+/** Starts the worker, and exchanges calls and events with it. */
 import type { HostCommand } from '../../../main/peer/network/webrtc/peer-connections.ts';
 import type { RendererEvent } from '../../../shared/ipc/contract.ts';
 import type { TabObstacle, PageMessage, WorkerCall, WorkerMessage } from '../messages.ts';
 
-type ForRenderer = Exclude<WorkerMessage, { kind: 'webrtc' }>;
+/** The worker's messages that wait for {@link WorkerClient.listen}. WebRTC commands never wait. */
+type QueuedMessage = Exclude<WorkerMessage, { kind: 'webrtc' }>;
 
 /** The worker's messages that are neither answers nor the renderer's events. */
-type WorkerNews = Exclude<ForRenderer, { kind: 'answer' | 'event' | 'failure' }>;
+type PageEvent = Exclude<QueuedMessage, { kind: 'answer' | 'event' | 'failure' }>;
 
-interface Waiting {
+interface PendingCall {
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: Error) => void;
 }
@@ -16,11 +17,11 @@ interface Waiting {
 export class WorkerClient {
   onWebRtc: ((command: HostCommand) => void) | null = null;
   readonly #worker = new Worker(new URL('../worker/entry.ts', import.meta.url), { type: 'module' });
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #pendingCalls = new Map<number, PendingCall>();
   readonly #listeners = new Set<(event: RendererEvent) => void>();
   /** Messages received before {@link listen} was called. */
-  readonly #early: ForRenderer[] = [];
-  #onNews: ((news: WorkerNews) => void) | null = null;
+  readonly #early: QueuedMessage[] = [];
+  #onPageEvent: ((event: PageEvent) => void) | null = null;
   #hasEnded = false;
   #lastId = 0;
 
@@ -36,8 +37,8 @@ export class WorkerClient {
   }
 
   /** Delivers the messages so far in order, so a listener that subscribes at `started` misses no event. */
-  listen(onNews: (news: WorkerNews) => void): void {
-    this.#onNews = onNews;
+  listen(onPageEvent: (event: PageEvent) => void): void {
+    this.#onPageEvent = onPageEvent;
     for (const message of this.#early.splice(0)) this.#deliver(message);
   }
 
@@ -50,12 +51,12 @@ export class WorkerClient {
     this.#worker.postMessage(message, []);
   }
 
-  ask(question: WorkerCall): Promise<unknown> {
+  ask(call: WorkerCall): Promise<unknown> {
     this.#lastId += 1;
     const id = this.#lastId;
     return new Promise((resolve, reject) => {
-      this.#waiting.set(id, { resolve, reject });
-      this.tell({ kind: 'question', id, question });
+      this.#pendingCalls.set(id, { resolve, reject });
+      this.tell({ kind: 'call', id, call });
     });
   }
 
@@ -71,24 +72,24 @@ export class WorkerClient {
   }
 
   /** `stopped` and `retired` terminate the worker; any later message is dropped. */
-  #receive(message: ForRenderer): void {
+  #receive(message: QueuedMessage): void {
     if (this.#hasEnded) return;
     this.#hasEnded = message.kind === 'stopped' || message.kind === 'retired';
     if (this.#hasEnded) this.terminate();
     this.#deliver(message);
   }
 
-  #deliver(message: ForRenderer): void {
-    if (this.#onNews === null) this.#early.push(message);
+  #deliver(message: QueuedMessage): void {
+    if (this.#onPageEvent === null) this.#early.push(message);
     else if (message.kind === 'answer') this.#take(message.id)?.resolve(message.value);
     else if (message.kind === 'failure') this.#take(message.id)?.reject(new Error(message.message));
-    else if (message.kind !== 'event') this.#onNews(message);
+    else if (message.kind !== 'event') this.#onPageEvent(message);
     else for (const listener of this.#listeners) listener(message.event);
   }
 
-  #take(id: number): Waiting | undefined {
-    const waiting = this.#waiting.get(id);
-    this.#waiting.delete(id);
-    return waiting;
+  #take(id: number): PendingCall | undefined {
+    const pending = this.#pendingCalls.get(id);
+    this.#pendingCalls.delete(id);
+    return pending;
   }
 }

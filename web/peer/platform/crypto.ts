@@ -12,7 +12,7 @@ import { createMemo } from './memo.ts';
 /** The most that one call of `getRandomValues` fills. */
 const RANDOM_BYTES_MAX = 65_536;
 /** `randomInt` draws from this many possible values (48 bits), as Node's does. */
-const DRAWN = 2 ** 48;
+const RANDOM_RANGE = 2 ** 48;
 
 const web = globalThis.crypto;
 
@@ -31,7 +31,7 @@ function randomInt(min: number, max: number): number {
   const range = max - min;
   for (;;) {
     const drawn = randomFill(new Uint8Array(6)).reduce((sum, byte) => sum * 256 + byte, 0);
-    if (drawn < DRAWN - (DRAWN % range)) return min + (drawn % range);
+    if (drawn < RANDOM_RANGE - (RANDOM_RANGE % range)) return min + (drawn % range);
   }
 }
 

@@ -13,7 +13,7 @@ const { Point } = ed25519;
 const POINT_BYTES = 32;
 
 /** A check takes milliseconds, and signatures recur: an invite's in each of its admissions, a record's when it becomes final. */
-const verdicts = createMemo<boolean>(1_000);
+const verifyMemo = createMemo<boolean>(1_000);
 
 /** Accepts if S is reduced and [S]B − [k]A encodes to the very bytes of R. */
 export function verify(publicKey: Uint8Array, message: Uint8Array, signature: Uint8Array): boolean {
@@ -21,8 +21,8 @@ export function verify(publicKey: Uint8Array, message: Uint8Array, signature: Ui
   const r = signature.subarray(0, POINT_BYTES);
   const digest = sha512.create().update(r).update(publicKey).update(message).digest();
   // The digest covers the key and the message.
-  const name = bytesToHex(digest) + bytesToHex(signature);
-  return verdicts(name, () => satisfiesEquation(publicKey, digest, signature));
+  const key = bytesToHex(digest) + bytesToHex(signature);
+  return verifyMemo(key, () => satisfiesEquation(publicKey, digest, signature));
 }
 
 function satisfiesEquation(

@@ -48,8 +48,8 @@ async function open(path: string, mode: OpenMode): Promise<OpenFile> {
   };
 }
 
-/** Opens a file for the time of `work`. */
-async function using<File extends Pick<OpenFile, 'close'>, Value>(
+/** Runs `work` on a file, and then closes it. */
+async function withFile<File extends Pick<OpenFile, 'close'>, Value>(
   opening: Promise<File>,
   work: (file: File) => Promise<Value>,
 ): Promise<Value> {
@@ -62,7 +62,7 @@ async function using<File extends Pick<OpenFile, 'close'>, Value>(
 }
 
 function read(path: string): Promise<Uint8Array> {
-  return using(open(path, 'read'), async (file) => {
+  return withFile(open(path, 'read'), async (file) => {
     const bytes = new Uint8Array(await file.size());
     return bytes.subarray(0, await file.read(bytes, 0));
   });
@@ -72,7 +72,7 @@ function read(path: string): Promise<Uint8Array> {
 async function replace(path: string, bytes: Uint8Array): Promise<void> {
   const { blobs, tree } = mounted();
   const node = tree.newNode('blob');
-  await using(blobs.open(node.id), async (blob) => {
+  await withFile(blobs.open(node.id), async (blob) => {
     await blob.write(bytes, 0);
     await blob.sync();
   });
@@ -109,7 +109,7 @@ export const files: Files = {
   write: replace,
   writeAtomically: (path, text) => replace(path, new TextEncoder().encode(text)),
   async stat(path) {
-    const size = await using(open(path, 'read'), (file) => file.size());
+    const size = await withFile(open(path, 'read'), (file) => file.size());
     const { id, modifiedAt, writes } = mounted().tree.file(path);
     return { size, modifiedAt, version: `${id} ${writes}` };
   },

@@ -21,7 +21,7 @@ async function send(request: HttpRequest): Promise<HttpOutcome> {
     redirect: 'error',
     referrerPolicy: 'no-referrer',
   });
-  const pieces: Uint8Array[] = [];
+  const chunks: Uint8Array[] = [];
   const reader = response.body?.getReader();
   let length = 0;
   for (let next = await reader?.read(); next?.done === false; next = await reader?.read()) {
@@ -29,9 +29,9 @@ async function send(request: HttpRequest): Promise<HttpOutcome> {
       await reader?.cancel();
       return 'lost';
     }
-    pieces.push(next.value);
+    chunks.push(next.value);
     onData();
   }
   const date = Date.parse(response.headers.get('date') ?? '');
-  return { status: response.status, date, body: concatBytes(...pieces) };
+  return { status: response.status, date, body: concatBytes(...chunks) };
 }

@@ -31,10 +31,10 @@ export const webSockets: WebSockets = {
   connect(url, { isPublicOnly, messageBytesMax }, listener) {
     const isForbidden = isPublicOnly && !looksPublic(url, 'wss:');
     const socket = isForbidden ? null : open(url);
-    const over = new AbortController();
-    const { signal } = over;
+    const lifetime = new AbortController();
+    const { signal } = lifetime;
     const close = (): void => {
-      over.abort();
+      lifetime.abort();
       socket?.close();
     };
     const end = (cause: WebSocketEnd): void => {

@@ -32,7 +32,7 @@ import { BootstrapRecords } from './bootstrap-records.ts';
 import { LastScreenWriter } from './last-screen-writer.ts';
 import { LongHistories } from './long-histories.ts';
 import { mailOnlyTransport } from './mail-only-transport.ts';
-import { keepingMembership } from './membership-store.ts';
+import { withMembershipBackup } from './membership-store.ts';
 import { isMetered } from './metered.ts';
 import { demandOf, PageSuspender } from './page-suspender.ts';
 import { PushSubscriptions } from './push-subscriptions.ts';
@@ -47,7 +47,7 @@ const FIRST_GROUP_TIMEOUT_MS = 1_000;
 const FIRST_SNAPSHOT_TIMEOUT_MS = 2_000;
 
 /** The requests that send a file. They resume suspended peers, because sending may continue or even start while the page is hidden. */
-const FILE_STEPS: ReadonlySet<RequestName> = new Set([
+const FILE_SENDING_REQUESTS: ReadonlySet<RequestName> = new Set([
   'beginFileImport',
   'appendToFileImport',
   'sendFile',
@@ -55,7 +55,7 @@ const FILE_STEPS: ReadonlySet<RequestName> = new Set([
 
 const LOOPBACK = /^(?:http|ws):\/\/(?:localhost|127\.0\.0\.1):\d+$/;
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /** A page can neither send nor receive mDNS. */
 const NO_DISCOVERY = {
@@ -84,7 +84,7 @@ export class BrowserHost {
   /** Keyed by data folder. */
   readonly #peers = new Map<string, Peer>();
   #isFocused = true;
-  #onSnapshot = nothing;
+  #onSnapshot = noop;
 
   constructor(
     pageInfo: PageInfo,
@@ -120,7 +120,7 @@ export class BrowserHost {
     this.#manager = manager;
     this.#user = user;
     manager.subscribe(this.#push);
-    this.#lastScreen = this.#keepLastScreen(storage.screenFile, pageInfo.build);
+    this.#lastScreen = this.#createLastScreenWriter(storage.screenFile, pageInfo.build);
     this.#suspender = new PageSuspender({
       peers: user.devices.withReadMarkFlush(peers),
       demands: () =>
@@ -140,11 +140,11 @@ export class BrowserHost {
       capabilities: {
         ...BROWSER_CAPABILITIES,
         retention: storage.retention,
-        records: pageInfo.records,
+        records: pageInfo.canRecord,
         // Creating a group needs relays and a persistent log: others reach a browser founder only through the mailbox, and at
         // first the founder has the only copy of the log.
         startsGroups: pageInfo.relays.length > 0 && storage.retention === 'everything',
-        notifies: pageInfo.notifies,
+        notifies: pageInfo.canNotify,
         hasFileServers: this.#mailbox.fileServers.candidates.length > 0,
       },
       // The page offers updates itself.
@@ -163,7 +163,7 @@ export class BrowserHost {
     };
     const system = createSystemHandlers({ applySettings, manager, quota, store, controller });
     this.#handlers = { groups: manager, user, controller, system };
-    const shown = this.#showFirst(pageInfo, storage.retention);
+    const shown = this.#showFirstScreen(pageInfo, storage.retention);
     this.#firstScreenReady = shown;
     // An empty form must not show while an accepted invite is being used.
     const hasAccepted = pageInfo.acceptedAs !== null;
@@ -171,15 +171,15 @@ export class BrowserHost {
       hasAccepted ? shown : withTimeout(shown, FIRST_GROUP_TIMEOUT_MS),
     );
     void shown
-      .then(() => this.#untilFirstScreen())
+      .then(() => this.#waitForFirstSnapshot())
       .then(() => setTimeout(() => void manager.openAll()));
   }
 
   receive(message: Exclude<PageMessage, { kind: 'start' }>): void {
     switch (message.kind) {
-      case 'question': {
-        const { id, question } = message;
-        this.#answer(question).then(
+      case 'call': {
+        const { id, call } = message;
+        this.#answer(call).then(
           (value) => this.#post({ kind: 'answer', id, value }),
           (error: Error) => this.#post({ kind: 'failure', id, message: error.message }),
         );
@@ -217,18 +217,18 @@ export class BrowserHost {
     }
   }
 
-  async #answer(question: WorkerCall): Promise<unknown> {
-    if (question.kind === 'file' || (question.kind === 'request' && FILE_STEPS.has(question.name)))
+  async #answer(call: WorkerCall): Promise<unknown> {
+    if (call.kind === 'file' || (call.kind === 'request' && FILE_SENDING_REQUESTS.has(call.name)))
       this.#suspender.trackUse();
-    if (question.kind === 'request') {
-      const answer = await answerRequest(question, this.#handlers, logger);
+    if (call.kind === 'request') {
+      const answer = await answerRequest(call, this.#handlers, logger);
       this.#lastScreen.invalidate();
-      if (question.name === 'getSnapshot') this.#onSnapshot();
+      if (call.name === 'getSnapshot') this.#onSnapshot();
       return answer;
     }
-    if (question.kind === 'file') return readFile(this.#manager, question.wanted);
-    if (question.kind === 'device-links') return this.#user.devices.makeLinks();
-    if (question.kind === 'open') return this.#openShown(question.group);
+    if (call.kind === 'file') return readFile(this.#manager, call.wanted);
+    if (call.kind === 'device-links') return this.#user.devices.makeLinks();
+    if (call.kind === 'open') return this.#openCachedGroup(call.group);
     await this.#manager.shutDown();
     this.#store.flush();
     return null;
@@ -238,7 +238,7 @@ export class BrowserHost {
    * Selects and opens the group of the cached screen. The cache is written sooner than the selection, so it may be another group than
    * the one that was opened first.
    */
-  async #openShown(ref: GroupRef): Promise<null> {
+  async #openCachedGroup(ref: GroupRef): Promise<null> {
     await this.#firstScreenReady;
     const session = this.#manager.get(ref);
     if (this.#window.selected !== ref) this.#window.select(ref);
@@ -249,7 +249,7 @@ export class BrowserHost {
   /**
    * Call before creating the window controller, so that the writer invalidates the cache before the controller sends an event to the page.
    */
-  #keepLastScreen(file: CacheFile | null, build: string): LastScreenWriter {
+  #createLastScreenWriter(file: CacheFile | null, build: string): LastScreenWriter {
     const writer = new LastScreenWriter(file, {
       build,
       app: () => this.#window.view(),
@@ -258,7 +258,7 @@ export class BrowserHost {
     });
     this.#manager.subscribe({
       onGroupEvent: (_, event) => writer.onGroupEvent(event),
-      onGroupsChanged: nothing,
+      onGroupsChanged: noop,
       onRemoved: () => writer.invalidate(),
     });
     return writer;
@@ -270,7 +270,7 @@ export class BrowserHost {
     { forwarder, hasWebRtc, relays, site }: PageInfo,
   ): AssembledGroups & { peers: SuspendablePeers } {
     const [store, mailbox] = [this.#store, this.#mailbox];
-    const openStore = keepingMembership(openSqliteLogStore, tree, retention);
+    const openStore = withMembershipBackup(openSqliteLogStore, tree, retention);
     const relayProvider = relays.length > 0 ? mailbox : null;
     const webRtc = hasWebRtc
       ? ({ role: 'offerer', connections: this.#connections } as const)
@@ -330,15 +330,18 @@ export class BrowserHost {
   }
 
   /** Waits for the page's first snapshot of an open group. All groups share this thread, so opening the others sooner would delay it. */
-  async #untilFirstScreen(): Promise<void> {
+  async #waitForFirstSnapshot(): Promise<void> {
     const { selected } = this.#window;
     if (selected === null || this.#manager.get(selected)?.phase.kind !== 'open') return;
-    const asked = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
-    await withTimeout(asked, FIRST_SNAPSHOT_TIMEOUT_MS);
+    const requested = new Promise<void>((resolve) => (this.#onSnapshot = resolve));
+    await withTimeout(requested, FIRST_SNAPSHOT_TIMEOUT_MS);
   }
 
-  /** In order: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
-  async #showFirst({ acceptedAs, invite, tapped }: PageInfo, retention: Retention): Promise<void> {
+  /** Shows the first that exists: the invitation in the address, the tapped or the most recent group, an unfinished join, the start screen. */
+  async #showFirstScreen(
+    { acceptedAs, invite, tapped }: PageInfo,
+    retention: Retention,
+  ): Promise<void> {
     // A browser that keeps only the membership shows the form, with its storage warning, before the invite is used.
     if (invite !== null && acceptedAs !== null && retention === 'everything')
       return this.#window.startScreen.joinWithName(invite, acceptedAs);

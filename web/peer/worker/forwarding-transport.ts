@@ -13,12 +13,12 @@ const pushStatuses = v.array(
 
 /** Share one transport across all groups: it tracks the browser's quota for `keepalive` requests. */
 export function forwardingTransport(url: string): PushTransport {
-  let keptBytes = 0;
+  let keepaliveBytes = 0;
   return async (pushes: readonly SealedPush[]): Promise<PushReply> => {
     const body = new TextEncoder().encode(JSON.stringify(pushes));
     // The request then outlives a page that is closed right after sending.
-    const keepalive = keptBytes + body.length <= KEEPALIVE_BYTES_MAX;
-    if (keepalive) keptBytes += body.length;
+    const keepalive = keepaliveBytes + body.length <= KEEPALIVE_BYTES_MAX;
+    if (keepalive) keepaliveBytes += body.length;
     try {
       const response = await fetch(url, {
         method: 'POST',
@@ -37,7 +37,7 @@ export function forwardingTransport(url: string): PushTransport {
     } catch {
       return unreachable(pushes);
     } finally {
-      if (keepalive) keptBytes -= body.length;
+      if (keepalive) keepaliveBytes -= body.length;
     }
   };
 }

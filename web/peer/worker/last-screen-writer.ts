@@ -40,7 +40,7 @@ export interface ScreenSource {
 export class LastScreenWriter {
   readonly #file: CacheFile | null;
   readonly #source: ScreenSource;
-  readonly #due = new Alarm(() => this.write());
+  readonly #rewriteAlarm = new Alarm(() => this.write());
   #isEmpty = true;
 
   /** `file` is empty, or null if there is none. */
@@ -57,13 +57,13 @@ export class LastScreenWriter {
     if (this.#file === null) return;
     if (!this.#isEmpty) this.#file.clear();
     this.#isEmpty = true;
-    this.#due.within(REWRITE_MS);
+    this.#rewriteAlarm.within(REWRITE_MS);
   }
 
   write(): void {
     if (this.#file === null) return;
     this.invalidate();
-    this.#due.clear();
+    this.#rewriteAlarm.clear();
     const { app, build, groups, snapshot } = this.#source;
     const { capabilities, direct, groups: cards, region, settings } = app();
     const recent = groups().slice(0, GROUPS_MAX);
@@ -76,7 +76,7 @@ export class LastScreenWriter {
         settings,
         ...(direct && { direct }),
       },
-      new Map(recent.map((ref) => [ref, atOpening(snapshot(ref))])),
+      new Map(recent.map((ref) => [ref, toCachedSnapshot(snapshot(ref))])),
     );
     this.#isEmpty = false;
     this.#file.write(encodeUtf8(text));
@@ -87,7 +87,7 @@ export class LastScreenWriter {
  * The snapshot to cache: the newest rows, with the status of a peer that has not connected yet. Null if the group is not open, or its
  * pending messages cannot be cached.
  */
-function atOpening(snapshot: GroupSnapshot | null): GroupSnapshot | null {
+function toCachedSnapshot(snapshot: GroupSnapshot | null): GroupSnapshot | null {
   if (snapshot === null) return null;
   const { conversation, pending, presence, status } = snapshot;
   const isOpen = status !== null && conversation.rowGeneration >= FIRST_ROW_GENERATION;

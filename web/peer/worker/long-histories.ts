@@ -25,7 +25,8 @@ export class LongHistories {
 
   /** `PeerOptions.holdCatchUp` for the peer in this folder. */
   hold(folder: string, { at, target }: NonNullable<PeerStatus['progress']>): Promise<void> | null {
-    if (target - at <= UNASKED_MAX || files.documents.read(consentIn(folder)) !== null) return null;
+    if (target - at <= UNASKED_MAX || files.documents.read(consentPathIn(folder)) !== null)
+      return null;
     const { ask, store } = this.#options;
     const group = [...store.groups(), ...store.joins()].find(
       ({ ref }) => store.folderOf(ref) === folder,
@@ -42,11 +43,11 @@ export class LongHistories {
     this.#awaitingConsent.delete(ref);
     if (session === null || allow === undefined) return;
     if (!isWanted) return manager().leavePermanently(session);
-    files.documents.write(consentIn(store.folderOf(ref)), '');
+    files.documents.write(consentPathIn(store.folderOf(ref)), '');
     allow();
   }
 }
 
-function consentIn(folder: string): string {
+function consentPathIn(folder: string): string {
   return files.join(folder, 'long-history');
 }

@@ -67,6 +67,6 @@ async function start(pageInfo: PageInfo): Promise<BrowserHost | null> {
 let host: Promise<BrowserHost | null> = Promise.resolve(null);
 
 addEventListener('message', ({ data }: MessageEvent<PageMessage>) => {
-  if (data.kind === 'start') host = start(data.facts);
+  if (data.kind === 'start') host = start(data.pageInfo);
   else void host.then((started) => started?.receive(data));
 });

@@ -8,7 +8,7 @@ import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { FILE, TEXT } from '../../../shared/record/record-types.ts';
 import { crypto } from '../platform/crypto.ts';
 import type { TreeNode } from '../platform/storage/file-tree.ts';
-import { keepingMembership } from './membership-store.ts';
+import { withMembershipBackup } from './membership-store.ts';
 
 const privateKey = new Uint8Array(32).fill(7);
 const author = hexOf(crypto.signingKey(privateKey).publicKey);
@@ -49,7 +49,7 @@ async function browser({ isAdmitted = true } = {}) {
   const handlers = { persisted: vi.fn(), failed: vi.fn() };
   async function load() {
     const folder = temporaryFolder();
-    const open = keepingMembership(
+    const open = withMembershipBackup(
       (options) => openLocalStore({ ...options, folder }),
       tree,
       'membership',

@@ -18,7 +18,7 @@ import { type StoredMembership, MembershipTracker, restoringOps } from './member
 
 type Documents = Pick<FileTree, 'get' | 'set' | 'saved'>;
 
-export function keepingMembership(
+export function withMembershipBackup(
   openLog: StoreOpener,
   tree: Documents,
   retention: Retention,
@@ -29,7 +29,7 @@ export function keepingMembership(
     if (!opened.ok) return opened;
     const tracker = new MembershipTracker(opened.value.stored, retention === 'membership');
     const save = (): Promise<void> => writeMembership(tree, path, tracker.takeSnapshot());
-    return ok(guarded(opened.value, tracker, save, options.handlers));
+    return ok(savingMembershipFirst(opened.value, tracker, save, options.handlers));
   };
 }
 
@@ -54,14 +54,15 @@ async function writeMembership(
   }
 }
 
+/** Opens the log. An empty one first gets the membership from `backup`. */
 async function openRestored(
   openLog: StoreOpener,
   options: StoreOptions,
-  kept: StoredMembership | null,
+  backup: StoredMembership | null,
 ): Promise<Result<LogStore, PeerError>> {
   const opened = await openLog(options);
   if (!opened.ok || opened.value.stored.group !== null) return opened;
-  if (kept === null || kept.metadata === null) return opened;
+  if (backup === null || backup.metadata === null) return opened;
   await opened.value.close();
   const failures: PeerError[] = [];
   const handlers: StoreHandlers = {
@@ -70,15 +71,16 @@ async function openRestored(
   };
   const empty = await openLog({ ...options, handlers });
   if (!empty.ok) return empty;
-  await empty.value.saveMetadata(kept.metadata);
+  await empty.value.saveMetadata(backup.metadata);
   // Before admission only the key is stored. It is restored too, since the invite may already have been used up for it. The group and
   // its writes share one transaction, because a log with a group no longer counts as empty.
-  if (kept.group !== null) await empty.value.saveGroupWith(kept.group, 0, restoringOps(kept));
+  if (backup.group !== null) await empty.value.saveGroupWith(backup.group, 0, restoringOps(backup));
   await empty.value.close();
   return failures[0] === undefined ? openLog(options) : err(failures[0]);
 }
 
-function guarded(
+/** Wraps the log so that each call waits until the membership's changes so far are saved. */
+function savingMembershipFirst(
   log: LogStore,
   tracker: MembershipTracker,
   save: () => Promise<void>,
@@ -109,7 +111,7 @@ function guarded(
     handlers.failed({ code: 'DISK', message, fatal: true });
   }
 
-  function inTurn<Value>(call: () => Value | Promise<Value>): Promise<Value> {
+  function afterSave<Value>(call: () => Value | Promise<Value>): Promise<Value> {
     return new Promise((resolve) => {
       waiting.push(() => resolve(call()));
       if (!isSaving) void saveAndRun();
@@ -120,26 +122,26 @@ function guarded(
     stored: log.stored,
     saveMetadata(metadata) {
       tracker.setMetadata(metadata);
-      return inTurn(() => log.saveMetadata(metadata));
+      return afterSave(() => log.saveMetadata(metadata));
     },
     saveGroup(group, first) {
       tracker.setGroup(group);
-      return inTurn(() => log.saveGroup(group, first));
+      return afterSave(() => log.saveGroup(group, first));
     },
     saveGroupWith(group, keep, ops) {
       tracker.setGroup(group);
       tracker.apply(ops);
-      return inTurn(() => log.saveGroupWith(group, keep, ops));
+      return afterSave(() => log.saveGroupWith(group, keep, ops));
     },
     write(write) {
       tracker.apply(write.ops);
-      void inTurn(() => log.write(write));
+      void afterSave(() => log.write(write));
     },
-    erase: (deletion) => void inTurn(() => log.erase(deletion)),
-    findIds: (ids) => inTurn(() => log.findIds(ids)),
-    readEntries: (range) => inTurn(() => log.readEntries(range)),
-    readPacked: (range) => inTurn(() => log.readPacked(range)),
-    close: () => inTurn(() => log.close()),
+    erase: (deletion) => void afterSave(() => log.erase(deletion)),
+    findIds: (ids) => afterSave(() => log.findIds(ids)),
+    readEntries: (range) => afterSave(() => log.readEntries(range)),
+    readPacked: (range) => afterSave(() => log.readPacked(range)),
+    close: () => afterSave(() => log.close()),
     abandon: () => log.abandon(),
   };
 }

@@ -60,11 +60,11 @@ export class PageSuspender {
     if (!this.#isVisible) this.#checkLater(GRACE_MS);
   }
 
-  #checkLater(unusedMs: number): void {
+  #checkLater(idleMs: number): void {
     this.#timer = setTimeout(() => {
       const demands = this.#options.demands();
-      const isFinishing = demands.includes('unfinished') && unusedMs < UNFINISHED_MS_MAX;
-      if (isFinishing || demands.includes('needed')) return this.#checkLater(unusedMs + GRACE_MS);
+      const isFinishing = demands.includes('unfinished') && idleMs < UNFINISHED_MS_MAX;
+      if (isFinishing || demands.includes('needed')) return this.#checkLater(idleMs + GRACE_MS);
       this.#isSuspended = true;
       void this.#options.peers.suspend();
     }, GRACE_MS);

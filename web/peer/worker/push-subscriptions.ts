@@ -8,30 +8,34 @@ import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import { ringAvailabilityOf } from '../../../shared/push/availability.ts';
 import { MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
-import { groupFragment, type NotificationNews, type PushTargetMessage } from '../push-messages.ts';
+import {
+  groupFragment,
+  type NotificationMessage,
+  type PushTargetMessage,
+} from '../push-messages.ts';
 
 type Store = Pick<SettingsStore, 'folderOf' | 'group' | 'groups' | 'joins' | 'settings'>;
 
 export class PushSubscriptions implements GroupListener {
   readonly #store: Store;
-  readonly #post: (news: NotificationNews) => void;
+  readonly #post: (message: NotificationMessage) => void;
   readonly #hasForwarder: boolean;
   /** The peers by data folder, each with the JSON of the subscription that it was last given. */
-  readonly #peers = new Map<string, { readonly peer: Peer; given: string }>();
+  readonly #peers = new Map<string, { readonly peer: Peer; publishedJson: string }>();
   readonly #reported = new Set<string>();
   /**
    * The page's push target. Null until the page has checked it; nothing is published then, so the previous subscription is not withdrawn.
    */
   #page: PushTargetMessage | null = null;
 
-  constructor(store: Store, post: (news: NotificationNews) => void, hasForwarder: boolean) {
+  constructor(store: Store, post: (message: NotificationMessage) => void, hasForwarder: boolean) {
     this.#hasForwarder = hasForwarder;
     this.#store = store;
     this.#post = post;
   }
 
   attach(folder: string, peer: Peer): void {
-    this.#peers.set(folder, { peer, given: '' });
+    this.#peers.set(folder, { peer, publishedJson: '' });
     this.onGroupsChanged();
   }
 
@@ -49,7 +53,9 @@ export class PushSubscriptions implements GroupListener {
     if (phase.kind !== 'open' || status === null) return false;
     const level = this.#store.group(ref)?.notificationLevel ?? this.#store.settings().notifications;
     if (this.#page?.isAllowed !== true || level === 'off') return false;
-    const others = status.members.filter((one) => one.key !== status.key && !isFormerMember(one));
+    const others = status.members.filter(
+      (member) => member.key !== status.key && !isFormerMember(member),
+    );
     const canBeRung =
       this.#page.target !== null && ringAvailabilityOf(status, this.#hasForwarder) !== 'never';
     return others.length > 0 && !canBeRung;
@@ -80,9 +86,9 @@ export class PushSubscriptions implements GroupListener {
               direct: t.direct.pushed,
             };
       const known = this.#peers.get(this.#store.folderOf(ref));
-      const given = JSON.stringify(subscription);
-      if (known === undefined || known.given === given) continue;
-      known.given = given;
+      const json = JSON.stringify(subscription);
+      if (known === undefined || known.publishedJson === json) continue;
+      known.publishedJson = json;
       void known.peer.ownSubscription.publish(subscription);
     }
   }
@@ -93,17 +99,21 @@ export class PushSubscriptions implements GroupListener {
     const own = this.#peers.get(this.#store.folderOf(ref))?.peer.ownSubscription;
     // Rotate the VAPID key that the join request exposed, but not while its invite is open: the invite preview's join pushes need that key.
     const joined = own?.isJoinSubscriptionDue() === true ? [`joined ${ref}`] : [];
-    this.#report([...gone.map(({ key }) => key), ...(own?.revokedInvites() ?? []), ...joined]);
+    this.#reportRemovals([
+      ...gone.map(({ key }) => key),
+      ...(own?.revokedInvites() ?? []),
+      ...joined,
+    ]);
   }
 
   onRemoved(ref: GroupRef): void {
     this.#peers.delete(this.#store.folderOf(ref));
-    this.#report([ref]);
+    this.#reportRemovals([ref]);
   }
 
-  #report(all: readonly string[]): void {
-    const removals = all.filter((one) => !this.#reported.has(one));
-    for (const one of removals) this.#reported.add(one);
+  #reportRemovals(all: readonly string[]): void {
+    const removals = all.filter((removal) => !this.#reported.has(removal));
+    for (const removal of removals) this.#reported.add(removal);
     if (removals.length > 0) this.#post({ kind: 'removals', removals });
   }
 }

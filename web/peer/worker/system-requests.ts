@@ -23,7 +23,7 @@ export interface SystemHandlerOptions {
 }
 
 /** The fallback answer of each request, for those whose capability a browser lacks. */
-const UNANSWERED = Object.fromEntries(
+const FALLBACK_HANDLERS = Object.fromEntries(
   Object.entries(SYSTEM_REQUESTS).map(([name, { fallback }]) => [
     name,
     () => fallback(t.errors.internal),
@@ -33,7 +33,7 @@ const UNANSWERED = Object.fromEntries(
 export function createSystemHandlers(options: SystemHandlerOptions): SystemHandlers {
   const { applySettings, manager, quota, store, controller } = options;
   return {
-    ...UNANSWERED,
+    ...FALLBACK_HANDLERS,
     ...createDraftFiles(store),
     isAnimated: async ({ group, message }) => {
       const file = manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
@@ -71,10 +71,10 @@ export async function readFile(
     return found === null ? null : fileOf(found.file, '', found.type);
   }
   const open = manager.get(wanted.group)?.openGroup ?? null;
-  const whole = open?.files.completeFile(wanted.message) ?? null;
-  if (open === null || whole === null) return null;
+  const file = open?.files.completeFile(wanted.message) ?? null;
+  if (open === null || file === null) return null;
   const name = (await open.queries.fileOf(wanted.message))?.name ?? t.files.media.file;
-  return fileOf(whole, portableFileName(name), 'application/octet-stream');
+  return fileOf(file, portableFileName(name), 'application/octet-stream');
 }
 
 /** A blob for each chunk, so that the browser can keep a large file on disk. */

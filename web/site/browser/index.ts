@@ -15,9 +15,9 @@ dataset['script'] = 'on';
 addEventListener('DOMContentLoaded', () => {
   const system = visitorPlatformOf(navigator);
   dataset['system'] = system ?? 'unknown';
-  const fitting = document.querySelector(`.downloads [data-system=${system}]`);
-  fitting?.classList.add('download-fits');
-  fitting?.parentElement?.prepend(fitting);
+  const ownDownload = document.querySelector(`.downloads [data-system=${system}]`);
+  ownDownload?.classList.add('download-fits');
+  ownDownload?.parentElement?.prepend(ownDownload);
   for (const download of document.querySelectorAll('.download')) {
     // After the click, show the installation instructions.
     download.addEventListener('click', () => {

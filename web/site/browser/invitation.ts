@@ -20,16 +20,16 @@ export function showInvitation(isOnPhone: boolean): void {
   const found = findInvite(location.hash, (link) =>
     link.seeds.length + link.relays.length === 0 ? err('nobody to join through') : ok(link),
   );
-  if (!found.ok) return refuse('#damaged', isOnPhone);
+  if (!found.ok) return showUnusable('#damaged', isOnPhone);
   const invite = found.value;
   if (hasJoined(invite.groupId)) {
     document.body.hidden = true;
     openChat(invite);
     return;
   }
-  showWhomToAsk(sanitizeLine(invite.by));
-  if (hasExpired(invite, Date.now())) return refuse('#expired', isOnPhone);
-  showFace(invite);
+  showInviterHint(sanitizeLine(invite.by));
+  if (hasExpired(invite, Date.now())) return showUnusable('#expired', isOnPhone);
+  showGroupAvatar(invite);
   if (invite.people !== null) showPeople(invite.people);
   // The site's browser peer reaches a group only through its mailbox.
   const isByMailbox = invite.relays.length > 0;
@@ -43,8 +43,8 @@ export function showInvitation(isOnPhone: boolean): void {
   else offerToSend();
 }
 
-/** A computer is still offered the download. */
-function refuse(reason: '#damaged' | '#expired', isOnPhone: boolean): void {
+/** Says why the invitation can't be used. A computer is still offered the download. */
+function showUnusable(reason: '#damaged' | '#expired', isOnPhone: boolean): void {
   document.documentElement.dataset['invitation'] = 'unusable';
   find('#invited').hidden = true;
   find('#steps').hidden = isOnPhone;
@@ -69,7 +69,7 @@ function openChat({ link }: InviteLink): void {
   location.replace(`${find('#in-browser').dataset['chat']}#${link}`);
 }
 
-/** The browser peer tests its storage first, and asks once more if it can keep little. */
+/** Shows the form for joining in the browser. The browser peer tests its storage first, and asks once more if it can keep little. */
 function offerBrowser(invite: InviteLink): void {
   const form = find('#in-browser');
   const field = find('#name') as HTMLInputElement;
@@ -93,7 +93,7 @@ function offerBrowser(invite: InviteLink): void {
   form.hidden = false;
 }
 
-/** As renderer/features/onboarding/invited-people.tsx does. */
+/** Shows the members' avatars and names, as renderer/features/onboarding/invited-people.tsx does. */
 function showPeople({ count, names: raw }: InvitePeople): void {
   const names = raw.map(sanitizeLine);
   for (const name of names) {
@@ -112,7 +112,7 @@ function showPeople({ count, names: raw }: InvitePeople): void {
 }
 
 /** Shows the group's avatar as the app's group list will. */
-function showFace({ groupId, name }: InviteLink): void {
+function showGroupAvatar({ groupId, name }: InviteLink): void {
   const id = Array.from(bytesOf(groupId), (byte) => byte.toString(16).padStart(2, '0')).join('');
   const face = find('#face');
   face.textContent = initialsOf(sanitizeLine(name), 2);
@@ -120,7 +120,7 @@ function showFace({ groupId, name }: InviteLink): void {
   face.hidden = face.textContent === '';
 }
 
-function showWhomToAsk(by: string): void {
+function showInviterHint(by: string): void {
   if (by === '') return;
   for (const line of document.querySelectorAll<HTMLElement>('.unsure, #expired p')) {
     line.textContent = (line.dataset['words'] ?? '').replace('{by}', () => by);
@@ -149,17 +149,17 @@ function offerToOpen(link: string): void {
   find('#open').setAttribute('href', link);
   const copied = find('#copied');
   find('#copy').addEventListener('click', () => {
-    void copy(link).then((isDone) => {
-      copied.textContent = copied.dataset[isDone ? 'done' : 'failed'] ?? '';
-      if (!isDone) showLink(link);
+    void copy(link).then((isCopied) => {
+      copied.textContent = copied.dataset[isCopied ? 'done' : 'failed'] ?? '';
+      if (!isCopied) showLink(link);
     });
   });
   // At its first start, Lockstep looks for an invitation on the clipboard.
   const words = find('#open-words');
   for (const download of document.querySelectorAll('.download')) {
     download.addEventListener('click', () => {
-      void copy(link).then((isDone) => {
-        if (isDone) words.textContent = words.dataset['carried'] ?? '';
+      void copy(link).then((isCopied) => {
+        if (isCopied) words.textContent = words.dataset['carried'] ?? '';
       });
     });
   }
@@ -184,8 +184,8 @@ function offerToSend(): void {
       void navigator.share({ url }).catch(() => undefined);
       return;
     }
-    void copy(url).then((isDone) => {
-      sent.textContent = isDone ? (sent.dataset['done'] ?? '') : url;
+    void copy(url).then((isCopied) => {
+      sent.textContent = isCopied ? (sent.dataset['done'] ?? '') : url;
     });
   });
 }

@@ -35,10 +35,10 @@ export function Downloads({ build, texts }: Omit<PageProps, 'place'>) {
   );
 }
 
-type Asks = SiteTexts['downloads']['asks']['windows'];
+type SystemWarning = SiteTexts['downloads']['asks']['windows'];
 
 /** The operating system's warnings about an app without a paid code signature, and which buttons to press. */
-function FirstStart({ steps, title, unsure, why }: Asks & { readonly unsure: string }) {
+function FirstStart({ steps, title, unsure, why }: SystemWarning & { readonly unsure: string }) {
   return (
     <div className="first-start">
       <p>
@@ -56,7 +56,7 @@ function FirstStart({ steps, title, unsure, why }: Asks & { readonly unsure: str
 }
 
 /** The sketch's labels are CSS generated content, so that they cannot be selected or found as page text. */
-function Step({ dialog, other, press, words }: Asks['steps'][number]) {
+function Step({ dialog, other, press, words }: SystemWarning['steps'][number]) {
   const [before, after] = words.split('{press}');
   return (
     <li>

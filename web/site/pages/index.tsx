@@ -16,10 +16,10 @@ const PAGES = [
 export function pagesOf(build: SiteBuild): ReadonlyMap<string, string> {
   const pages = new Map<string, string>();
   for (const [path, Page] of PAGES) {
-    const twin = `de/${path}`;
+    const otherLanguagePath = `de/${path}`;
     for (const [place, texts] of [
-      [{ path, twin }, siteEnglish],
-      [{ path: twin, twin: path }, siteGerman],
+      [{ path, otherLanguagePath }, siteEnglish],
+      [{ path: otherLanguagePath, otherLanguagePath: path }, siteGerman],
     ] as const) {
       const page = renderToStaticMarkup(<Page build={build} place={place} texts={texts} />);
       pages.set(place.path, `<!doctype html>${page}`);

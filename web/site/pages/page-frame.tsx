@@ -8,7 +8,7 @@ interface PageLocation {
   /** Relative to the site's root, like `de/join/`. */
   readonly path: string;
   /** The same page in the other language. */
-  readonly twin: string;
+  readonly otherLanguagePath: string;
 }
 
 export interface PageProps {
@@ -21,11 +21,11 @@ export function PageFrame(
   props: PageProps & { readonly title: string; readonly children: ReactNode },
 ) {
   const { build, place, texts, title } = props;
-  const toTop = relativeSiteRoot(place);
+  const siteRoot = relativeSiteRoot(place);
   const sources = sourceRepositoryUrl(build.releases);
   const isGerman = texts.language === 'de';
   const otherLanguage = isGerman ? 'en' : 'de';
-  const home = isGerman ? `${toTop}de/` : toTop;
+  const home = isGerman ? `${siteRoot}de/` : siteRoot;
   return (
     <html lang={texts.language}>
       <head>
@@ -40,19 +40,19 @@ export function PageFrame(
         <meta property="og:description" content={texts.description} />
         <meta property="og:site_name" content="Lockstep" />
         {build.site !== null && <meta property="og:image" content={`${build.site}/icon.png`} />}
-        <link rel="icon" href={`${toTop}icon.png`} />
-        <link rel="alternate" hrefLang={otherLanguage} href={toTop + place.twin} />
+        <link rel="icon" href={`${siteRoot}icon.png`} />
+        <link rel="alternate" hrefLang={otherLanguage} href={siteRoot + place.otherLanguagePath} />
         <style dangerouslySetInnerHTML={{ __html: build.style }} />
         <script dangerouslySetInnerHTML={{ __html: build.script }} />
       </head>
       <body>
         <header className="top">
           <a className="top-name" href={home}>
-            <img src={`${toTop}icon.png`} width="32" height="32" alt="" />
+            <img src={`${siteRoot}icon.png`} width="32" height="32" alt="" />
             Lockstep
           </a>
           <nav className="top-links">
-            <a className="only-wide" href={`${toTop}playground/`}>
+            <a className="only-wide" href={`${siteRoot}playground/`}>
               {texts.toProtocol}
             </a>
             {sources !== null && <a href={sources}>{texts.source}</a>}
@@ -60,7 +60,7 @@ export function PageFrame(
             <a
               id="other-language"
               lang={otherLanguage}
-              href={`${toTop}${place.twin}${isGerman ? '?en' : ''}`}
+              href={`${siteRoot}${place.otherLanguagePath}${isGerman ? '?en' : ''}`}
             >
               {texts.other}
             </a>

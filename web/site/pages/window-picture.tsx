@@ -2,14 +2,14 @@
 import { type PageProps, relativeSiteRoot } from './page-frame.tsx';
 
 export function WindowPicture({ place, texts }: Omit<PageProps, 'build'>) {
-  const toTop = relativeSiteRoot(place);
+  const siteRoot = relativeSiteRoot(place);
   return (
     <figure className="window">
       <figcaption>{texts.front.example}</figcaption>
       <picture>
-        <source media="(prefers-color-scheme: dark)" srcSet={`${toTop}pictures/dark.webp`} />
+        <source media="(prefers-color-scheme: dark)" srcSet={`${siteRoot}pictures/dark.webp`} />
         <img
-          src={`${toTop}pictures/light.webp`}
+          src={`${siteRoot}pictures/light.webp`}
           alt={texts.front.picture}
           width="1440"
           height="900"

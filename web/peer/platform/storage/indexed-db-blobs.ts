@@ -17,13 +17,17 @@ function indexesOf(at: number, end: number): number[] {
 }
 
 /** Copies the overlap of two ranges of a blob, which begin at these offsets. */
-function copy(from: Uint8Array, fromAt: number, to: Uint8Array, toAt: number): void {
+function copyOverlap(from: Uint8Array, fromAt: number, to: Uint8Array, toAt: number): void {
   const overlap = from.subarray(Math.max(0, toAt - fromAt), toAt + to.length - fromAt);
   if (overlap.length > 0) to.set(overlap, Math.max(0, fromAt - toAt));
 }
 
 /** Replaces a block, inside the transaction of `store`. */
-function update(store: IDBObjectStore, key: BlockKey, next: (old: Uint8Array) => Uint8Array): void {
+function updateBlock(
+  store: IDBObjectStore,
+  key: BlockKey,
+  next: (old: Uint8Array) => Uint8Array,
+): void {
   const request = store.get(key) as IDBRequest<Uint8Array | undefined>;
   request.addEventListener('success', () => {
     store.put(next(request.result ?? new Uint8Array(0)), key);
@@ -44,7 +48,7 @@ function openBlob(db: LeasedDatabase, id: string): OpenBlob {
       const part = into.subarray(0, Math.max(0, (await size()) - at)).fill(0);
       for (const index of indexesOf(at, at + part.length)) {
         const block: unknown = await db.read('blocks', (store) => resultOf(store.get([id, index])));
-        if (block instanceof Uint8Array) copy(block, index * BLOCK_BYTES, part, at);
+        if (block instanceof Uint8Array) copyOverlap(block, index * BLOCK_BYTES, part, at);
       }
       return part.length;
     },
@@ -52,11 +56,11 @@ function openBlob(db: LeasedDatabase, id: string): OpenBlob {
       db.write('blocks', (store) => {
         for (const index of indexesOf(at, at + bytes.length)) {
           const start = index * BLOCK_BYTES;
-          update(store, [id, index], (old) => {
+          updateBlock(store, [id, index], (old) => {
             const length = Math.min(BLOCK_BYTES, at + bytes.length - start);
             const block = new Uint8Array(Math.max(old.length, length));
             block.set(old);
-            copy(bytes, at, block, start);
+            copyOverlap(bytes, at, block, start);
             return block;
           });
         }

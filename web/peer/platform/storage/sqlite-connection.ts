@@ -23,7 +23,7 @@ export class SqliteConnection implements SqlDatabase {
   readonly #db: Database;
   readonly #onClosed: () => void;
   /** Finalizes statements when they are garbage-collected: as with better-sqlite3, callers never finalize them. */
-  readonly #dropped = new FinalizationRegistry<() => void>((finalize) => finalize());
+  readonly #finalizers = new FinalizationRegistry<() => void>((finalize) => finalize());
 
   constructor(sqlite: Sqlite3Static, db: Database, onClosed: () => void = () => undefined) {
     this.sqlite = sqlite;
@@ -44,7 +44,7 @@ export class SqliteConnection implements SqlDatabase {
     const prepared = this.#call(() => this.#db.prepare(source));
     const columns = prepared.columnCount > 0 ? prepared.getColumnNames() : [];
     const statement = new Statement(this, prepared.pointer as number, columns);
-    this.#dropped.register(statement, prepared.finalize.bind(prepared));
+    this.#finalizers.register(statement, prepared.finalize.bind(prepared));
     return statement;
   }
 
