@@ -8,6 +8,7 @@ import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { formatInvite, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
+import { revokeDeviceInvites } from '../user/active-group.ts';
 import { type GroupOffer, OFFERED_BY_MAX } from './device-note.ts';
 import type { SyncedGroup } from './synced-groups.ts';
 
@@ -19,12 +20,12 @@ const OFFERED_BY = /&via=((?:[\da-f]{64},?)+)/;
  * Makes a device link and revokes this device's earlier copied ones, so that no forgotten link stays valid. Null if the
  * group refuses.
  */
-export async function makeCopiedLink({ peer, state, status }: SyncedGroup): Promise<string | null> {
-  for (const invite of peer.devices.invites()) {
+export async function makeCopiedLink(membership: SyncedGroup): Promise<string | null> {
+  const { peer, state, status } = membership;
+  await revokeDeviceInvites(membership, (invite) => {
     const isCopied = invite.device === 'link' && invite.until > 0;
-    if (isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, wallNow()))
-      await peer.membership.revokeInvite({ invite: invite.key });
-  }
+    return isCopied && invite.makerDevice === status.key && isUsableWithinGrace(invite, wallNow());
+  });
   const until = wallNow() + VALID_MS;
   const made = await peer.devices.makeInvite({ kind: 'link', until, uses: 1 });
   if (!made.ok) return null;

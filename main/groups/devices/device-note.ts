@@ -7,6 +7,7 @@ import { encodeNote } from '../user/note-format.ts';
 import { syncedMutesSchema } from './synced-mutes.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
+import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { NOTE_BYTES_MAX } from '../../peer/note.ts';
 
 /** An Ed25519 public key: see device-key.ts. */
@@ -66,6 +67,12 @@ export const groupOfferSchema = v.object({
 
 /** What a device needs to join one of the user's groups. */
 export type GroupOffer = Inferred<typeof groupOfferSchema>;
+
+/** The key of the invite in a device link; null if the link is malformed. */
+export function inviteKeyOf(deviceLink: string): string | null {
+  const parsed = parseDeviceLink(deviceLink);
+  return parsed.ok ? parsed.value.ticket.invite.key : null;
+}
 
 /** Caps the length of `offeredBy`. Otherwise the thief of a device could pad it until the offer exceeds the size limit of a note. */
 export const OFFERED_BY_MAX = 16;

@@ -1,7 +1,12 @@
 /** Wires up the multi-device components, answers the window's requests, and builds their view. lazy-device-service.ts loads this module lazily. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
-import type { DeviceId, DevicesView, LeftOutGroup } from '../../../shared/ipc/devices.ts';
+import type {
+  DeviceId,
+  DevicesView,
+  LeftOutGroup,
+  LinkRoute,
+} from '../../../shared/ipc/devices.ts';
 import type { Answer, Args, DEVICE_REQUESTS, Handlers } from '../../../shared/ipc/requests.ts';
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
@@ -11,7 +16,7 @@ import { ALL_INTERFACES } from '../attempt/onboarding-defaults.ts';
 import { notReady } from '../error-text.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { listDevices } from './device-list.ts';
-import type { DeviceProfile, GroupOffer } from './device-note.ts';
+import { type DeviceProfile, type GroupOffer, inviteKeyOf } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
@@ -24,9 +29,18 @@ import {
   type SyncedGroup,
   SyncedGroups,
 } from './synced-groups.ts';
-import { addOffersAllowingReuse } from './offered-groups.ts';
+import { addOffers } from './offered-groups.ts';
 import { Pairing } from './pairing.ts';
 import { Retirement } from './retirement.ts';
+
+type TargetDevice = Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>;
+
+/** What each route says about the device that is being linked, before that device has sent its profile. */
+const DEVICE_BY_ROUTE: Readonly<Record<LinkRoute, TargetDevice>> = {
+  computer: { kind: 'computer' },
+  wifi: { kind: 'phone' },
+  site: { kind: 'phone', isOnSite: true },
+};
 
 export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   readonly linking: Linking;
@@ -59,12 +73,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
     const targets = isBeforeGrant
-      ? [
-          {
-            kind: offer.route === 'computer' ? 'computer' : 'phone',
-            isOnSite: offer.route === 'site',
-          } as const,
-        ]
+      ? [DEVICE_BY_ROUTE[offer.route]]
       : list.flatMap(({ id }) => state.devices[id] ?? []);
     return {
       list,
@@ -86,7 +95,9 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   joinGroups(offers: readonly GroupOffer[]): boolean {
-    addOffersAllowingReuse(this.#deps, offers);
+    // Invites that were used here before are accepted too: a recovery file can be restored twice.
+    this.#deviceStore.allowInvitesAgain(offers.flatMap(({ invite }) => inviteKeyOf(invite) ?? []));
+    addOffers(this.#deps, offers);
     this.sync.scheduleReconcile(0);
     return this.#deviceStore.save();
   }
@@ -180,10 +191,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   /** The groups that can't be shared: a device in `targets` is no member and can't join, or the group has failed to open on this device. */
-  #leftOut(
-    all: readonly SyncedGroup[],
-    targets: readonly (Partial<DeviceProfile> & Pick<DeviceProfile, 'kind'>)[],
-  ): readonly LeftOutGroup[] {
+  #leftOut(all: readonly SyncedGroup[], targets: readonly TargetDevice[]): readonly LeftOutGroup[] {
     if (targets.length === 0) return [];
     const blocked = all.flatMap((membership) =>
       targets

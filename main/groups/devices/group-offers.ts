@@ -7,7 +7,7 @@ import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
 import { writeNote } from '../user/note-bus.ts';
-import { rankedForDelivery, personCountOf } from '../user/active-group.ts';
+import { rankedForDelivery, personCountOf, revokeDeviceInvites } from '../user/active-group.ts';
 import { invitedDevicesIn } from './device-list.ts';
 import {
   type DeviceNote,
@@ -116,19 +116,17 @@ export async function announceLeaving({ syncedGroups }: DeviceDeps, ref: GroupRe
 }
 
 export async function revokeIssued(
-  { peer, state }: SyncedGroup,
+  membership: SyncedGroup,
   shouldRevoke: (device: DeviceId, invite: string) => boolean,
 ): Promise<void> {
+  const { state } = membership;
   if (Object.keys(state.issued).length === 0) return;
-  for (const invite of peer.devices.invites()) {
+  await revokeDeviceInvites(membership, (invite) => {
     const device = state.issued[invite.key];
-    if (
-      device !== undefined &&
-      isInviteUsable(invite, wallNow()) &&
-      shouldRevoke(device, invite.key)
-    )
-      await peer.membership.revokeInvite({ invite: invite.key });
-  }
+    return (
+      device !== undefined && isInviteUsable(invite, wallNow()) && shouldRevoke(device, invite.key)
+    );
+  });
 }
 
 /**

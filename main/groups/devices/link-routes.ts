@@ -5,12 +5,8 @@
 import type { LinkRoute } from '../../../shared/ipc/devices.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 
-export function linkRoutesOf({
-  kind,
-  manager,
-  servePage,
-  site,
-}: DeviceServiceDeps): readonly LinkRoute[] {
+export function linkRoutesOf(deps: DeviceServiceDeps): readonly LinkRoute[] {
+  const { kind, manager, servePage, site } = deps;
   const open = manager
     .list()
     .filter((session) => session.phase.kind === 'open' && !session.hasMembershipEnded);

@@ -116,19 +116,14 @@ export class Linking {
     if (request?.kind === 'waiting') return ok(null);
     const isOffering = offer !== null && offer.kind !== 'linked' && offer.kind !== 'failed';
     this.#request = null;
-    if (isOffering || this.#isLinked) {
-      const { alreadyLinked, isOffering: offering } = t.devices.request;
-      this.#notice = { kind: 'failed', message: isOffering ? offering : alreadyLinked };
-    } else {
+    if (isOffering) this.#showError(t.devices.request.isOffering);
+    else if (this.#isLinked) this.#showError(t.devices.request.alreadyLinked);
+    else {
+      const onChanged = (): void => manager.notifyChanged();
       this.#notice = null;
-      this.#request = new PairingResponder({
-        pairing,
-        text,
-        links: links.value,
-        onChanged: () => manager.notifyChanged(),
-      });
+      this.#request = new PairingResponder({ pairing, text, links: links.value, onChanged });
+      onChanged();
     }
-    manager.notifyChanged();
     return ok(null);
   }
 

@@ -4,29 +4,18 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ParsedInviteLink, parseDeviceLink } from '../../peer/keys/invite.ts';
 import { joinRouteOf } from '../attempt/join-route.ts';
 import { isValidClaim } from './device-key.ts';
-import type { GroupOffer } from './device-note.ts';
+import { type GroupOffer, inviteKeyOf } from './device-note.ts';
 import { revokeIssued } from './group-offers.ts';
 import type { DeviceDeps, SyncedGroup } from './synced-groups.ts';
 import { adoptMarksAndMutes } from './state-notes.ts';
 import { joinsTo, storeJoin } from '../joins.ts';
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
-export function addOffers(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
-  const { deviceStore } = deps;
+export function addOffers({ deviceStore }: DeviceDeps, offers: readonly GroupOffer[]): void {
   for (const offer of offers) {
-    const link = parseDeviceLink(offer.invite);
-    if (link.ok && !deviceStore.state.spent.includes(link.value.ticket.invite.key))
-      deviceStore.queueOffer(offer);
+    const key = inviteKeyOf(offer.invite);
+    if (key !== null && !deviceStore.state.spent.includes(key)) deviceStore.queueOffer(offer);
   }
-}
-
-/** Like {@link addOffers}, but also accepts invites that were used here before: a recovery file can be restored twice. */
-export function addOffersAllowingReuse(deps: DeviceDeps, offers: readonly GroupOffer[]): void {
-  const links = offers.map(({ invite }) => parseDeviceLink(invite));
-  deps.deviceStore.allowInvitesAgain(
-    links.flatMap((link) => (link.ok ? link.value.ticket.invite.key : [])),
-  );
-  addOffers(deps, offers);
 }
 
 /** Advances each queued offer by one step, and removes the offers that need no further attempt. */

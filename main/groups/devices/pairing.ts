@@ -53,12 +53,12 @@ export class Pairing {
     return opened;
   }
 
-  /** Sends a note once the peer has started. False if the pairing has ended, or the note was not stored. */
-  async send(note: DeviceNote, to: PeerKey): Promise<boolean> {
+  /** Sends a note once the peer has started. Does nothing if the pairing has ended by then. */
+  async send(note: DeviceNote, to: PeerKey): Promise<void> {
     const current = this.#current;
     await this.#queue;
     const peer = current === this.#current ? this.#peer : null;
-    return peer !== null && (await writeNote(peer.latestInstance, 'devices', note, [to])) !== null;
+    if (peer !== null) await writeNote(peer.latestInstance, 'devices', note, [to]);
   }
 
   /** Leaves gracefully, so that the last note arrives, and deletes the group. */

@@ -8,7 +8,7 @@ import { isInviteUsable, type PeerKey, type Seq } from '../../../shared/model.ts
 import { viewQuorum } from '../../../shared/quorum-view.ts';
 import { isUsableWithinGrace } from '../../../shared/status/mailbox.ts';
 import { wallNow } from '../../util/clock.ts';
-import { personCountOf } from '../user/active-group.ts';
+import { personCountOf, revokeDeviceInvites } from '../user/active-group.ts';
 import { type DeviceDeps, hasLeftAllGroups, type SyncedGroup } from './synced-groups.ts';
 import { sendStateIfDue } from './state-notes.ts';
 
@@ -123,19 +123,15 @@ export function abandonedKeysIn(
 }
 
 /** Revokes the recovery invites that the lost devices made or used. They survive a retirement, so a thief could rejoin with them. */
-async function revokeRecoveryOf(
-  { own, peer }: SyncedGroup,
-  ids: readonly DeviceId[],
-): Promise<void> {
-  const lost = own.filter(({ device }) => ids.includes(device));
+async function revokeRecoveryOf(membership: SyncedGroup, ids: readonly DeviceId[]): Promise<void> {
+  const lost = membership.own.filter(({ device }) => ids.includes(device));
   if (lost.length === 0) return;
-  for (const invite of peer.devices.invites()) {
+  await revokeDeviceInvites(membership, (invite) => {
     const isHeld = lost.some(
       ({ invitedWith, key }) => key === invite.makerDevice || invitedWith === invite.key,
     );
-    if (isHeld && invite.device === 'recovery' && isInviteUsable(invite, wallNow()))
-      await peer.membership.revokeInvite({ invite: invite.key });
-  }
+    return isHeld && invite.device === 'recovery' && isInviteUsable(invite, wallNow());
+  });
 }
 
 /**
@@ -143,21 +139,17 @@ async function revokeRecoveryOf(
  * future messages count as read.
  */
 function rewindFalseMarks({ session, own, stored, status }: SyncedGroup): void {
-  if (
-    !own.some(({ retired }) => retired === true) ||
-    !status.established ||
-    status.progress !== null
-  )
-    return;
+  const isCaughtUp = status.established && status.progress === null;
+  if (!isCaughtUp || !own.some(({ retired }) => retired === true)) return;
   const highest = Math.max(stored.readTo ?? 0, ...Object.values(stored.readIn ?? {}));
   if (highest > status.commit + MARK_AHEAD_MAX) session.readTracker.state.rewindTo(status.commit);
 }
 
-async function revokeLinks({ peer }: SyncedGroup): Promise<void> {
-  for (const invite of peer.devices.invites()) {
-    if (invite.device === 'link' && isUsableWithinGrace(invite, wallNow()))
-      await peer.membership.revokeInvite({ invite: invite.key });
-  }
+function revokeLinks(membership: SyncedGroup): Promise<void> {
+  return revokeDeviceInvites(
+    membership,
+    (invite) => invite.device === 'link' && isUsableWithinGrace(invite, wallNow()),
+  );
 }
 
 /**

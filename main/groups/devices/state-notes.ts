@@ -10,7 +10,7 @@ import { type ParsedNote, writeNote } from '../user/note-bus.ts';
 import { isValidClaim, signClaim } from './device-key.ts';
 import type { DeviceClaim, DeviceNote, GroupOffer } from './device-note.ts';
 import { type DeviceDeps, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
-import { type SyncedMutes, mergeMutes, storedMuteOf, withLocalMutes } from './synced-mutes.ts';
+import { type SyncedMutes, mergeMutes, withLocalMutes } from './synced-mutes.ts';
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
@@ -133,7 +133,8 @@ export function adoptMarksAndMutes(
     told: { ...state.told, choices: mergeMutes(state.told.choices, choices) },
   });
   const { mute, topics } = state.choices;
-  if (mute !== undefined && mute !== before.mute) store.updateGroupNow(ref, storedMuteOf(mute));
+  if (mute !== undefined && mute !== before.mute)
+    store.updateGroupNow(ref, { notificationLevel: mute.announced, mutedUntil: mute.mutedUntil });
   for (const [topic, { isMuted }] of Object.entries(topics)) {
     if (isMuted !== (before.topics[topic]?.isMuted ?? false)) store.muteTopic(ref, topic, isMuted);
   }

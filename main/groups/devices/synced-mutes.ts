@@ -1,7 +1,6 @@
 /** The per-group settings that are synced between the user's devices: the group's mute and its muted topics. Last writer wins. Pure. */
 import { notificationLevel, integer, topic } from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
-import type { StoredMute } from '../../../shared/mute.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import * as v from 'valibot';
@@ -39,14 +38,6 @@ export function withLocalMutes(
     return { ...known, topics };
   const until = mutedUntil !== undefined && { mutedUntil };
   return { mute: { announced, ...until, at: dateAfter(known.mute, now) }, topics };
-}
-
-/** A synced mute as the settings store takes it. */
-export function storedMuteOf({
-  announced,
-  mutedUntil,
-}: NonNullable<SyncedMutes['mute']>): StoredMute {
-  return { notificationLevel: announced, mutedUntil };
 }
 
 export function mergeMutes(a: SyncedMutes, b: SyncedMutes): SyncedMutes {

@@ -1,6 +1,6 @@
 /** Looks up the user's direct chats with a group member, and that member's invitations, regardless of the group in which they began. */
 import { currentDevicesOf, partnerOf } from '../../../shared/direct.ts';
-import { isFormerMember, type PersonKey } from '../../../shared/model.ts';
+import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf, personsOf, personKeyOf } from '../../../shared/persons.ts';
 import { type AliasClaim, provesAlias } from '../../peer/keys/alias.ts';
 import { bytesOfBase64Url, hexOf } from '../../util/bytes.ts';
@@ -62,9 +62,7 @@ export class ChatFinder {
     this.received = this.groups.flatMap((carrier) =>
       (deps.directStore.data.inboxes[carrier.origin]?.invitations ?? []).flatMap((invitation) => {
         const person = personOf(invitation.author, carrier.status.members);
-        const isMember = currentDevicesOf(person, carrier.status).some(
-          ({ key }) => key === invitation.author,
-        );
+        const isMember = deviceKeysOf({ carrier, person }).includes(invitation.author);
         return isMember ? [{ carrier, person, invitation }] : [];
       }),
     );
@@ -147,13 +145,10 @@ export class ChatFinder {
    * resolves those invitations without a prompt.
    */
   unanswered(): readonly Received[] {
-    const addressees = this.chats.flatMap((chat) =>
-      stateOf(chat) === 'inviting' &&
-      !isOrphan(chat) &&
-      !this.#deps.devices.isUntrusted(chat.session.ref)
-        ? (this.addresseeOf(chat) ?? [])
-        : [],
-    );
+    const addressees = this.chats
+      .filter((chat) => stateOf(chat) === 'inviting' && !isOrphan(chat))
+      .filter(({ session }) => !this.#deps.devices.isUntrusted(session.ref))
+      .flatMap((chat) => this.addresseeOf(chat) ?? []);
     return this.received.filter(
       (one) =>
         one.invitation.state === 'open' &&
@@ -223,6 +218,11 @@ export function isOrphan(chat: ActiveGroup): boolean {
   return stateOf(chat) === 'inviting' && !isHeld;
 }
 
+/** The keys of a contact's current devices. */
+export function deviceKeysOf({ carrier, person }: Contact): readonly PeerKey[] {
+  return currentDevicesOf(person, carrier.status).map(({ key }) => key);
+}
+
 function everybodyIn(groups: readonly ActiveGroup[]): readonly Contact[] {
   return groups.flatMap((carrier) =>
     personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
@@ -238,11 +238,11 @@ function isFrom({ invitation, person, carrier }: Received, contact: Contact): bo
 
 /** Aliases of a retired device are ignored: otherwise the thief of that device could pose as its owner in a chat with the user. */
 function isAliasOf(
-  { person, carrier }: Contact,
+  contact: Contact,
   aliases: readonly Uint8Array[],
   inChat: Pick<AliasClaim, 'chat' | 'person'>,
 ): boolean {
-  return currentDevicesOf(person, carrier.status).some(({ key }) =>
-    provesAlias(aliases, { ...inChat, origin: carrier.origin, device: key }),
+  return deviceKeysOf(contact).some((device) =>
+    provesAlias(aliases, { ...inChat, origin: contact.carrier.origin, device }),
   );
 }

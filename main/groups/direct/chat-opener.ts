@@ -31,7 +31,7 @@ export function nameOf(person: PersonKey, status: PeerStatus): string {
 export async function createDirectChat(
   { manager, settingsStore }: ChatOpenerDeps,
   contact: Contact,
-): Promise<Result<ActiveGroup, PeerError>> {
+): Promise<Result<GroupRef, PeerError>> {
   const { carrier } = contact;
   const ref = settingsStore.newRef();
   const opening = startParams({ ...identityIn(carrier, settingsStore), groupName: '' });
@@ -40,8 +40,7 @@ export async function createDirectChat(
   if (!entered.ok) return notReady(entered.error.message);
   const chat = activeGroupOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
-  const begun = await begin(chat, contact);
-  if (!begun.ok) {
+  if (!(await begin(chat, contact))) {
     await manager.leavePermanently(chat.session);
     return notReady(t.errors.notOpen);
   }
@@ -49,29 +48,22 @@ export async function createDirectChat(
   if (inviteReach !== undefined) settingsStore.updateGroupNow(ref, { inviteReach });
   // The chat follows the shared group's choice about the mailbox, so the user is not asked again.
   settingsStore.updateGroupLater(ref, { isMailboxDecided: true });
-  return ok(chat);
+  return ok(ref);
 }
 
-async function begin(
-  { peer }: ActiveGroup,
-  { person, carrier }: Contact,
-): Promise<Result<unknown, PeerError>> {
+/** Copies the shared group's mailbox servers to the new group, and makes it a direct chat. False if a record was refused. */
+async function begin({ peer }: ActiveGroup, { person, carrier }: Contact): Promise<boolean> {
   const { mailbox } = carrier.status;
   if (mailbox?.state === 'on') {
     const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
     const urls = relays.map(({ url }) => url).slice(0, RELAYS_MAX);
-    const chosen = await peer.mailbox.servers.chooseRelays({ relays: urls });
-    if (!chosen.ok) return chosen;
+    if (!(await peer.mailbox.servers.chooseRelays({ relays: urls })).ok) return false;
     const servers = mailbox.fileServers;
-    const copied =
-      servers === undefined ? ok(null) : await peer.mailbox.servers.chooseFileServers({ servers });
-    if (!copied.ok) return copied;
+    if (servers !== undefined && !(await peer.mailbox.servers.chooseFileServers({ servers })).ok)
+      return false;
   }
-  return peer.direct.begin({
-    group: bytesOfHex(carrier.origin),
-    person,
-    name: nameOf(person, carrier.status),
-  });
+  const name = nameOf(person, carrier.status);
+  return (await peer.direct.begin({ group: bytesOfHex(carrier.origin), person, name })).ok;
 }
 
 /** Resolves once the join is stored; it continues in the background, also after a restart. */

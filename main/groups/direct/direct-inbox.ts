@@ -2,7 +2,6 @@
  * Receives the notes about direct chats, and syncs the user's responses to invitations (ignored, closed, blocked) between their
  * devices.
  */
-import { currentDevicesOf } from '../../../shared/direct.ts';
 import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -10,7 +9,7 @@ import type { Logger } from '../../util/logger.ts';
 import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { ActiveGroup } from '../user/active-group.ts';
-import { type ChatFinder, type Contact, stateOf } from './chat-finder.ts';
+import { type ChatFinder, type Contact, deviceKeysOf, stateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
@@ -55,7 +54,8 @@ export class DirectInbox {
   }
 
   /** Sends the user's blocks and responses to invitations to the user's other devices that have not been sent them yet. */
-  async notifyOwnDevices({ origin, peer, status }: ActiveGroup): Promise<void> {
+  async notifyOwnDevices(carrier: ActiveGroup): Promise<void> {
+    const { origin, peer, status } = carrier;
     const inbox = this.#directStore.inboxOf(origin);
     const chatsThatAre = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
@@ -63,9 +63,8 @@ export class DirectInbox {
         .slice(-ANSWERS_MAX);
     const [ignored, closed] = [chatsThatAre('ignored'), chatsThatAre('closed')];
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
-    const to = currentDevicesOf(personKeyOf(status), status)
-      .map(({ key }) => key)
-      .filter((key) => key !== status.key && !inbox.told.includes(key));
+    const own = deviceKeysOf({ carrier, person: personKeyOf(status) });
+    const to = own.filter((key) => key !== status.key && !inbox.told.includes(key));
     if (to.length === 0 || blocks.length + ignored.length + closed.length === 0) return;
     const note: DirectNote = { kind: 'answers', blocks, ignored, closed };
     if ((await writeNote(peer, 'direct', note, to)) !== null) inbox.told.push(...to);
@@ -79,7 +78,7 @@ export class DirectInbox {
     const inbox = this.#directStore.inboxOf(origin);
     const person = personOf(author, status.members);
     const isOwn = person === personKeyOf(status);
-    const isCurrent = currentDevicesOf(person, status).some(({ key }) => key === author);
+    const isCurrent = deviceKeysOf({ carrier, person }).includes(author);
     if (note.kind === 'answers') {
       if (isOwn && isCurrent) applyAnswers(inbox, note);
     } else if (note.kind === 'invitation') {

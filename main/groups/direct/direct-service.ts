@@ -29,6 +29,7 @@ import {
   ChatFinder,
   type ChatFinderDeps,
   type Contact,
+  deviceKeysOf,
   isOrphan,
   type Received,
   stateOf,
@@ -165,10 +166,8 @@ export class DirectService {
   async announceLeaving(session: GroupSession): Promise<void> {
     const chat = activeGroupOf(session);
     if (chat === null || stateOf(chat) !== 'joined') return;
-    for (const { person, carrier } of this.#finder().partnersIn(chat)) {
-      const to = currentDevicesOf(person, carrier.status).map(({ key }) => key);
-      await send(carrier, { kind: 'withdrawal', chat: chat.origin }, to);
-    }
+    for (const partner of this.#finder().partnersIn(chat))
+      await send(partner.carrier, { kind: 'withdrawal', chat: chat.origin }, deviceKeysOf(partner));
   }
 
   #finder(): ChatFinder {
@@ -186,21 +185,19 @@ export class DirectService {
   #show(chat: Result<GroupRef, PeerError>): Outcome {
     // The chat's first screen needs its people's names and colours.
     this.#updateView();
-    if (chat.ok) this.#deps.windows.show(chat.value);
-    return chat.ok ? ok(null) : chat;
+    if (!chat.ok) return chat;
+    this.#deps.windows.show(chat.value);
+    return ok(null);
   }
 
   async #begin(contact: Contact): Promise<Result<GroupRef, PeerError>> {
     const { person, carrier } = contact;
     const servesPage = this.#deps.pages?.isServing(carrier.session.ref) === true;
-    const obstacle = directObstacle(carrier.status, person, {
-      ...this.#deps.capabilities,
-      servesPage,
-    });
+    const host = { ...this.#deps.capabilities, servesPage };
+    const obstacle = directObstacle(carrier.status, person, host);
     if (obstacle !== null)
       return notReady(t.direct.obstacles[obstacle](nameOf(person, carrier.status)));
-    const chat = await createDirectChat(this.#deps, contact);
-    return chat.ok ? ok(chat.value.session.ref) : chat;
+    return createDirectChat(this.#deps, contact);
   }
 
   async #accept(received: Received): Promise<Result<GroupRef, PeerError>> {
@@ -391,10 +388,8 @@ export class DirectService {
     const [before, view] = [this.#view, directViewOf(finder)];
     this.#view = view;
     for (const received of finder.unanswered()) this.#notifyOf(received);
-    for (const { chat, colour, own } of view.chats)
-      finder
-        .sessionWithId(chat)
-        ?.directChatColours.setColours({ own: own.colour, partner: colour });
+    for (const { chat, colour: partner, own } of view.chats)
+      finder.sessionWithId(chat)?.directChatColours.setColours({ own: own.colour, partner });
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
   }
 }

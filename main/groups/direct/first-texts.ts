@@ -3,7 +3,6 @@
  * copy is sent as an encrypted note in the group that both are in, and can be read while the founder is offline. The note is deleted
  * once it is outdated.
  */
-import { currentDevicesOf } from '../../../shared/direct.ts';
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
@@ -11,7 +10,7 @@ import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { encodeNote } from '../user/note-format.ts';
 import type { ActiveGroup } from '../user/active-group.ts';
-import type { ChatFinder } from './chat-finder.ts';
+import { type ChatFinder, deviceKeysOf, isUnopened } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
 import type { SentChatInvitation } from './direct-store.ts';
 import { ownTextsIn } from './move-messages.ts';
@@ -28,7 +27,7 @@ export async function sendFirstTexts(
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
   const [texts, times] = [first.map(({ text }) => text), first.map(({ sentAt }) => sentAt)];
-  const current = currentDevicesOf(sent.person, carrier.status).map(({ key }) => key);
+  const current = deviceKeysOf({ carrier, person: sent.person });
   const to = sent.told.filter((key) => current.includes(key));
   const note: DirectNote = { kind: 'first-texts', chat: chat.origin, texts, times };
   const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
@@ -61,9 +60,8 @@ export function forgetFirstTexts(finder: ChatFinder): void {
   for (const received of finder.received) {
     const { invitation } = received;
     if (invitation.texts === undefined || finder.isUsable(received)) continue;
-    const phase =
-      invitation.isWithdrawn === true ? null : finder.sessionWithId(invitation.chat)?.phase.kind;
-    if (phase === 'opening' || phase === 'joining') continue;
+    const session = invitation.isWithdrawn === true ? null : finder.sessionWithId(invitation.chat);
+    if (session !== null && isUnopened(session)) continue;
     delete invitation.texts;
     delete invitation.times;
   }

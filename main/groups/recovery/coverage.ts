@@ -3,7 +3,7 @@ import { FEATURE, membersWithout } from '../../../shared/features.ts';
 import type { UncoveredGroup } from '../../../shared/ipc/recovery.ts';
 import { type InviteView, isCurrentMember, isInviteUsable } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { ActiveGroup } from '../user/active-group.ts';
+import { type ActiveGroup, revokeDeviceInvites } from '../user/active-group.ts';
 import type { KnownRecoveryFile } from './recovery-store.ts';
 
 /**
@@ -21,21 +21,23 @@ export function obstacleToRecovery({ session, status }: ActiveGroup): UncoveredG
   return members.length > 0 ? { name, why: 'too-old', members } : null;
 }
 
-/** The user's recovery invites that are still valid. */
-export function recoveryInvitesIn({ peer }: ActiveGroup): readonly InviteView[] {
-  const now = wallNow();
-  return peer.devices
-    .invites()
-    .filter((one) => one.device === 'recovery' && isInviteUsable(one, now));
+function isValidRecoveryInvite(invite: InviteView): boolean {
+  return invite.device === 'recovery' && isInviteUsable(invite, wallNow());
 }
 
-export async function revokeRecoveryInvites(
-  running: ActiveGroup,
-  isMeant: (invite: string) => boolean,
+/** The user's recovery invites that are still valid. */
+export function recoveryInvitesIn({ peer }: ActiveGroup): readonly InviteView[] {
+  return peer.devices.invites().filter(isValidRecoveryInvite);
+}
+
+export function revokeRecoveryInvites(
+  group: ActiveGroup,
+  shouldRevoke: (invite: string) => boolean,
 ): Promise<void> {
-  for (const { key } of recoveryInvitesIn(running)) {
-    if (isMeant(key)) await running.peer.membership.revokeInvite({ invite: key });
-  }
+  return revokeDeviceInvites(
+    group,
+    (invite) => isValidRecoveryInvite(invite) && shouldRevoke(invite.key),
+  );
 }
 
 export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: string): boolean {

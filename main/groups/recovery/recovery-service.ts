@@ -1,10 +1,9 @@
 /** Answers the requests about the recovery file, and reconciles after each change in a group. */
 import { t } from '../../../shared/i18n/texts.ts';
-import type { RecoveryPreview, RecoveryView } from '../../../shared/ipc/recovery.ts';
+import type { RecoveryView } from '../../../shared/ipc/recovery.ts';
 import type { Answer, Args } from '../../../shared/ipc/requests.ts';
-import type { PeerError } from '../../../shared/model.ts';
 import { lazy } from '../../../shared/util/lazy.ts';
-import { ok, type Result } from '../../../shared/util/result.ts';
+import { ok } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
@@ -22,7 +21,7 @@ import {
   revokeRecoveryInvites,
 } from './coverage.ts';
 import type { FileMaker } from './file-maker.ts';
-import { openRecoveryStore, type RecoveryStore } from './recovery-store.ts';
+import { RecoveryStore } from './recovery-store.ts';
 import type { Restorer } from './restorer.ts';
 
 export interface RecoveryDeps {
@@ -44,7 +43,7 @@ export class RecoveryService {
   #isMaking = false;
 
   constructor(deps: RecoveryDeps) {
-    const store = openRecoveryStore(deps.settingsStore, deps.logger);
+    const store = new RecoveryStore(deps.settingsStore, deps.logger);
     this.#deps = deps;
     this.#recoveryStore = store;
     this.#reconciler = new Reconciler({
@@ -122,19 +121,13 @@ export class RecoveryService {
     return null;
   }
 
-  async readRecoveryFile({
-    file,
-    words,
-  }: Args<'readRecoveryFile'>): Promise<Result<RecoveryPreview | null, PeerError>> {
+  async readRecoveryFile(args: Args<'readRecoveryFile'>): Promise<Answer<'readRecoveryFile'>> {
     const { previewRecoveryFile } = await import('./file-preview.ts');
-    return previewRecoveryFile(file, words);
+    return previewRecoveryFile(args.file, args.words);
   }
 
-  async restoreFromFile({
-    file,
-    retires,
-    words,
-  }: Args<'restoreFromFile'>): Promise<Answer<'restoreFromFile'>> {
+  async restoreFromFile(args: Args<'restoreFromFile'>): Promise<Answer<'restoreFromFile'>> {
+    const { file, retires, words } = args;
     const { unlockRecoveryFile } = await import('./file-preview.ts');
     const content = await unlockRecoveryFile(file, words);
     if (!content.ok) return content;
@@ -155,15 +148,12 @@ export class RecoveryService {
     });
   }
 
-  reopenAsNewDevice({
-    group: ref,
-  }: Args<'reopenAsNewDevice'>): Promise<Answer<'reopenAsNewDevice'>> {
+  reopenAsNewDevice({ group }: Args<'reopenAsNewDevice'>): Promise<Answer<'reopenAsNewDevice'>> {
     return this.#reconciler.command(async () => {
-      const session = this.#deps.manager.get(ref);
+      const session = this.#deps.manager.get(group);
       if (session === null) return notReady(t.errors.notOpen);
-      const adopted = await (
-        await import('./copied-folder.ts')
-      ).rekeyCopy(session, this.#deps.settingsStore);
+      const { rekeyCopy } = await import('./copied-folder.ts');
+      const adopted = await rekeyCopy(session, this.#deps.settingsStore);
       if (!adopted.ok) return adopted;
       // The device id is renewed only once, not for each group.
       if (this.#recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();

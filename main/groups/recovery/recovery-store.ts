@@ -47,22 +47,14 @@ const schema = v.object({
 
 export type KnownRecoveryFile = v.InferOutput<typeof file>;
 export type Restoring = v.InferOutput<typeof restoring>;
-export type RecoveryStore = JsonDocument<v.InferOutput<typeof schema>>;
+type RecoveryState = v.InferOutput<typeof schema>;
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
-export function openRecoveryStore(
-  settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>,
-  logger: Logger,
-): RecoveryStore {
-  const { damage, folder } = settingsStore;
-  const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
-  return new JsonDocument<v.InferOutput<typeof schema>>({
-    folder,
-    name: 'recovery.json',
-    schema,
-    empty,
-    damage,
-    logger,
-    cautious: () => ({ ...empty, withheld: settingsStore.refs() }),
-  });
+export class RecoveryStore extends JsonDocument<RecoveryState> {
+  constructor(settingsStore: Pick<SettingsStore, 'damage' | 'folder' | 'refs'>, logger: Logger) {
+    const { damage, folder } = settingsStore;
+    const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
+    const cautious = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });
+    super({ folder, name: 'recovery.json', schema, empty, cautious, damage, logger });
+  }
 }

@@ -6,11 +6,10 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember, isLive, type MemberDevice } from '../../../shared/model.ts';
 import { devicesOf, ownMemberOf, personKeyOf, personOf } from '../../../shared/persons.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
-import { parseDeviceLink } from '../../peer/keys/invite.ts';
 import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
-import { withProvenance } from '../devices/device-note.ts';
+import { inviteKeyOf, withProvenance } from '../devices/device-note.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { ActiveGroup } from '../user/active-group.ts';
@@ -50,7 +49,7 @@ export class Restorer {
 
   /** Whether the file provably belongs to the user: it holds the private key of one of the user's recovery invites in some open group. */
   isOwn({ groups }: RecoveryContent, all: readonly ActiveGroup[]): boolean {
-    const held = new Set(groups.map(({ link }) => inviteIn(link)));
+    const held = new Set(groups.map(({ link }) => inviteKeyOf(link)));
     return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
   }
 
@@ -73,7 +72,7 @@ export class Restorer {
   onOpenFailed(link: string): void {
     const { data } = this.#deps.recoveryStore;
     for (const step of Object.values(data.restoring?.groups ?? {})) {
-      if (step.isDone || step.invite !== inviteIn(link)) continue;
+      if (step.isDone || step.invite !== inviteKeyOf(link)) continue;
       step.isDone = true;
       data.refused.push(step.title);
     }
@@ -87,7 +86,7 @@ export class Restorer {
     const newest = new Map(entries.map((entry) => [entry.group, entry]));
     const offers = [];
     for (const { group, link, name, offeredBy, title } of newest.values()) {
-      const invite = group in restoring.groups ? null : inviteIn(link);
+      const invite = group in restoring.groups ? null : inviteKeyOf(link);
       if (invite === null) continue;
       restoring.groups[group] = { title, invite, isDone: false };
       // The user may have made another file meanwhile.
@@ -120,11 +119,8 @@ export class Restorer {
     const earlier = devicesOf(personKeyOf(status), status.members).filter(
       ({ key }) => key !== self.key,
     );
-    if (
-      hasPeersCommit &&
-      earlier.length > 0 &&
-      earlier.every(({ departed }) => departed === true)
-    ) {
+    const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
+    if (hasPeersCommit && haveAllLeft) {
       // The user has left the group since the file was made.
       await this.#deps.manager.leavePermanently(session);
       return true;
@@ -138,11 +134,6 @@ export class Restorer {
     await revokeRecoveryInvites(running, (key) => !own.includes(key));
     return isCaughtUp;
   }
-}
-
-function inviteIn(link: string): string | null {
-  const parsed = parseDeviceLink(link);
-  return parsed.ok ? parsed.value.ticket.invite.key : null;
 }
 
 /** The groups that recovery notes have added since the file was made. Their author is the lost device, or its thief. */

@@ -93,11 +93,8 @@ export function writeSettings(root: string, content: SettingsContent, logger: Lo
 
 /** Like {@link writeSettings}, for the backup. Leaves out unsent text. */
 export function writeSettingsBackup(root: string, content: SettingsContent, logger: Logger): void {
-  write(
-    files.join(root, copyName),
-    { ...content, drafts: {}, draftTargets: {}, early: {} },
-    logger,
-  );
+  const backup = { ...content, drafts: {}, draftTargets: {}, early: {} };
+  write(files.join(root, copyName), backup, logger);
 }
 
 function write(path: string, content: SettingsContent, logger: Logger): void {
@@ -111,10 +108,8 @@ function write(path: string, content: SettingsContent, logger: Logger): void {
 /** Removes unsent text from all but the main file. A crash, an older version or damage may have left some behind. */
 function removeUnsent(root: string, logger: Logger): void {
   try {
-    for (const name of [fileName, copyName]) {
-      files.documents.removeLeftover(files.join(root, name));
-    }
     const [main, copy] = [files.join(root, fileName), files.join(root, copyName)];
+    for (const path of [main, copy]) files.documents.removeLeftover(path);
     for (const path of [copy, ...setAsidePaths(main), ...setAsidePaths(copy)]) {
       const text = files.documents.read(path) ?? '';
       const rest = withoutUnsent(text);

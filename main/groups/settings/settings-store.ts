@@ -21,7 +21,7 @@ import type {
   WindowBounds,
 } from './settings-schema.ts';
 
-export type GroupChange = Partial<Omit<GroupSettings, 'ref' | 'group'>>;
+export type GroupChange = Partial<Omit<GroupSettings, 'ref' | 'origin'>>;
 
 /** Delay from a change to its write, so that a burst of keystrokes causes one write. */
 const WRITE_DELAY_MS = 250;
@@ -149,11 +149,10 @@ export class SettingsStore {
   /** Updates a known group, with a delayed write: a crash may lose the change. */
   updateGroupLater(ref: GroupRef, change: GroupChange): void {
     const known = this.group(ref);
-    if (known === null || isDeepEqual({ ...known, ...change }, known)) return;
-    this.#change(
-      { groups: [...this.#others(ref), { ...known, ...change }] },
-      this.#lazyWriteDelayMs,
-    );
+    if (known === null) return;
+    const changed = { ...known, ...change };
+    if (isDeepEqual(changed, known)) return;
+    this.#change({ groups: [...this.#others(ref), changed] }, this.#lazyWriteDelayMs);
   }
 
   /** Shortens the delay of {@link updateGroupLater}. For browsers, where a reload routinely ends the app without a flush. */

@@ -1,5 +1,5 @@
 /** An open group as the code that works across groups sees it. */
-import { isFormerMember } from '../../../shared/model.ts';
+import { type InviteView, isFormerMember } from '../../../shared/model.ts';
 import { personsOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -44,4 +44,13 @@ export function rankedForDelivery<Group extends Pick<ActiveGroup, 'status'>>(
   return groups.toSorted(
     (a, b) => hasMailbox(b) - hasMailbox(a) || personCountOf(b) - personCountOf(a),
   );
+}
+
+/** Revokes the user's device invites (links and recovery invites) that match, one after another. */
+export async function revokeDeviceInvites(
+  { peer }: ActiveGroup,
+  shouldRevoke: (invite: InviteView) => boolean,
+): Promise<void> {
+  for (const invite of peer.devices.invites())
+    if (shouldRevoke(invite)) await peer.membership.revokeInvite({ invite: invite.key });
 }
