@@ -44,15 +44,10 @@ export class Greetings {
   /** The records of all greetings. */
   sign(origin: Uint8Array): readonly Message[] {
     const { identity } = this.#deps;
+    const author = identity.publicKey;
     return new RecordWriter(origin, identity, null)
       .write(this.#greetings().map(requestOf))
-      .map(({ after, body, id, sentAt }) => ({
-        id,
-        author: identity.publicKey,
-        after,
-        sentAt,
-        body,
-      }));
+      .map(({ after, body, id, sentAt }) => ({ id, author, after, sentAt, body }));
   }
 
   markUnposted(): void {

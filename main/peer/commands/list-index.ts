@@ -37,6 +37,8 @@ export interface ListResult {
   readonly seq: Seq;
 }
 
+type ListChange = MessageChange | MemberGoneStep;
+
 const OPTION_OR_CLOSING: ReadonlySet<unknown> = new Set([OPTION, CLOSING, ADMIN_CLOSING]);
 /**
  * Record types that delete or hide a list. They are tracked only while pending; once they are final, the log has erased the list
@@ -119,11 +121,7 @@ export class ListIndex implements MessageListener {
     return entry !== undefined && entry.seq <= status.current().commit ? entry : messageOf(found);
   }
 
-  #resultAfter(
-    list: Message,
-    changes: readonly (MessageChange | MemberGoneStep)[],
-    seq: Seq,
-  ): ListResult | null {
+  #resultAfter(list: Message, changes: readonly ListChange[], seq: Seq): ListResult | null {
     const author = this.#deps.group.personOf(list.author);
     const payload = verifiedPayloadOf(list, this.#deps.history.hasValidSignature);
     const now = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
@@ -155,16 +153,12 @@ export class ListIndex implements MessageListener {
   }
 
   /** Folds these entries into changes of the list, as the view does. */
-  #changesIn(records: readonly Entry[], list: Entry): readonly (MessageChange | MemberGoneStep)[] {
+  #changesIn(records: readonly Entry[], list: Entry): readonly ListChange[] {
     const entries = records.filter(({ seq }) => seq > list.seq).sort((a, b) => a.seq - b.seq);
-    const verdicts = this.#deps.group.roster.verdictsFrom(list.seq);
-    const { changes } = foldEntries(
-      emptyViewAfter(list.seq),
-      entries,
-      this.#deps.history.hasValidSignature,
-      verdicts,
-    );
-    return changes.flatMap((change): readonly (MessageChange | MemberGoneStep)[] => {
+    const { group, history } = this.#deps;
+    const [view, verdicts] = [emptyViewAfter(list.seq), group.roster.verdictsFrom(list.seq)];
+    const { changes } = foldEntries(view, entries, history.hasValidSignature, verdicts);
+    return changes.flatMap((change): readonly ListChange[] => {
       if (change.kind !== 'added') return [change];
       const author = leaverIn(change.row);
       return author === null ? [] : [{ kind: 'gone', author }];
@@ -183,9 +177,8 @@ function isFinal(message: Entry | Message): message is Entry {
 
 /** The message that a record of {@link OPTION_OR_CLOSING} or {@link DELETION_OR_HIDING} is about; null for other records. */
 function targetOf({ body }: Message): MessageId | null {
-  const payload =
-    OPTION_OR_CLOSING.has(recordTypeOf(body)) || DELETION_OR_HIDING.has(recordTypeOf(body))
-      ? payloadOf(body)
-      : null;
-  return payload !== null && 'message' in payload ? payload.message : null;
+  const type = recordTypeOf(body);
+  if (!OPTION_OR_CLOSING.has(type) && !DELETION_OR_HIDING.has(type)) return null;
+  const payload = payloadOf(body);
+  return 'message' in payload ? payload.message : null;
 }

@@ -157,8 +157,9 @@ export class MembershipCommands {
     if (group.isOwnPerson(who)) {
       return badCommand('nobody can remove themselves: leave the group');
     }
-    if (!this.#hasPerson(who)) return badCommand('there is no such member');
-    if (!this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
+    if (!group.roster.hasPersonOf(who)) return badCommand('there is no such member');
+    if (!group.roster.mayRemoveOrDemote(group.self, who))
+      return badCommand(EARLIER_ADMIN_REJECTION);
     const devices = group.roster.devicesOf(who);
     if (runner.replica?.canDecideWithout(...devices) !== true) {
       return badCommand({
@@ -191,11 +192,12 @@ export class MembershipCommands {
   async setAdmin({ isAdmin, who }: Appointment): Promise<SendOutcome> {
     const { group, outbox } = this.#deps;
     if (!group.isAdmin) return onlyAdminsCan('appoint admins');
-    if (!this.#hasPerson(who)) return badCommand('there is no such member');
+    if (!group.roster.hasPersonOf(who)) return badCommand('there is no such member');
     if (group.isOwnPerson(who)) {
       return badCommand('only another admin can take that from you');
     }
-    if (!isAdmin && !this.#mayRemoveOrDemote(who)) return badCommand(EARLIER_ADMIN_REJECTION);
+    if (!isAdmin && !group.roster.mayRemoveOrDemote(group.self, who))
+      return badCommand(EARLIER_ADMIN_REJECTION);
     return outbox.send(APPOINTMENT, encodeAppointment({ who: group.personOf(who), isAdmin }));
   }
 
@@ -212,15 +214,6 @@ export class MembershipCommands {
   /** The safety number that members compare to verify each other's keys. */
   safetyNumber(): SafetyNumber {
     return safetyNumberOf(personsOf(this.#deps.status.current().members).filter(isMember));
-  }
-
-  #mayRemoveOrDemote(who: PersonKey): boolean {
-    const { group, identity } = this.#deps;
-    return group.roster.mayRemoveOrDemote(identity.publicKey, who);
-  }
-
-  #hasPerson(who: PersonKey): boolean {
-    return this.#deps.group.roster.hasPersonOf(who);
   }
 
   /** The link of one of this peer's invites; null while this peer does not listen. */

@@ -259,11 +259,7 @@ export class MessageCommands {
 
 /** Rejects a record that exceeds the size limit. `sentWith` names what accompanies the text, for the error message. */
 function withinSizeLimit(type: number, content: Uint8Array, sentWith: string): EncodeResult {
-  const isTooLong = content.length + RECORD_OVERHEAD_MAX > BODY_BYTES_MAX;
-  return isTooLong
-    ? badCommand({
-        message: `the text is too long to go with ${sentWith}`,
-        reason: 'text-too-long',
-      })
-    : ok({ type, content });
+  if (content.length + RECORD_OVERHEAD_MAX <= BODY_BYTES_MAX) return ok({ type, content });
+  const message = `the text is too long to go with ${sentWith}`;
+  return badCommand({ message, reason: 'text-too-long' });
 }

@@ -52,11 +52,11 @@ const FIRST_RELEASE: Rejection = {
     'a member has the first Lockstep, which can not take this until messages are final again',
   reason: 'first-release',
 };
+const DESCRIPTION_TOO_LONG: Rejection = {
+  message: `a description has at most ${DESCRIPTION_LENGTH_MAX} characters`,
+  reason: 'text-too-long',
+};
 export const BAD_PICTURE = `a picture is a JPEG, PNG or WebP file of at most ${PICTURE_BYTES_MAX / 1024} KiB and ${PICTURE_PIXELS_MAX} × ${PICTURE_PIXELS_MAX} pixels`;
-
-interface Named {
-  readonly name: string;
-}
 
 type PictureChoice = { readonly bytes: Uint8Array | null; readonly of: 'self' | 'group' };
 
@@ -72,14 +72,14 @@ export class InfoCommands {
     this.#deps = deps;
   }
 
-  async renameGroup({ name }: Named): Promise<SendOutcome> {
+  async renameGroup({ name }: { readonly name: string }): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommand(problem);
     return this.#deps.outbox.send(GROUP_NAME, encodeUtf8(name));
   }
 
   /** Renames the user, in the group and for later starts. */
-  async renameSelf({ name }: Named): Promise<SendOutcome> {
+  async renameSelf({ name }: { readonly name: string }): Promise<SendOutcome> {
     const problem = nameError(name);
     if (problem !== null) return badCommand(problem);
     // Persisted first: after a crash in between, the next start announces the name.
@@ -116,16 +116,10 @@ export class InfoCommands {
   async setGroupDescription(given: { readonly text: string }): Promise<SendOutcome> {
     const text = given.text.replaceAll(/\r\n?/g, '\n').trim();
     const problem = descriptionProblem(text);
-    if (problem === null)
-      return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }));
-    return badCommand(
-      problem === 'too-long'
-        ? {
-            message: `a description has at most ${DESCRIPTION_LENGTH_MAX} characters`,
-            reason: 'text-too-long',
-          }
-        : 'the description has control characters, or is not well-formed Unicode',
-    );
+    if (problem === 'too-long') return badCommand(DESCRIPTION_TOO_LONG);
+    if (problem !== null)
+      return badCommand('the description has control characters, or is not well-formed Unicode');
+    return this.#enqueueCommand(() => this.#change({ verb: 'describe', text }));
   }
 
   /** Restricts changes of the group info to admins, or allows them to every member again. Only admins may call it. */

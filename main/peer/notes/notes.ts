@@ -65,11 +65,8 @@ export class Notes implements MessageListener {
     if (to.length + boxes.length > NOTE_RECIPIENTS_MAX) {
       return badCommand(`a note has at most ${NOTE_RECIPIENTS_MAX} recipients`);
     }
-    const sealed = (await this.#sealer()).seal(
-      { channel: NOTE_CHANNELS[channel], content },
-      to,
-      boxes,
-    );
+    const sealer = await this.#sealer();
+    const sealed = sealer.seal({ channel: NOTE_CHANNELS[channel], content }, to, boxes);
     return new Promise((settle) => {
       const request = { settle, isAutomatic: true } as const;
       this.#deps.outbox.enqueue({ type: NOTE, content: sealed }, request);
@@ -172,11 +169,8 @@ export class Notes implements MessageListener {
       const { author, body, id, sentAt } = message;
       const record = decodeRecord(body);
       const opened = record && (await sealer()).open(author, record.content);
-      if (
-        opened?.channel !== NOTE_CHANNELS[channel] ||
-        !this.#deps.history.hasValidSignature(message)
-      )
-        return null;
+      if (opened?.channel !== NOTE_CHANNELS[channel]) return null;
+      if (!this.#deps.history.hasValidSignature(message)) return null;
       return { id, author, sentAt, seq, content: opened.content };
     };
   }

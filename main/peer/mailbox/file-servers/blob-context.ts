@@ -3,6 +3,7 @@ import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts
 import type { PeerKey } from '../../../../shared/model.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';
 import { wallNow } from '../../../util/clock.ts';
+import type { deviceStateIn } from '../blob-state.ts';
 import type { MailStore } from '../mail-store.ts';
 import type { MailTopology } from '../mail-topology.ts';
 import type { BlossomClient } from './blossom-client.ts';
@@ -17,6 +18,8 @@ export interface BlobContext extends JobPoolOwner {
   readonly topology: MailTopology;
   readonly self: PeerKey;
   readonly mailStore: MailStore;
+  /** What this device knows of another device's files and history; created if missing. */
+  readonly deviceState: (key: PeerKey) => ReturnType<typeof deviceStateIn>;
   readonly isOwnPerson: (key: PeerKey) => boolean;
   readonly isClosed: () => boolean;
   /** Whether a transfer of this size that the user has not asked for should wait for an unmetered connection. */

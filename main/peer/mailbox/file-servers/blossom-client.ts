@@ -203,11 +203,8 @@ export async function probeFileServer(
   allowed: readonly string[] | RegExp,
 ): Promise<ServerProbe> {
   const client = new BlossomClient(allowed, secureRandomBytes(BLOB_KEY_BYTES));
-  const part = sealPart(
-    secureRandomBytes(BLOB_KEY_BYTES),
-    { index: 0, isLast: true },
-    new Uint8Array(0),
-  );
+  const key = secureRandomBytes(BLOB_KEY_BYTES);
+  const part = sealPart(key, { index: 0, isLast: true }, new Uint8Array(0));
   const hash = await hashOfPart(part);
   const deadline = setTimeout(() => client.close(), PROBE_MS);
   const result = (await client.upload(url, hash, part)) ?? (await client.readBack(url, hash, part));

@@ -131,11 +131,8 @@ export class FileDownloader {
       const part = await download(index);
       if (isStopped()) return 'stopped';
       if (typeof part === 'string') return part === 'unreachable' ? part : 'gone';
-      const content = openPart(
-        fileKeyOf(file),
-        { index, isLast: index === parts.length - 1 },
-        part,
-      );
+      const position = { index, isLast: index === parts.length - 1 };
+      const content = openPart(fileKeyOf(file), position, part);
       if (content === null) return 'gone';
       const manifest = Uint8Array.from(
         content.subarray(0, index === 0 ? parts.length * DIGEST_BYTES : 0),

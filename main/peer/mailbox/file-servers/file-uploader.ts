@@ -17,7 +17,7 @@ import { concatBytes } from '../../../util/bytes.ts';
 import type { SentFile } from '../../files/file-index.ts';
 import type { LocalFiles } from '../../files/mail-port.ts';
 import type { ServiceParts } from '../../services/parts.ts';
-import { deviceStateIn, newUpload, type UploadState } from '../blob-state.ts';
+import { newUpload, type UploadState } from '../blob-state.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
 import { JobPool } from './job-pool.ts';
@@ -94,13 +94,13 @@ export class FileUploader {
 
   /** Starts the uploads that are due, the smallest first. Returns {@link recent}, which the same scan yields. */
   step(): readonly SentFile[] {
-    const { files, topology, self, mailStore } = this.#deps;
+    const { files, topology, self } = this.#deps;
     for (const message of files.index.deleted) this.#discard(message);
     const servers = topology.fileServers;
     if (servers.length === 0) return this.recent;
     const wantedAt = new Map<number, number>();
     for (const { member } of topology.others) {
-      const { wantedAt: at, wants } = deviceStateIn(mailStore.data.blobs, member.key);
+      const { wantedAt: at, wants } = this.#deps.deviceState(member.key);
       for (const id of ageOf(at) < RETENTION_MS ? wants : [])
         wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
     }
@@ -160,7 +160,7 @@ export class FileUploader {
   }
 
   #supportsBlobs(device: PeerKey): boolean {
-    return deviceStateIn(this.#deps.mailStore.data.blobs, device).isAble !== false;
+    return this.#deps.deviceState(device).isAble !== false;
   }
 
   #isLacked(file: SentFile, devices: readonly PeerKey[]): boolean {
@@ -168,9 +168,9 @@ export class FileUploader {
   }
 
   #has(device: PeerKey, { author, digest, message }: SentFile): boolean {
-    const { files, mailStore } = this.#deps;
+    const { deviceState, files } = this.#deps;
     return (
-      deviceStateIn(mailStore.data.blobs, device).has.includes(shortIdOf(message)) ||
+      deviceState(device).has.includes(shortIdOf(message)) ||
       files.holders.of(digest, [author]).includes(device)
     );
   }
@@ -187,10 +187,10 @@ export class FileUploader {
   }
 
   #copiesOf(file: SentFile): number {
-    return this.#deps.uploader.copiesOf(
-      this.#uploadOf(file) ?? newUpload(),
-      fileChunkCount(file.size),
-    );
+    const upload = this.#uploadOf(file);
+    return upload === undefined
+      ? 0
+      : this.#deps.uploader.copiesOf(upload, fileChunkCount(file.size));
   }
 
   #isCheckDue(file: SentFile): boolean {
@@ -205,10 +205,10 @@ export class FileUploader {
     }
     const age = ageOf(file.sentAt);
     if (file.author === self || age >= RECHECK_MS) return true;
-    if (age < AUTHOR_UPLOAD_WAIT_MS) wakeWithin(AUTHOR_UPLOAD_WAIT_MS - age);
-    return (
-      age >= AUTHOR_UPLOAD_WAIT_MS && directory.pointersTo(file.message, file.author).length === 0
-    );
+    if (age >= AUTHOR_UPLOAD_WAIT_MS)
+      return directory.pointersTo(file.message, file.author).length === 0;
+    wakeWithin(AUTHOR_UPLOAD_WAIT_MS - age);
+    return false;
   }
 
   /** Whether a pointer with the hashes of this device's upload exists. */

@@ -89,31 +89,23 @@ export class HistoryDownloader {
     if (next === undefined && spool.mayHaveParts) this.jobs.offer(JOB, '', () => spool.clear());
     // Don't load an offer during a catch-up over a connection, which fetches the same entries.
     if (next === undefined || !runner.isCaughtUp) return;
-    const inputs =
-      servers +
-      blobs.offers
-        .map(({ offer }) => offer.key)
-        .sort()
-        .join();
+    const keys = blobs.offers.map(({ offer }) => offer.key);
+    const inputs = servers + keys.sort().join();
     this.jobs.offer(JOB, inputs, () => this.#load(next).finally(() => (this.#fraction = null)));
   }
 
   async #load(received: ReceivedOffer): Promise<boolean> {
-    const { announce, group, isClosed, applier, spool, mailStore } = this.#deps;
+    const { announce, group, isClosed, applier, runner, spool, mailStore } = this.#deps;
     const { from, offer } = received;
-    const isOfUse =
-      offer.checkpoint.seq > this.#deps.runner.commitIndex && group.roster.isMember(from);
+    const isOfUse = offer.checkpoint.seq > runner.commitIndex && group.roster.isMember(from);
     const verified = isOfUse ? await this.#verify(offer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = mailStore;
-    if (
-      received.trustedTo === offer.checkpoint.seq &&
-      this.#deps.runner.commitIndex >= received.trustedTo
-    ) {
+    if (received.trustedTo === offer.checkpoint.seq && runner.commitIndex >= received.trustedTo) {
       mailStore.keepCheckpoint(offer.checkpoint);
       applier.adopt();
-      mailStore.closeGap(this.#deps.runner.commitIndex);
+      mailStore.closeGap(runner.commitIndex);
     }
     data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
     // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
@@ -155,7 +147,7 @@ export class HistoryDownloader {
       const records = segment.entries.filter(({ kind }) => kind === 'message');
       const follows =
         last === undefined
-          ? segment.prev.seq <= this.#deps.runner.commitIndex
+          ? segment.prev.seq <= runner.commitIndex
           : bytesEqual(last.hash, segment.prevHash);
       last = segment.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, segment)) return 'useless';
@@ -187,16 +179,15 @@ export class HistoryDownloader {
     const anchors = [group.knownGroup?.roots.founder, ...mailStore.data.blobs.welcomedBy];
     const mayBegin = anchors.includes(signer) || anchors.includes(sender);
     return (
-      (this.#deps.runner.commitIndex > 0 || mayBegin) &&
-      runner.replica?.trustsCheckpointBy(signer) === true
+      (runner.commitIndex > 0 || mayBegin) && runner.replica?.trustsCheckpointBy(signer) === true
     );
   }
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
   async #adopt(received: ReceivedOffer, { checkpoints, ends }: Verified): Promise<void> {
     const { isClosed, mailStore, runner } = this.#deps;
-    for (let before = -1; before < this.#deps.runner.commitIndex;) {
-      before = this.#deps.runner.commitIndex;
+    for (let before = -1; before < runner.commitIndex;) {
+      before = runner.commitIndex;
       const trusted = checkpoints.findLast(({ by }) => this.#trusts(by, received.from));
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
       mailStore.scheduleSave();
@@ -206,7 +197,7 @@ export class HistoryDownloader {
         if (end <= runner.commitIndex || runner.commitIndex >= received.trustedTo) continue;
         const segment = await this.#segmentAt(received.offer, index);
         if (typeof segment === 'string' || isClosed()) return;
-        const commit = this.#deps.runner.commitIndex;
+        const commit = runner.commitIndex;
         open = [...open, ...segment.entries].filter(
           ({ seq }) => seq > commit && seq <= received.trustedTo,
         );
@@ -240,7 +231,7 @@ export class HistoryDownloader {
     const mail = { kind: 'checkpoint', by, seq, hash, promised: null, segment } as const;
     runner.queueAndSchedule({ kind: 'mail', mail });
     runner.runTurn();
-    return this.#deps.runner.commitIndex >= seq ? 'committed' : 'refused';
+    return runner.commitIndex >= seq ? 'committed' : 'refused';
   }
 
   #report(fraction: number): void {

@@ -19,7 +19,7 @@ import { hexOf } from '../../../util/bytes.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import { secureRandomBytes } from '../../keys/identity.ts';
 import type { ServiceParts } from '../../services/parts.ts';
-import { deviceStateIn, newUpload, type OwnHistory } from '../blob-state.ts';
+import { newUpload, type OwnHistory } from '../blob-state.ts';
 import type { LetterComposer } from '../letter-composer.ts';
 import { ageOf, type BlobContext, RECHECK_MS } from './blob-context.ts';
 import type { BlobUploader } from './blob-uploader.ts';
@@ -67,7 +67,7 @@ export class HistoryUploader {
 
   /** Tracks from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
-    const device = deviceStateIn(this.#deps.mailStore.data.blobs, sender.key);
+    const device = this.#deps.deviceState(sender.key);
     const isFar = this.#deps.runner.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
     device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
@@ -80,9 +80,8 @@ export class HistoryUploader {
   onOffer({ blobs, sentAt }: Letter): void {
     const offer = blobs?.offer ?? null;
     if (offer === null) return;
-    const { data } = this.#deps.mailStore;
     for (const key of this.#devicesAmong(offer.to))
-      deviceStateIn(data.blobs, key).openOffer = { id: offerIdOf(offer), sentAt };
+      this.#deps.deviceState(key).openOffer = { id: offerIdOf(offer), sentAt };
   }
 
   /** Called once a letter of this device is on a relay. A partial welcome makes a history due. */
@@ -92,17 +91,15 @@ export class HistoryUploader {
     if (unannounced !== undefined && unannounced.offer === letter.blobs?.offer)
       unannounced.offer = null;
     if (letter.welcome?.hasHistory !== false) return;
-    const { data } = this.#deps.mailStore;
     for (const key of this.#devicesAmong(letter.recipients))
-      Object.assign(deviceStateIn(data.blobs, key), { isBehind: true, openOffer: null });
+      Object.assign(this.#deps.deviceState(key), { isBehind: true, openOffer: null });
     this.#dueAt = 0;
   }
 
   step(isFlushing: boolean): void {
-    const { topology, spool, mailStore, wakeWithin } = this.#deps;
+    const { runner, topology, spool, mailStore, wakeWithin } = this.#deps;
     const { blobs, checkpoint } = mailStore.data;
-    if (checkpoint !== null && checkpoint.seq <= this.#deps.runner.commitIndex)
-      blobs.checkpoint = checkpoint;
+    if (checkpoint !== null && checkpoint.seq <= runner.commitIndex) blobs.checkpoint = checkpoint;
     const servers = topology.fileServers.join();
     if (servers !== '') this.#shareCheckpoint(isFlushing);
     if (this.jobs.isRunning(JOB)) return;
@@ -139,12 +136,12 @@ export class HistoryUploader {
       .filter((one) => !absent.includes(one) && !runner.wasEverVoter(one.member.key))
       .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
       .map(({ member }) => member.key);
-    const isStale = this.#deps.runner.commitIndex - seq > LAG_ENTRIES_MAX;
+    const isStale = runner.commitIndex - seq > LAG_ENTRIES_MAX;
     if (!phones.some((key) => isStale || !to.has(key))) return;
     if (!isFlushing && monotonicNow() < at + CHECKPOINT_INTERVAL_MS)
       return this.#deps.wakeWithin(CHECKPOINT_INTERVAL_MS);
     this.#lastCheckpointLetter = {
-      seq: this.#deps.runner.commitIndex,
+      seq: runner.commitIndex,
       at: monotonicNow(),
       to: new Set([...to, ...phones]),
     };
@@ -171,14 +168,12 @@ export class HistoryUploader {
   get #dueDevices(): readonly PeerKey[] {
     const { mailStore, runner, self, topology } = this.#deps;
     const { blobs } = mailStore.data;
-    const end = Math.min(
-      this.#deps.runner.commitIndex,
-      runner.wasEverVoter(self) ? Infinity : (blobs.checkpoint?.seq ?? 0),
-    );
+    const signedTo = runner.wasEverVoter(self) ? Infinity : (blobs.checkpoint?.seq ?? 0);
+    const end = Math.min(runner.commitIndex, signedTo);
     return topology.absent
       .map(({ member }) => member.key)
       .filter((key) => {
-        const { isAble, isBehind, offeredAt, openOffer } = deviceStateIn(blobs, key);
+        const { isAble, isBehind, offeredAt, openOffer } = this.#deps.deviceState(key);
         const isWaiting = isBehind && isAble !== false && openOffer === null;
         return isWaiting && ageOf(offeredAt) >= HISTORY_INTERVAL_MS && this.#commitOf(key) < end;
       });
@@ -186,8 +181,7 @@ export class HistoryUploader {
 
   #isNeeded({ madeAt, offer, seq, to }: OwnHistory): boolean {
     const lacks = (key: PeerKey): boolean =>
-      this.#commitOf(key) < seq &&
-      deviceStateIn(this.#deps.mailStore.data.blobs, key).isAble !== false;
+      this.#commitOf(key) < seq && this.#deps.deviceState(key).isAble !== false;
     // Until a letter has announced the offer, this disk holds both the blob and its key, so the lifetime is shorter.
     const lifetimeMs = offer === null ? RETENTION_MS : 2 * DAY_MS;
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(recipientOf)).some(lacks);
@@ -220,18 +214,15 @@ export class HistoryUploader {
       const segment = await composer.segmentOf(entries);
       if (segment === null || isClosed()) return false;
       from += entries.length;
-      const part = sealPart(
-        key,
-        { index: parts.length, isLast: from > seq },
-        encodeSegment(segment),
-      );
+      const position = { index: parts.length, isLast: from > seq };
+      const part = sealPart(key, position, encodeSegment(segment));
       const hash = await hashOfPart(part);
       await spool.write(hash, part);
       parts.push(hash);
     }
     const { blobs } = mailStore.data;
     const offer = { to: to.map(recipientOf), key: hexOf(key), parts, checkpoint };
-    for (const one of to) deviceStateIn(blobs, one).offeredAt = wallNow();
+    for (const one of to) this.#deps.deviceState(one).offeredAt = wallNow();
     if (from <= seq) logger.info('history-too-large', { seq });
     else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
     mailStore.scheduleSave();
@@ -264,7 +255,7 @@ export class HistoryUploader {
       const joinedAt =
         this.#deps.topology.others.find(({ member }) => member.key === key)?.publishedAt ?? 0;
       if (ageOf(Math.max(heardAt, joinedAt)) < RETENTION_MS)
-        deviceStateIn(mailStore.data.blobs, key).openOffer = null;
+        this.#deps.deviceState(key).openOffer = null;
     }
     return true;
   }

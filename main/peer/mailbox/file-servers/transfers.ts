@@ -90,6 +90,7 @@ export class FileServerTransfers implements FileMailer {
         // The mail state stores that a receipt is due, so the announcement is posted even after a restart.
         mailStore.requireReceipt('due');
       },
+      deviceState: (key) => deviceStateIn(mailStore.data.blobs, key),
       isOwnPerson: (key) => group.isOwnPerson(key),
       isClosed: () => this.#isClosed,
       isTooCostly: (bytes) => bytes > SMALL_FILE_BYTES_MAX && isMetered?.(bytes) === true,
@@ -167,7 +168,7 @@ export class FileServerTransfers implements FileMailer {
     this.#historyUploader.onOffer(letter);
     if (!isNewest) return;
     this.#historyUploader.onReceipt(letter);
-    const device = deviceStateIn(this.#deps.mailStore.data.blobs, letter.sender.key);
+    const device = this.#context.deviceState(letter.sender.key);
     const { has = [], wants = [] } = letter.blobs ?? {};
     if (wants.some((id) => !device.wants.includes(id)) || ageOf(device.wantedAt) > HOUR_MS)
       device.wantedAt = wallNow();
@@ -178,16 +179,14 @@ export class FileServerTransfers implements FileMailer {
   onHolder(digest: string, device: PeerKey): void {
     if (this.#deps.topology.fileServers.length === 0) return;
     const sent = this.#files?.local.index.sentWith(digest) ?? [];
-    this.#trackHeld(
-      device,
-      sent.map(({ message }) => shortIdOf(message)),
-    );
+    const ids = sent.map(({ message }) => shortIdOf(message));
+    this.#trackHeld(device, ids);
     this.#wakeWithin(0);
   }
 
   /** A file counts as received even if its reader has removed the local copy since. */
   #trackHeld(key: PeerKey, ids: readonly number[]): void {
-    const device = deviceStateIn(this.#deps.mailStore.data.blobs, key);
+    const device = this.#context.deviceState(key);
     device.has = [...new Set([...device.has, ...ids])].slice(-HAS_MAX);
     this.#deps.mailStore.scheduleSave();
   }
@@ -210,13 +209,8 @@ export class FileServerTransfers implements FileMailer {
 
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
   async reachesAllDevices(message: MessageId): Promise<boolean> {
-    const { topology, mailStore } = this.#deps;
-    if (
-      topology.others.some(
-        ({ member }) => deviceStateIn(mailStore.data.blobs, member.key).isAble !== true,
-      )
-    )
-      return false;
+    const { deviceState, topology } = this.#context;
+    if (topology.others.some(({ member }) => deviceState(member.key).isAble !== true)) return false;
     await withTimeout(this.flush(), FIRST_COPY_MS);
     const mail = this.mailOf(this.#files?.local.index.sent.get(message)?.digest ?? '');
     return mail !== null && 'copies' in mail && (mail.copies > 0 || mail.kind === 'unneeded');
@@ -293,12 +287,9 @@ export class FileServerTransfers implements FileMailer {
     const { local, sender } = this.#files;
     const { self } = this.#context;
     const own = recent.filter(({ author }) => author === self);
-    if (
-      recent.some(
-        ({ author, message }) => author !== self && this.#previousFiles?.has(message) === false,
-      )
-    )
-      this.#deps.mailStore.requireReceipt('due');
+    const hasArrived = ({ author, message }: SentFile): boolean =>
+      author !== self && this.#previousFiles?.has(message) === false;
+    if (recent.some(hasArrived)) this.#deps.mailStore.requireReceipt('due');
     this.#previousFiles = new Set(recent.map(({ message }) => message));
     for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);
     const before = this.#reportedMail;

@@ -57,13 +57,8 @@ export function randomSigner(): Uint8Array {
   return schnorr.utils.randomSecretKey(crypto.randomFill(new Uint8Array(48)));
 }
 
-function hashOf({
-  content,
-  created_at,
-  kind,
-  pubkey,
-  tags,
-}: Omit<NostrEvent, 'id' | 'sig'>): Uint8Array {
+function hashOf(event: Omit<NostrEvent, 'id' | 'sig'>): Uint8Array {
+  const { content, created_at, kind, pubkey, tags } = event;
   return crypto.sha256(encodeUtf8(JSON.stringify([0, pubkey, created_at, kind, tags, content])));
 }
 

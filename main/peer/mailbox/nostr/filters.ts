@@ -45,12 +45,8 @@ export function nextQueryOf<One extends Backlog>(
     if (keys.size === KEYS_PER_REQUEST[field]) break;
     if (keys.has(key)) continue;
     const last = groups.at(-1);
-    if (
-      last !== undefined &&
-      since - last.since <= MERGE_S &&
-      last.keys.length < KEYS_PER_FILTER[field]
-    )
-      last.keys.push(key);
+    const hasRoom = last !== undefined && last.keys.length < KEYS_PER_FILTER[field];
+    if (hasRoom && since - last.since <= MERGE_S) last.keys.push(key);
     else if (groups.length < FILTERS_PER_REQUEST) groups.push({ since, keys: [key] });
     else break;
     keys.add(key);

@@ -66,12 +66,8 @@ class RelayPool implements Relays {
   readonly #subscriptions = new Set<RelaySubscription>();
   #isClosed = false;
 
-  constructor({
-    allowed,
-    folder = null,
-    logger,
-    webSockets = platformWebSockets,
-  }: RelayPoolOptions) {
+  constructor(options: RelayPoolOptions) {
+    const { allowed, folder = null, logger, webSockets = platformWebSockets } = options;
     this.#isAllowed = (url) =>
       allowed instanceof RegExp ? allowed.test(url) : allowed.map(withoutFinalSlash).includes(url);
     this.#logger = logger;
@@ -102,7 +98,9 @@ class RelayPool implements Relays {
   }
 
   post(request: PostRequest): Promise<PostResult | null> {
-    return this.#posts.post(request, this.#connections(request.relays));
+    const connections = request.relays.map((url) => this.#relay(url).connection);
+    // Equivalent URLs count as one relay.
+    return this.#posts.post(request, distinctBy(normalised, connections));
   }
 
   holds(relay: string, id: string): Promise<boolean | null> {
@@ -139,12 +137,6 @@ class RelayPool implements Relays {
     this.#posts.close();
     for (const { prober } of this.#probes.values()) prober.cancel();
     for (const { connection } of this.#relays.values()) connection.close();
-  }
-
-  /** The connections to these relays. Equivalent URLs share a connection. */
-  #connections(urls: readonly string[]): RelayConnection[] {
-    const all = urls.map((url) => this.#relay(url).connection);
-    return distinctBy(normalised, all);
   }
 
   #relay(url: string): Relay {

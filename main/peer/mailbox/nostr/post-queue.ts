@@ -4,6 +4,7 @@ import { COPIES } from '../../../../shared/mailbox/state.ts';
 import { Alarm } from '../../../util/clock.ts';
 import type { PostPriority, PostRequest, PostResult } from '../../network/nostr-relays.ts';
 import { addressOf, distinctBy } from './address.ts';
+import { coalesced } from './coalesced.ts';
 import { EPHEMERAL_KIND, eventOf, type NostrEvent, STORED_KIND } from './event.ts';
 import type { RelayConnection } from './relay-connection.ts';
 import { relayRefusalOf } from './reply.ts';
@@ -23,6 +24,10 @@ interface WaitingPost {
 }
 
 export class PostQueue {
+  readonly dispatchSoon = coalesced(
+    (run) => queueMicrotask(run),
+    () => this.#dispatch(),
+  );
   /** In order of arrival. */
   readonly #waiting = new Set<WaitingPost>();
   /**
@@ -34,7 +39,6 @@ export class PostQueue {
   readonly #writes = new Map<RelayConnection, Promise<boolean>>();
   readonly #alarm = new Alarm(() => this.#dispatch());
   #serial = 0;
-  #isDispatchDue = false;
   #isClosed = false;
 
   async post(request: PostRequest, relays: readonly RelayConnection[]): Promise<PostResult | null> {
@@ -54,15 +58,6 @@ export class PostQueue {
       request.signal.removeEventListener('abort', withdraw);
       for (const release of releases) release();
     }
-  }
-
-  dispatchSoon(): void {
-    if (this.#isDispatchDue) return;
-    this.#isDispatchDue = true;
-    queueMicrotask(() => {
-      this.#isDispatchDue = false;
-      this.#dispatch();
-    });
   }
 
   close(): void {
@@ -87,10 +82,8 @@ export class PostQueue {
       const spare = priority === 'offer' ? OFFER_RESERVE : 0;
       const ready = this.#ready(usable, (relay) => spare + (reserved.get(relay) ?? 0));
       const targets = distinctBy(addressOf, ready).slice(0, COPIES);
-      if (
-        targets.length > 0 &&
-        targets.length >= Math.min(COPIES, distinctBy(addressOf, usable).length)
-      ) {
+      const copiesNeeded = Math.min(COPIES, distinctBy(addressOf, usable).length);
+      if (targets.length > 0 && targets.length >= copiesNeeded) {
         this.#waiting.delete(post);
         for (const relay of targets) this.#takeToken(relay);
         post.settle(this.#send(post, targets, kind));

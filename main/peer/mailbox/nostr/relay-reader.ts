@@ -1,5 +1,6 @@
 /** Reads one relay for all subscribers: their keys share a few live subscriptions, and their backlogs a few queries. */
 import { wallNow } from '../../../util/clock.ts';
+import { coalesced } from './coalesced.ts';
 import { relayEventOf, type NostrEvent, secondsOf, STORED_KIND } from './event.ts';
 import { type Backlog, type BacklogFilter, liveRequestsOf, nextQueryOf } from './filters.ts';
 import { fetchPages } from './pagination.ts';
@@ -32,12 +33,16 @@ interface SessionState {
 }
 
 export class RelayReader {
+  /** Deferred, so that changes are batched, and no listener is called from within its own call. */
+  readonly refreshSoon = coalesced(
+    (run) => queueMicrotask(run),
+    () => this.#refresh(),
+  );
   readonly #connection: RelayConnection;
   /** Maps each subscriber to the function that releases its hold on the connection. */
   readonly #subscribers = new Map<Subscriber, () => void>();
   #state: SessionState | null = null;
   #lastStatusJson: string;
-  #isRefreshDue = false;
 
   constructor(connection: RelayConnection) {
     this.#connection = connection;
@@ -57,17 +62,6 @@ export class RelayReader {
     if (this.#subscribers.delete(subscriber)) this.refreshSoon();
   }
 
-  /** Deferred, so that changes are batched, and no listener is called from within its own call. */
-  refreshSoon(): void {
-    if (this.#isRefreshDue) return;
-    this.#isRefreshDue = true;
-    queueMicrotask(() => {
-      this.#isRefreshDue = false;
-      this.#announceStatus();
-      this.#refresh();
-    });
-  }
-
   #announceStatus(): void {
     const status = JSON.stringify(this.#connection.status);
     if (status === this.#lastStatusJson) return;
@@ -76,6 +70,7 @@ export class RelayReader {
   }
 
   #refresh(): void {
+    this.#announceStatus();
     const { session } = this.#connection;
     if (session === null) {
       this.#state = null;

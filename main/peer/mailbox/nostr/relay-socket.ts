@@ -3,6 +3,7 @@ import { runtime } from '#platform/runtime';
 import type { WebSocketClient, WebSocketEnd, WebSockets } from '#platform/websocket';
 import type { TokenBucket } from '../../../../shared/util/token-bucket.ts';
 import { monotonicNow } from '../../../util/clock.ts';
+import { coalesced } from './coalesced.ts';
 import type { ReadBudget } from './read-budget.ts';
 import { parseReply, type Reply } from './reply.ts';
 
@@ -33,9 +34,12 @@ export class RelaySocket {
   readonly #frames: TokenBucket;
   readonly #listener: RelaySocketListener;
   readonly #client: WebSocketClient;
+  readonly #drainSoon = coalesced(
+    (run) => runtime.setImmediate(run),
+    () => this.#drain(),
+  );
   #inbox: string[] = [];
   #inboxChars = 0;
-  #isDraining = false;
   /** Reported once the inbox is empty: a relay may explain a refusal and hang up. */
   #end: WebSocketEnd | null = null;
 
@@ -80,15 +84,6 @@ export class RelaySocket {
     }
     this.#inbox.push(text);
     this.#drainSoon();
-  }
-
-  #drainSoon(): void {
-    if (this.#isDraining) return;
-    this.#isDraining = true;
-    runtime.setImmediate(() => {
-      this.#isDraining = false;
-      this.#drain();
-    });
   }
 
   #drain(): void {
