@@ -71,7 +71,7 @@ test('a thief who keeps a copy and lets the device move away can’t come back w
   await laptop.devices.requests.retireSelf({ isOn: true });
   await until(() => expect(desktop.deviceNames).toEqual(['Desktop']));
   await until(() =>
-    expect(ben.status('Choir').members.find((one) => one.key === key)?.retired).toBe(true),
+    expect(ben.status('Choir').members.find((member) => member.key === key)?.retired).toBe(true),
   );
   await copy.start();
   await until(() => expect(copy.manager.list()[0]?.hasMembershipEnded).toBe(true));
@@ -157,7 +157,7 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
     { to },
   );
   await until(() => expect(desktop.card('Plant').notificationLevel).toBe('off'));
-  expect(desktop.view.list.find((one) => one.id === id)).toMatchObject({
+  expect(desktop.view.list.find((device) => device.id === id)).toMatchObject({
     name: 'Phone',
     groups: [{ name: 'Choir' }],
   });
@@ -165,12 +165,16 @@ test('a thief can’t pass off a key in a planted group as the phone, and that g
   await phone.start();
   await phone.untilSettled('Choir');
   await plant(laptop, phone, thief);
-  await until(() => expect(desktop.view.list.find((one) => one.id === id)?.groups).toHaveLength(2));
+  await until(() =>
+    expect(desktop.view.list.find((device) => device.id === id)?.groups).toHaveLength(2),
+  );
   await desktop.retire('Laptop');
   const { key } = phone.status('Plant');
   valueOf(await planted.devices.retire({ device: key, isLost: true }));
   await until(() =>
-    expect(desktop.status('Plant').members.find((one) => one.key === key)?.retired).toBe(true),
+    expect(desktop.status('Plant').members.find((member) => member.key === key)?.retired).toBe(
+      true,
+    ),
   );
   await meet('Later', ben, desktop);
   await until(() => expect(phone.groupNames).toEqual(['Choir', 'Later']));

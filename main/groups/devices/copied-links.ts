@@ -33,6 +33,7 @@ export async function makeCopiedLink(membership: SyncedGroup): Promise<string | 
   return made.value.link.replace('&group=', `${via}&group=`);
 }
 
+/** Splits pasted text into its device links. */
 export function linksIn(pasted: string): readonly string[] {
   return pasted.split(/(?=lockstep:\/\/device)/i).filter(hasDeviceInvite);
 }

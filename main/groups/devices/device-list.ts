@@ -34,8 +34,8 @@ export function listDevices(source: DeviceListSource): readonly DeviceView[] {
       isOnline: entries.some(({ member, status }) => isDeviceLive(status, member.key)),
       linkedAt: profile?.linkedAt ?? null,
       groups: entries.map(({ session }) => ({ ref: session.ref, name: session.card().name })),
-      awaited: awaited.filter((each) => each === id).length,
-      descendants: descendantsOf(id, all).filter((each) => ids.has(each)),
+      awaited: awaited.filter((invited) => invited === id).length,
+      descendants: descendantsOf(id, all).filter((descendant) => ids.has(descendant)),
       isVouched: known?.isVouched === true || ancestors.includes(id),
       openInvites: entries.flatMap(({ member, peer }) => peer.devices.invitationsOf(member.key))
         .length,
@@ -51,7 +51,9 @@ export function invitedDevicesIn(
   now: number,
 ): readonly DeviceId[] {
   if (Object.keys(state.issued).length === 0) return [];
-  const open = peer.devices.invites().filter((one) => one.used > 0 || isInviteUsable(one, now));
+  const open = peer.devices
+    .invites()
+    .filter((invite) => invite.used > 0 || isInviteUsable(invite, now));
   const ids = new Set(open.flatMap(({ key }) => state.issued[key] ?? []));
   return [...ids].filter((id) => !own.some(({ device }) => device === id));
 }
@@ -62,9 +64,10 @@ export function invitedDevicesIn(
  */
 function ancestorsIn({ own, state, status }: SyncedGroup): readonly DeviceId[] {
   if (state.offeredBy.length > 0) return [];
-  const line = new Set([status.key]);
-  for (const at of line) line.add(own.find(({ key }) => key === at)?.linkedBy ?? at);
-  return own.filter(({ key }) => line.has(key)).map(({ device }) => device);
+  const lineage = new Set([status.key]);
+  for (const linked of lineage)
+    lineage.add(own.find(({ key }) => key === linked)?.linkedBy ?? linked);
+  return own.filter(({ key }) => lineage.has(key)).map(({ device }) => device);
 }
 
 /** The devices that a device has linked, transitively. The search stops at this device, whose links the user has confirmed. */

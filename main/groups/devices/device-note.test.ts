@@ -14,7 +14,7 @@ test('the offers of 300 groups are split over notes that each fit, and all arriv
   }));
   const encoded = notesWithOffers(offers).map(encodeNote);
   expect(Math.max(...encoded.map(({ length }) => length))).toBeLessThanOrEqual(NOTE_BYTES_MAX);
-  const notes = encoded.map((one) => decodeNote(deviceNote, one));
+  const notes = encoded.map((bytes) => decodeNote(deviceNote, bytes));
   expect(notes.flatMap((note) => (note?.kind === 'groups' ? note.groups : []))).toEqual(offers);
 });
 

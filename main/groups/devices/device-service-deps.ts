@@ -28,6 +28,6 @@ export interface DeviceServiceDeps {
   readonly host?: string;
   /** Serves the web app through which phones connect to a group, and resolves with its URL. Not available in a browser. */
   readonly servePage?: (ref: GroupRef) => Promise<Result<string, PeerError>>;
-  /** Called when this device starts joining a group that was offered to it, without a form. */
+  /** Called when this device starts joining a group that was offered to it, for which the user has filled in no join form. */
   readonly onJoining: (ref: GroupRef) => void;
 }

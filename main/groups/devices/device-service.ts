@@ -22,7 +22,7 @@ import { DeviceStore, freshDeviceState } from './device-store.ts';
 import { DeviceSync } from './device-sync.ts';
 import { announceLeaving } from './group-offers.ts';
 import { linkRoutesOf } from './link-routes.ts';
-import { Linking, newSelf } from './linking.ts';
+import { Linking, createLocalDevice } from './linking.ts';
 import {
   type DeviceDeps,
   joinObstacleFor,
@@ -52,7 +52,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   constructor(options: DeviceServiceDeps) {
     const { defaultName, host = ALL_INTERFACES, logger, store } = options;
-    this.#deviceStore = new DeviceStore(store, newSelf(options, defaultName), logger);
+    this.#deviceStore = new DeviceStore(store, createLocalDevice(options, defaultName), logger);
     const base = { ...options, host, deviceStore: this.#deviceStore };
     this.#deps = { ...base, syncedGroups: new SyncedGroups(base) };
     this.#retirement = new Retirement(this.#deps);
@@ -66,10 +66,10 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   view(): Omit<DevicesView, 'routes'> {
     const { manager, syncedGroups } = this.#deps;
     const { state } = this.#deviceStore;
-    const everywhere = syncedGroups.allIncludingUnshared();
-    const all = everywhere.filter(({ ref }) => syncedGroups.isShared(ref));
-    const { retired } = syncedGroups.trust(all);
-    const list = listDevices({ state, all: everywhere, retired, now: wallNow() });
+    const includingUnshared = syncedGroups.allIncludingUnshared();
+    const shared = includingUnshared.filter(({ ref }) => syncedGroups.isShared(ref));
+    const { retired } = syncedGroups.trust(shared);
+    const list = listDevices({ state, all: includingUnshared, retired, now: wallNow() });
     const { offer, request } = this.linking.view;
     const isBeforeGrant = offer !== null && offer.kind !== 'linked';
     const targets = isBeforeGrant
@@ -79,9 +79,9 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
       list,
       offer,
       request,
-      leftOut: this.#leftOut(all, targets),
+      leftOut: this.#leftOut(shared, targets),
       withheld: state.withheld.flatMap((ref) => manager.get(ref)?.card().name ?? []),
-      retiringFrom: state.isMoving ? all.map(({ session }) => session.card().name) : null,
+      retiringFrom: state.isMoving ? shared.map(({ session }) => session.card().name) : null,
     };
   }
 
@@ -104,8 +104,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */
   renewId(): void {
-    this.#deviceStore.setIdentity(newSelf(this.#deps, this.#deps.defaultName));
-    this.#commit();
+    this.#deviceStore.setIdentity(createLocalDevice(this.#deps, this.#deps.defaultName));
+    this.#saveAndNotify();
   }
 
   async offerPairingLink({ route }: Args<'offerPairingLink'>): Promise<null> {
@@ -135,19 +135,19 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   shareGroups(): null {
     this.#deviceStore.setWithheld([]);
     void this.linking.end();
-    this.#commit();
+    this.#saveAndNotify();
     return null;
   }
 
   renameDevice(args: Args<'renameDevice'>): null {
     this.#deviceStore.renameSelf(this.#nameFrom(args.name));
-    this.#commit();
+    this.#saveAndNotify();
     return null;
   }
 
   async retireDevices({ ids }: Args<'retireDevices'>): Promise<Answer<'retireDevices'>> {
     const refused = await this.sync.run(() => this.#retirement.retire(ids));
-    this.#commit();
+    this.#saveAndNotify();
     if (refused.length === 0) return ok(null);
     return notReady(t.devices.retire.failed(refused.map(({ session }) => session.card().name)));
   }
@@ -155,7 +155,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   retireSelf({ isOn }: Args<'retireSelf'>): null {
     this.#deviceStore.setRetiring(isOn);
     this.#retirement.stopRetiringSelf();
-    this.#commit();
+    this.#saveAndNotify();
     return null;
   }
 
@@ -171,8 +171,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     const isKept = ({ hasMembershipEnded, ref }: GroupSession): boolean =>
       !hasMembershipEnded && !state.withheld.includes(ref);
     if (state.isMoving && !this.#deps.manager.list().some(isKept))
-      this.#deviceStore.replace(freshDeviceState(newSelf(this.#deps, state.self.name)));
-    this.#commit();
+      this.#deviceStore.replace(freshDeviceState(createLocalDevice(this.#deps, state.self.name)));
+    this.#saveAndNotify();
   }
 
   async close(): Promise<void> {
@@ -185,15 +185,18 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#deps.defaultName;
   }
 
-  #commit(): void {
+  #saveAndNotify(): void {
     this.#deviceStore.save();
     this.#deps.manager.notifyChanged();
   }
 
   /** The groups that can't be shared: a device in `targets` is no member and can't join, or the group has failed to open on this device. */
-  #leftOut(all: readonly SyncedGroup[], targets: readonly TargetDevice[]): readonly LeftOutGroup[] {
+  #leftOut(
+    shared: readonly SyncedGroup[],
+    targets: readonly TargetDevice[],
+  ): readonly LeftOutGroup[] {
     if (targets.length === 0) return [];
-    const blocked = all.flatMap((membership) =>
+    const blocked = shared.flatMap((membership) =>
       targets
         .filter(({ id }) => !membership.own.some(({ device }) => device === id))
         .flatMap((device) => joinObstacleFor(device, membership) ?? [])

@@ -1,4 +1,4 @@
-/** `devices.json`: what this device knows of the user's other ones. An app that was never linked has no such file. */
+/** `devices.json`: what this device knows about the user's other devices. An app that was never linked has no such file. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
 import { JsonDocument } from '../../util/json-document.ts';
@@ -52,7 +52,7 @@ const stateSchema = v.object({
   /** The private half of `self.id`. */
   secret: key,
   devices: v.record(deviceId, knownDeviceSchema),
-  /** The devices that the user has retired here. */
+  /** The devices that the user has retired on this device. */
   retired: v.array(v.string()),
   /** By `GroupRef`. */
   groups: v.record(v.string(), groupStateSchema),
@@ -72,7 +72,7 @@ const stateSchema = v.object({
 });
 
 export type DeviceState = Inferred<typeof stateSchema>;
-export type SharedGroup = Inferred<typeof groupStateSchema>;
+export type GroupSyncState = Inferred<typeof groupStateSchema>;
 type KnownDevice = Inferred<typeof knownDeviceSchema>;
 
 /** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
@@ -151,7 +151,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
     this.#update({ devices: { ...this.data.devices, [device.id]: device } });
   }
 
-  /** This device never counts as retired here. */
+  /** Ignores this device's own id. */
   addRetired(ids: readonly DeviceId[]): void {
     const { retired, self } = this.data;
     this.#update({ retired: [...new Set([...retired, ...ids])].filter((id) => id !== self.id) });
@@ -162,7 +162,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
   }
 
   removeLeaving(key: string): void {
-    this.#update({ leaving: this.data.leaving.filter((one) => one !== key) });
+    this.#update({ leaving: this.data.leaving.filter((otherKey) => otherKey !== key) });
   }
 
   /** A group's newer offer replaces its older one. */
@@ -172,7 +172,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
 
   /** Does nothing if a newer offer has replaced this one. */
   dropOffer(offer: GroupOffer): void {
-    const others = Object.entries(this.data.arrivals).filter(([, one]) => one !== offer);
+    const others = Object.entries(this.data.arrivals).filter(([, queued]) => queued !== offer);
     this.#update({ arrivals: Object.fromEntries(others) });
   }
 
@@ -185,7 +185,7 @@ export class DeviceStore extends JsonDocument<DeviceState> {
   }
 
   /** A group's state, created if missing. The object stays the same, and shows later updates. */
-  group(ref: GroupRef): SharedGroup {
+  group(ref: GroupRef): GroupSyncState {
     const known = this.data.groups[ref];
     if (known !== undefined) return known;
     const told = { keys: [], version: 0, choices: NO_MUTES, marks: { readTo: 0 }, activeAt: 0 };
@@ -195,17 +195,17 @@ export class DeviceStore extends JsonDocument<DeviceState> {
   }
 
   /** `state` is what {@link group} has returned. If the group was forgotten since, the update is not stored. */
-  updateGroup(state: SharedGroup, fields: Partial<SharedGroup>): void {
+  updateGroup(state: GroupSyncState, fields: Partial<GroupSyncState>): void {
     Object.assign(state, fields);
   }
 
   /** The first claim to a key wins. */
-  addClaim(state: SharedGroup, key: string, claim: SharedGroup['keys'][string]): void {
+  addClaim(state: GroupSyncState, key: string, claim: GroupSyncState['keys'][string]): void {
     this.updateGroup(state, { keys: { ...state.keys, [key]: state.keys[key] ?? claim } });
   }
 
   forgetGroup(ref: GroupRef): void {
     const { [ref]: _forgotten, ...groups } = this.data.groups;
-    this.#update({ groups, withheld: this.data.withheld.filter((one) => one !== ref) });
+    this.#update({ groups, withheld: this.data.withheld.filter((otherRef) => otherRef !== ref) });
   }
 }

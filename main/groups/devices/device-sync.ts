@@ -18,16 +18,16 @@ const READ_MARKS_DELAY_MS = 2 * 3_600_000;
 const HAND_OVER_POLL_MS = 500;
 
 /** Timeout after which the queue starts the next task, because a group's disk may hang; milliseconds. */
-const TASK_MAX_MS = 10_000;
+const TASK_TIMEOUT_MS = 10_000;
 
 export class DeviceSync {
   readonly #deps: DeviceDeps;
   readonly #retirement: Retirement;
   readonly #notes: NoteBus<DeviceNote>;
   readonly #reconciler: Reconciler;
-  readonly #served = new Set<GroupRef>();
+  readonly #servedGroups = new Set<GroupRef>();
   /** The sets of abandoned keys whose retirement was attempted: each is tried once per run of the app. */
-  readonly #abandoned = new Set<string>();
+  readonly #triedKeySets = new Set<string>();
   readonly #reconcileDue = new Alarm(() => this.#reconciler.reconcile());
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
@@ -37,7 +37,7 @@ export class DeviceSync {
     this.#retirement = retirement;
     this.#reconciler = new Reconciler({
       reconcile: () => this.#reconcile(),
-      taskTimeoutMs: TASK_MAX_MS,
+      taskTimeoutMs: TASK_TIMEOUT_MS,
       logger,
     });
     this.#notes = new NoteBus<DeviceNote>({
@@ -72,7 +72,7 @@ export class DeviceSync {
     const { deviceStore, syncedGroups } = this.#deps;
     this.#readMarksDue.clear();
     const sent = await Promise.all(
-      syncedGroups.all().map((one) => sendStateIfDue(this.#deps, one, true)),
+      syncedGroups.all().map((membership) => sendStateIfDue(this.#deps, membership, true)),
     );
     deviceStore.save();
     return sent.includes(true);
@@ -90,14 +90,16 @@ export class DeviceSync {
     if (manager.isShutDown) return;
     await this.#notes.listen(syncedGroups.all().filter(({ own }) => own.length > 1));
     await this.#retireAbandoned(syncedGroups.all());
-    await this.#followLeaving();
+    await this.#leaveGroupsLeftElsewhere();
     await this.#retirement.enforce(syncedGroups.allIncludingUnshared());
     await advanceOffers(deps, syncedGroups.all());
     await this.#servePhones();
     await revokeUnneededInvites(deps, syncedGroups.all());
     await inviteMissingDevices(deps, syncedGroups.all());
-    await Promise.all(syncedGroups.all().map((one) => sendStateIfDue(deps, one, false)));
-    const unsent = syncedGroups.all().filter((one) => hasUnsentReadMarks(deps, one));
+    await Promise.all(
+      syncedGroups.all().map((membership) => sendStateIfDue(deps, membership, false)),
+    );
+    const unsent = syncedGroups.all().filter((membership) => hasUnsentReadMarks(deps, membership));
     if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
     if (!deviceStore.state.isMoving) return;
     await this.#retirement.handOver(syncedGroups.all());
@@ -112,9 +114,9 @@ export class DeviceSync {
     if (membership === null) return 'later';
     const { own, status } = membership;
     // Accept notes only from the user's devices, departed ones included, because any member can seal a note for this device.
-    const author = own.find((one) => one.key === key && one.removed !== true);
+    const author = own.find((member) => member.key === key && member.removed !== true);
     if (author === undefined)
-      return status.members.some((one) => one.key === key) ? 'done' : 'later';
+      return status.members.some((member) => member.key === key) ? 'done' : 'later';
     if (syncedGroups.trust().retired.has(author.device)) return 'done';
     if (note.kind === 'state') trackClaim(this.#deps, membership, key, note);
     // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
@@ -136,16 +138,16 @@ export class DeviceSync {
     for (const membership of all) {
       const { peer, status } = membership;
       const keys = abandonedKeysIn(membership, all);
-      if (keys.length === 0 || status.progress !== null || this.#abandoned.has(keys.join()))
+      if (keys.length === 0 || status.progress !== null || this.#triedKeySets.has(keys.join()))
         continue;
-      this.#abandoned.add(keys.join());
+      this.#triedKeySets.add(keys.join());
       await this.#notes.catchUp(membership);
       if (this.#deps.deviceStore.state.leaving.includes(status.key)) continue;
       for (const device of keys) await peer.devices.retire({ device });
     }
   }
 
-  async #followLeaving(): Promise<void> {
+  async #leaveGroupsLeftElsewhere(): Promise<void> {
     const { deviceStore, manager, syncedGroups } = this.#deps;
     for (const { session, status } of syncedGroups.all()) {
       if (!deviceStore.state.leaving.includes(status.key)) continue;
@@ -164,8 +166,8 @@ export class DeviceSync {
     const all = syncedGroups.all();
     const { retired } = syncedGroups.trust(all);
     if (phones.every(({ id }) => retired.has(id))) return;
-    for (const { ref } of all.filter(({ ref }) => !this.#served.has(ref))) {
-      this.#served.add(ref);
+    for (const { ref } of all.filter(({ ref }) => !this.#servedGroups.has(ref))) {
+      this.#servedGroups.add(ref);
       await servePage(ref);
     }
   }

@@ -24,7 +24,7 @@ import {
 import { marksAndMutesIn, ownClaimIn } from './state-notes.ts';
 
 /** How many other groups carry a note about one group. */
-const CARRIERS = 2;
+const CARRIERS_MAX = 2;
 
 /**
  * Invites a device to each of these groups that it can join. The invites don't expire, since the device may be offline
@@ -78,7 +78,7 @@ export async function inviteMissingDevices(
     );
     const offers = await makeOffers(deps, device, missing);
     if (offers.length === 0) continue;
-    for (const note of notesWithOffers(offers)) await send(note, device.id, carriers);
+    for (const note of notesWithOffers(offers)) await sendToDevice(note, device.id, carriers);
     deviceStore.save();
   }
 }
@@ -90,11 +90,11 @@ export async function revokeUnneededInvites(
 ): Promise<void> {
   const { trusts } = deps.syncedGroups.trust(all);
   for (const membership of all) {
-    const isIn = (id: DeviceId, invite: string): boolean =>
+    const hasJoinedWithOther = (id: DeviceId, invite: string): boolean =>
       membership.own.some(({ device, invitedWith }) => device === id && invitedWith !== invite);
     await revokeIssued(
       membership,
-      (id, invite) => !trusts(id) || isIn(id, invite) || hasLeftAllGroups(id, all),
+      (id, invite) => !trusts(id) || hasJoinedWithOther(id, invite) || hasLeftAllGroups(id, all),
     );
   }
 }
@@ -111,10 +111,11 @@ export async function announceLeaving({ syncedGroups }: DeviceDeps, ref: GroupRe
   const others = syncedGroups.all().filter((membership) => membership.ref !== ref);
   for (const { device, key } of left.siblings) {
     const note: DeviceNote = { kind: 'left', group: left.stored.origin, keys: [key] };
-    await send(note, device, [left, ...carriersTo(device, others)]);
+    await sendToDevice(note, device, [left, ...carriersTo(device, others)]);
   }
 }
 
+/** Revokes those open invites that this device has issued to other devices and that match. */
 export async function revokeIssued(
   membership: SyncedGroup,
   shouldRevoke: (device: DeviceId, invite: string) => boolean,
@@ -140,12 +141,13 @@ function isInviter({ own, state, status }: SyncedGroup, device: DeviceId): boole
   );
 }
 
+/** The groups that carry notes to a device: those shared with it that are most likely to deliver. */
 function carriersTo(id: DeviceId, all: readonly SyncedGroup[]): readonly SyncedGroup[] {
   const shared = all.filter(({ siblings }) => siblings.some(({ device }) => device === id));
-  return rankedForDelivery(shared).slice(0, CARRIERS);
+  return rankedForDelivery(shared).slice(0, CARRIERS_MAX);
 }
 
-async function send(
+async function sendToDevice(
   note: DeviceNote,
   id: DeviceId,
   carriers: readonly SyncedGroup[],

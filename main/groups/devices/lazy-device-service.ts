@@ -29,7 +29,7 @@ export class LazyDeviceService {
   });
   readonly #deps: DeviceServiceDeps;
   readonly #service: OnDemand<DeviceService>;
-  #sentAt = 0;
+  #hiddenNoteSentAt = 0;
 
   constructor(options: DeviceServiceDeps) {
     const { store } = options;
@@ -38,7 +38,7 @@ export class LazyDeviceService {
       const { DeviceService } = await import('./device-service.ts');
       return new DeviceService(options);
     });
-    if (isStored(files.join(store.folder, DEVICES_FILE))) void this.#load();
+    if (documentExists(files.join(store.folder, DEVICES_FILE))) void this.#load();
   }
 
   /** Null until the multi-device code is loaded. */
@@ -120,8 +120,8 @@ export class LazyDeviceService {
    * hidden very often.
    */
   async onHidden(): Promise<void> {
-    if (Math.abs(wallNow() - this.#sentAt) < HIDDEN_NOTE_INTERVAL_MS) return;
-    if (await this.sendReadMarks()) this.#sentAt = wallNow();
+    if (Math.abs(wallNow() - this.#hiddenNoteSentAt) < HIDDEN_NOTE_INTERVAL_MS) return;
+    if (await this.sendReadMarks()) this.#hiddenNoteSentAt = wallNow();
   }
 
   scheduleReconcile(): void {
@@ -131,7 +131,7 @@ export class LazyDeviceService {
   }
 }
 
-function isStored(path: string): boolean {
+function documentExists(path: string): boolean {
   try {
     return files.documents.read(path) !== null;
   } catch {

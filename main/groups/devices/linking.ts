@@ -22,7 +22,7 @@ import { makeOffers } from './group-offers.ts';
 import { type DeviceDeps, joinObstacleFor, type SyncedGroup } from './synced-groups.ts';
 import { addOffers } from './offered-groups.ts';
 import { PairingInitiator, type PairingInitiatorDeps } from './pairing-initiator.ts';
-import { PairingResponder, readLinksOfDevice } from './pairing-responder.ts';
+import { PairingResponder, parsePairingOrDeviceLinks } from './pairing-responder.ts';
 import type { Pairing } from './pairing.ts';
 import * as v from 'valibot';
 
@@ -32,7 +32,7 @@ export interface LinkingDeps extends DeviceDeps {
 }
 
 /** Creates this device's key and profile. The id is new, so that a device that was retired can be linked again. */
-export function newSelf(
+export function createLocalDevice(
   { kind, site }: Pick<DeviceServiceDeps, 'kind' | 'site'>,
   name: string,
 ): LocalDevice {
@@ -43,8 +43,8 @@ export function newSelf(
 
 export class Linking {
   readonly #deps: LinkingDeps;
-  #offer: PairingInitiator | null = null;
-  #request: PairingResponder | null = null;
+  #initiator: PairingInitiator | null = null;
+  #responder: PairingResponder | null = null;
   /** Shown while there is no request: why a link was refused at once, or the prompt to share this device's groups. */
   #notice: DevicesView['request'] = null;
 
@@ -53,13 +53,14 @@ export class Linking {
   }
 
   get view(): Pick<DevicesView, 'offer' | 'request'> {
-    return { offer: this.#offer?.view ?? null, request: this.#request?.view ?? this.#notice };
+    return { offer: this.#initiator?.view ?? null, request: this.#responder?.view ?? this.#notice };
   }
 
+  /** Starts linking on the existing device, which shows a pairing link. */
   async offer(route: LinkRoute): Promise<void> {
     const { deviceStore, manager, pairing } = this.#deps;
     const ended = this.end();
-    const offer = new PairingInitiator({
+    const initiator = new PairingInitiator({
       pairing,
       route,
       reach: this.#reachFor(route),
@@ -67,15 +68,15 @@ export class Linking {
       grant: (device) => this.#grant(device, route),
       onChanged: () => manager.notifyChanged(),
     });
-    this.#offer = offer;
+    this.#initiator = initiator;
     // Create `devices.json` now: the next start then loads `DeviceService`, which removes any pairing that a crash has left.
     deviceStore.save();
     await ended;
-    if (this.#offer === offer) await offer.start();
+    if (this.#initiator === initiator) await initiator.start();
   }
 
   async confirm(number: string): Promise<void> {
-    await this.#offer?.confirm(number);
+    await this.#initiator?.confirm(number);
   }
 
   /** Creates one device link per group, to be pasted into the Home Screen app: see copied-links.ts. */
@@ -85,14 +86,14 @@ export class Linking {
       membership === null || joinObstacleFor(deviceStore.state.self, membership) !== null
         ? null
         : makeCopiedLink(membership);
-    const refs = this.#presentGroups();
+    const refs = this.#currentGroups();
     const links = await sync.run(() =>
       Promise.all(refs.map((ref) => linkTo(syncedGroups.get(ref)))),
     );
-    const left = refs.filter((_, index) => links[index] === null);
+    const leftOut = refs.filter((_, index) => links[index] === null);
     return {
       text: links.filter((link) => link !== null).join(' '),
-      leftOut: left.flatMap((ref) => manager.get(ref)?.card().name ?? []),
+      leftOut: leftOut.flatMap((ref) => manager.get(ref)?.card().name ?? []),
     };
   }
 
@@ -110,34 +111,37 @@ export class Linking {
   /** Asks the user to confirm a link. A linking in progress is never interrupted, since any program can open a link. */
   open(text: string): Result<null, FormError> {
     const { manager, pairing } = this.#deps;
-    const links = readLinksOfDevice(text);
+    const links = parsePairingOrDeviceLinks(text);
     if (!links.ok) return err({ field: 'invite', code: 'BAD_INVITE', message: links.error });
     const { offer, request } = this.view;
     if (request?.kind === 'waiting') return ok(null);
     const isOffering = offer !== null && offer.kind !== 'linked' && offer.kind !== 'failed';
-    this.#request = null;
+    this.#responder = null;
     if (isOffering) this.#showError(t.devices.request.isOffering);
     else if (this.#isLinked) this.#showError(t.devices.request.alreadyLinked);
     else {
       const onChanged = (): void => manager.notifyChanged();
       this.#notice = null;
-      this.#request = new PairingResponder({ pairing, text, links: links.value, onChanged });
+      this.#responder = new PairingResponder({ pairing, text, links: links.value, onChanged });
       onChanged();
     }
     return ok(null);
   }
 
+  /** Continues on the new device, once the user has confirmed the opened link. */
   async accept(name: string): Promise<void> {
-    if (this.#request?.view?.kind !== 'question') return;
+    if (this.#responder?.view?.kind !== 'question') return;
     // Checked again: if the link launched the app, it was handled before the groups opened, and only they show whether this device is
     // already linked.
     if (this.#isLinked) {
-      this.#request = null;
+      this.#responder = null;
       return this.#showError(t.devices.request.alreadyLinked);
     }
     this.#deps.deviceStore.save();
-    const fresh = newSelf(this.#deps, name);
-    await this.#request.accept(fresh.self, (...granted) => this.#becomeLinked(fresh, ...granted));
+    const identity = createLocalDevice(this.#deps, name);
+    await this.#responder.accept(identity.self, (...granted) =>
+      this.#becomeLinked(identity, ...granted),
+    );
   }
 
   /**
@@ -146,13 +150,13 @@ export class Linking {
    */
   withholdGroups(): boolean {
     if (this.#isLinked) return false;
-    const withheld = this.#presentGroups();
+    const withheld = this.#currentGroups();
     this.#deps.deviceStore.setWithheld(withheld);
     if (withheld.length > 0) this.#notice = { kind: 'sharing' };
     return true;
   }
 
-  #presentGroups(): GroupRef[] {
+  #currentGroups(): GroupRef[] {
     const { manager, store } = this.#deps;
     return store.refs().filter((ref) => manager.get(ref)?.hasMembershipEnded === false);
   }
@@ -172,9 +176,9 @@ export class Linking {
   }
 
   async close(): Promise<void> {
-    const [offer, request] = [this.#offer, this.#request];
-    [this.#offer, this.#request] = [null, null];
-    await Promise.all([offer?.end(), request?.end()]);
+    const [initiator, responder] = [this.#initiator, this.#responder];
+    [this.#initiator, this.#responder] = [null, null];
+    await Promise.all([initiator?.end(), responder?.end()]);
   }
 
   /** The pairing contacts only the kinds of public servers that the user's groups use already. */
@@ -207,11 +211,11 @@ export class Linking {
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = route === 'wifi';
       deviceStore.putDevice({ ...device, linkedAt: wallNow(), isVouched: true, isAtPage });
-      const made = await makeOffers(this.#deps, device, syncedGroups.all());
+      const offers = await makeOffers(this.#deps, device, syncedGroups.all());
       deviceStore.save();
       // Parsing drops the fields that are local to this device, such as `isAtPage`.
       const known = [{ ...self, isVouched: true }, ...others];
-      return { offers: made, devices: known.map((one) => v.parse(vouchedSchema, one)) };
+      return { offers, devices: known.map((profile) => v.parse(vouchedSchema, profile)) };
     });
   }
 
@@ -223,8 +227,8 @@ export class Linking {
     const { deviceStore, sync } = this.#deps;
     const before = deviceStore.replace({
       ...freshDeviceState({ secret, self: { ...self, linkedAt: wallNow() } }),
-      devices: Object.fromEntries(devices.map((one) => [one.id, one])),
-      withheld: this.#presentGroups(),
+      devices: Object.fromEntries(devices.map((profile) => [profile.id, profile])),
+      withheld: this.#currentGroups(),
     });
     addOffers(this.#deps, offers);
     if (!deviceStore.save()) {

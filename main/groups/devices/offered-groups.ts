@@ -23,31 +23,31 @@ export async function advanceOffers(deps: DeviceDeps, all: readonly SyncedGroup[
   const { deviceStore } = deps;
   for (const offer of Object.values(deviceStore.state.arrivals)) {
     const link = parseDeviceLink(offer.invite);
-    const here = all.filter(({ stored }) => stored.origin === offer.group);
-    if (link.ok && !(await advance(deps, offer, link.value, here))) continue;
+    const memberships = all.filter(({ stored }) => stored.origin === offer.group);
+    if (link.ok && !(await advanceOffer(deps, offer, link.value, memberships))) continue;
     if (link.ok) deviceStore.spendInvite(link.value.ticket.invite.key);
     deviceStore.dropOffer(offer);
     deviceStore.save();
   }
 }
 
-/** Resolves with whether the offer needs no further attempt. */
-async function advance(
+/** `memberships` are this device's open ones in the offered group. Resolves with whether the offer needs no further attempt. */
+async function advanceOffer(
   deps: DeviceDeps,
   offer: GroupOffer,
   link: ParsedInviteLink,
-  here: readonly SyncedGroup[],
+  memberships: readonly SyncedGroup[],
 ): Promise<boolean> {
   const { deviceStore, manager, syncedGroups, store } = deps;
   const person = link.person ?? '';
-  const membership = here.find(({ status }) => personKeyOf(status) === person);
+  const membership = memberships.find(({ status }) => personKeyOf(status) === person);
   const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
   if (membership !== undefined) {
     for (const [key, claim] of Object.entries(offer.keys ?? {}))
       if (isValidClaim(claim, offer.group, key)) deviceStore.addClaim(membership.state, key, claim);
     if (!isTrusted) return true;
     adoptMarksAndMutes(deps, membership, offer);
-    for (const earlier of here)
+    for (const earlier of memberships)
       if (earlier !== membership) await leaveReplaced(deps, earlier, person);
     return true;
   }
@@ -58,13 +58,14 @@ async function advance(
     );
   const isJoining = joinsTo(store, joinRouteOf({ invite: offer.invite })).length > 0;
   // The offer stays queued while the group is being joined, is withheld from the other devices, or is not open yet.
-  if (isJoining || stored.length > here.length) return false;
+  if (isJoining || stored.length > memberships.length) return false;
   // An untrusted offer must not replace the user's membership, since the new member would inherit the admin rights.
-  if (here.length > 0 && !isTrusted) return true;
+  if (memberships.length > 0 && !isTrusted) return true;
   // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
   const isEarlier = ({ status }: SyncedGroup): boolean =>
-    joinedOf(personKeyOf(status), status.members) < joinedOf(person, status.members);
-  if (here.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key)) return true;
+    firstJoinOf(personKeyOf(status), status.members) < firstJoinOf(person, status.members);
+  if (memberships.some(isEarlier) || deviceStore.state.spent.includes(link.ticket.invite.key))
+    return true;
   await join(deps, offer, link);
   return false;
 }
@@ -98,6 +99,6 @@ async function leaveReplaced(
   await deps.manager.leavePermanently(session);
 }
 
-function joinedOf(person: PersonKey, members: readonly MemberDevice[]): number {
+function firstJoinOf(person: PersonKey, members: readonly MemberDevice[]): number {
   return Math.min(...devicesOf(person, members).map(({ joined = Infinity }) => joined));
 }

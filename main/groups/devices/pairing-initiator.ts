@@ -22,7 +22,7 @@ import {
 import { type Pairing, PAIRING_MS } from './pairing.ts';
 
 /** Timeout for the new device's acknowledgement of its groups. By mail, the acknowledgement takes several seconds. */
-const ACKNOWLEDGE_MS = 2 * 60_000;
+const ACKNOWLEDGEMENT_TIMEOUT_MS = 2 * 60_000;
 
 export interface PairingInitiatorDeps {
   readonly pairing: Pairing;
@@ -76,15 +76,15 @@ export class PairingInitiator {
   /** `number` is the confirmation number on screen, so a click can only confirm the request that the user saw. */
   async confirm(number: string): Promise<void> {
     const { grant, pairing } = this.#deps;
-    const asker = this.#requester;
-    if (this.#step.kind !== 'asking' || this.#step.number !== number || asker === null) return;
-    this.#show({ kind: 'sending', name: asker.device.name });
+    const requester = this.#requester;
+    if (this.#step.kind !== 'asking' || this.#step.number !== number || requester === null) return;
+    this.#show({ kind: 'sending', name: requester.device.name });
     this.#deadline.clear();
-    this.#deadline.within(ACKNOWLEDGE_MS);
-    const { devices, offers } = await grant(asker.device);
-    const last: DeviceNote = { kind: 'grant', devices, groups: offers.length };
-    for (const note of [...notesWithOffers(offers), last])
-      if (!this.#hasEnded) await pairing.send(note, asker.key);
+    this.#deadline.within(ACKNOWLEDGEMENT_TIMEOUT_MS);
+    const { devices, offers } = await grant(requester.device);
+    const grantNote: DeviceNote = { kind: 'grant', devices, groups: offers.length };
+    for (const note of [...notesWithOffers(offers), grantNote])
+      if (!this.#hasEnded) await pairing.send(note, requester.key);
   }
 
   /** Ends the pairing, and refuses a device that awaits confirmation. */
@@ -105,9 +105,9 @@ export class PairingInitiator {
     if (!chosen.ok) return chosen;
     const made = await peer.membership.makeInvite({ until, uses: 1 });
     if (!made.ok) return made;
-    const read = parseInviteAllowingNoSeeds(made.value.link ?? '');
-    if (!read.ok) return notReady(read.error);
-    return ok(pairingLinkOf(formatInvite({ ...read.value, name: '', by: '', relays })));
+    const parsed = parseInviteAllowingNoSeeds(made.value.link ?? '');
+    if (!parsed.ok) return notReady(parsed.error);
+    return ok(pairingLinkOf(formatInvite({ ...parsed.value, name: '', by: '', relays })));
   }
 
   #onNote(note: DeviceNote, author: PeerKey): void {

@@ -29,15 +29,15 @@ const CONFIRMATION_TIMEOUT_MS = 10_000;
 
 type Links = readonly [ParsedInviteLink, ...ParsedInviteLink[]];
 
-/** A pairing link, or device links to one group each. The error is worded for the user. */
-export function readLinksOfDevice(text: string): Result<Links, string> {
+/** Parses a pairing link, or device links to one group each. The error is worded for the user. */
+export function parsePairingOrDeviceLinks(text: string): Result<Links, string> {
   const { damaged, isInvitation } = t.devices.request;
   if (!isDeviceOrPairingLink(text)) return err(parseInvite(text).ok ? isInvitation : damaged);
   const pairing = inviteInPairingLink(text);
-  const read = pairing === null ? linksIn(text).map(parseDeviceLink) : [parseInvite(pairing)];
-  const [first, ...rest] = read.flatMap((one) => (one.ok ? [one.value] : []));
-  const isWhole = first !== undefined && read.every((one) => one.ok);
-  return isWhole ? ok([first, ...rest]) : err(damaged);
+  const parsed = pairing === null ? linksIn(text).map(parseDeviceLink) : [parseInvite(pairing)];
+  const [first, ...rest] = parsed.flatMap((link) => (link.ok ? [link.value] : []));
+  const areAllValid = first !== undefined && parsed.every((link) => link.ok);
+  return areAllValid ? ok([first, ...rest]) : err(damaged);
 }
 
 /** Durably makes this device one of the user's, with these groups to join. False if that could not be saved. */
@@ -53,7 +53,7 @@ export interface PairingResponderDeps {
 
 export class PairingResponder {
   readonly #deps: PairingResponderDeps;
-  readonly #silence = new Alarm(() => this.#onSilence());
+  readonly #numberTimeout = new Alarm(() => this.#onNumberTimeout());
   readonly #deadline = new Alarm(() => this.#fail(t.devices.request.expired));
   readonly #offers: GroupOffer[] = [];
   #view: LinkRequestView | null;
@@ -84,31 +84,31 @@ export class PairingResponder {
       return;
     }
     this.#show({ kind: 'waiting', number: null, isSilent: false });
-    this.#silence.within((link.relays === undefined ? 1 : 3) * CONFIRMATION_TIMEOUT_MS);
+    this.#numberTimeout.within((link.relays === undefined ? 1 : 3) * CONFIRMATION_TIMEOUT_MS);
     this.#deadline.within(PAIRING_MS);
     const opened = await pairing.open({
       invite: formatInvite(link),
       anywhere: null,
       onEvent: (event) => this.#onEvent(event, self),
       onNote: (note, author) => {
-        if (author === this.#maker) void this.#onNote(note, onGranted);
+        if (author === this.#initiatorKey) void this.#onNote(note, onGranted);
       },
     });
     if (!opened.ok) this.#onError(opened.error);
   }
 
-  /** Ends the pairing. Sends `last` if the other device has shown its number. */
+  /** Ends the pairing. First sends the note `last`, if the other device has sent its confirmation number. */
   async end(last: DeviceNote = { kind: 'refusal' }): Promise<void> {
     const view = this.#view;
     this.#view = null;
-    this.#silence.clear();
+    this.#numberTimeout.clear();
     this.#deadline.clear();
     if (view?.kind !== 'waiting') return;
-    if (view.number !== null) await this.#deps.pairing.send(last, this.#maker);
+    if (view.number !== null) await this.#deps.pairing.send(last, this.#initiatorKey);
     await this.#deps.pairing.close();
   }
 
-  get #maker(): PeerKey {
+  get #initiatorKey(): PeerKey {
     return this.#deps.links[0].ticket.invite.maker;
   }
 
@@ -116,7 +116,7 @@ export class PairingResponder {
     const view = this.#view;
     if (view?.kind !== 'waiting') return;
     if (event.kind === 'ready')
-      void this.#deps.pairing.send({ kind: 'hello', device }, this.#maker);
+      void this.#deps.pairing.send({ kind: 'hello', device }, this.#initiatorKey);
     else if (event.kind === 'error' && event.error.fatal) this.#onError(event.error);
     else if (event.kind === 'status' && view.number !== null) {
       const { mailbox, peers } = event.status;
@@ -142,7 +142,7 @@ export class PairingResponder {
   }
 
   /** Handles the timeout for the confirmation number. Checks expiry locally, because an expired pairing is deleted and can't answer. */
-  #onSilence(): void {
+  #onNumberTimeout(): void {
     if (this.#view?.kind !== 'waiting' || this.#view.number !== null) return;
     if (wallNow() > this.#deps.links[0].ticket.invite.until) this.#fail(t.devices.request.expired);
     else this.#show({ ...this.#view, isSilent: true });

@@ -18,9 +18,9 @@ const MARK_AHEAD_MAX = 1_000;
 export class Retirement {
   readonly #deps: DeviceDeps;
   /** The keys that were retired and the groups that were forked since the app started, so that neither is repeated. */
-  readonly #done = new Set<string>();
+  readonly #handled = new Set<string>();
   /** For each group, the commit index that another device must reach before this one leaves. */
-  readonly #targets = new Map<GroupRef, Seq>();
+  readonly #handOverTargets = new Map<GroupRef, Seq>();
 
   constructor(deps: DeviceDeps) {
     this.#deps = deps;
@@ -62,18 +62,18 @@ export class Retirement {
     // Departed devices are retired too, since they could come back.
     const due = own.filter(
       ({ device, key, removed }) =>
-        retired.has(device) && key !== status.key && removed !== true && !this.#done.has(key),
+        retired.has(device) && key !== status.key && removed !== true && !this.#handled.has(key),
     );
     for (const { key } of due)
-      if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#done.add(key);
-    await revokeRecoveryOf(membership, this.#deps.deviceStore.state.retired);
-    rewindFalseMarks(membership);
+      if ((await peer.devices.retire({ device: key, isLost: true })).ok) this.#handled.add(key);
+    await revokeHeldRecoveryInvites(membership, this.#deps.deviceStore.state.retired);
+    rewindForgedMarks(membership);
     const fork = `${ref} ${status.groupId ?? ''}`;
-    if (mustFork(membership) && !this.#done.has(fork) && !this.#deps.manager.isShutDown) {
-      this.#done.add(fork);
+    if (mustFork(membership) && !this.#handled.has(fork) && !this.#deps.manager.isShutDown) {
+      this.#handled.add(fork);
       await session.forkGroup({ how: 'create' });
     }
-    return due.every(({ key }) => this.#done.has(key));
+    return due.every(({ key }) => this.#handled.has(key));
   }
 
   /** While this device retires: leaves each group that another of the user's computers has caught up with. */
@@ -81,15 +81,15 @@ export class Retirement {
     for (const membership of all) {
       const { session, peer, stored, ref, siblings } = membership;
       const { commit, peers } = peer.status();
-      if (!this.#targets.has(ref)) {
-        this.#targets.set(ref, commit);
+      if (!this.#handOverTargets.has(ref)) {
+        this.#handOverTargets.set(ref, commit);
         await sendStateIfDue(this.#deps, membership, true);
       }
       const storedTo = (key: string): Seq =>
-        peers.find((each) => each.key === key && each.connected)?.commit ??
+        peers.find((remote) => remote.key === key && remote.connected)?.commit ??
         stored.people[key]?.storedTo ??
         0;
-      const target = this.#targets.get(ref) ?? commit;
+      const target = this.#handOverTargets.get(ref) ?? commit;
       // A browser (learner) can't be the successor, because its storage may be erased at any time.
       const hasSuccessor = siblings.some(
         ({ key, learner }) => learner !== true && storedTo(key) >= target,
@@ -101,7 +101,7 @@ export class Retirement {
   }
 
   stopRetiringSelf(): void {
-    this.#targets.clear();
+    this.#handOverTargets.clear();
   }
 }
 
@@ -123,7 +123,10 @@ export function abandonedKeysIn(
 }
 
 /** Revokes the recovery invites that the lost devices made or used. They survive a retirement, so a thief could rejoin with them. */
-async function revokeRecoveryOf(membership: SyncedGroup, ids: readonly DeviceId[]): Promise<void> {
+async function revokeHeldRecoveryInvites(
+  membership: SyncedGroup,
+  ids: readonly DeviceId[],
+): Promise<void> {
   const lost = membership.own.filter(({ device }) => ids.includes(device));
   if (lost.length === 0) return;
   await revokeDeviceInvites(membership, (invite) => {
@@ -138,7 +141,7 @@ async function revokeRecoveryOf(membership: SyncedGroup, ids: readonly DeviceId[
  * Resets forged read marks. Marks only increase, so one that a device's thief has set far beyond the end of the log would make all
  * future messages count as read.
  */
-function rewindFalseMarks({ session, own, stored, status }: SyncedGroup): void {
+function rewindForgedMarks({ session, own, stored, status }: SyncedGroup): void {
   const isCaughtUp = status.established && status.progress === null;
   if (!isCaughtUp || !own.some(({ retired }) => retired === true)) return;
   const highest = Math.max(stored.readTo ?? 0, ...Object.values(stored.readIn ?? {}));

@@ -1,6 +1,6 @@
 /**
  * Syncs a group's read marks and mutes between the user's devices, and announces this device's profile. A note stays on
- * every member's disk, so read marks are written only when this device sleeps or quits, or after hours.
+ * every member's disk, so read marks are written only when this device sleeps or quits, or after a delay of hours.
  */
 import type { PeerKey } from '../../../shared/model.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -19,16 +19,18 @@ export function ownClaimIn(deps: DeviceDeps, { stored, status }: SyncedGroup): D
   return signClaim(deps.deviceStore.state.secret, stored.origin, status.key);
 }
 
-/** The marks and mutes of this device, as they are now. */
+/** This device's current read marks and mutes. Also timestamps the mutes that have changed, in the group's state. */
 export function marksAndMutesIn(
   deps: DeviceDeps,
   { stored, ref, state }: SyncedGroup,
 ): { marks: ReadMarks; choices: SyncedMutes } {
-  const now = deps.store.group(ref) ?? stored;
-  const { readIn = {}, readPending } = now;
-  const readTo = now.readTo ?? 0;
+  const settings = deps.store.group(ref) ?? stored;
+  const { readIn = {}, readPending } = settings;
+  const readTo = settings.readTo ?? 0;
   const ahead = Object.entries(readIn).filter(([, seq]) => seq > readTo);
-  deps.deviceStore.updateGroup(state, { choices: withLocalMutes(state.choices, now, wallNow()) });
+  deps.deviceStore.updateGroup(state, {
+    choices: withLocalMutes(state.choices, settings, wallNow()),
+  });
   const marks = {
     readTo,
     ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
@@ -105,10 +107,12 @@ export function applyStateNote(
 ): void {
   const { devices, self } = deps.deviceStore.state;
   const { id, version = 0 } = note.device;
-  const isItsOwn = membership.state.keys[key]?.id === id && id !== self.id;
-  const isTaken = membership.siblings.some((one) => one.device === id && one.key !== key);
+  const isAuthorsProfile = membership.state.keys[key]?.id === id && id !== self.id;
+  const isTaken = membership.siblings.some(
+    (sibling) => sibling.device === id && sibling.key !== key,
+  );
   const known = devices[id];
-  if (isItsOwn && !isTaken && version >= (known?.version ?? 0)) {
+  if (isAuthorsProfile && !isTaken && version >= (known?.version ?? 0)) {
     // The locally recorded date wins over the one that the other device claims.
     const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
     deps.deviceStore.putDevice({ ...known, ...note.device, linkedAt });
@@ -118,6 +122,7 @@ export function applyStateNote(
   adoptMarksAndMutes(deps, membership, { ...note, marks: { ...note.marks, readTo } });
 }
 
+/** Merges another device's read marks and mutes into this device's settings. */
 export function adoptMarksAndMutes(
   deps: DeviceDeps,
   membership: SyncedGroup,

@@ -9,7 +9,7 @@ import type { GroupSettings } from '../settings/settings-schema.ts';
 import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
-import type { DeviceStore, SharedGroup } from './device-store.ts';
+import type { DeviceStore, GroupSyncState } from './device-store.ts';
 import { type Trust, trustOf } from './trust.ts';
 
 /** One of the user's devices in one group. */
@@ -21,7 +21,7 @@ export interface OwnMember extends MemberDevice {
 export interface SyncedGroup extends ActiveGroup {
   readonly ref: GroupRef;
   readonly stored: GroupSettings;
-  readonly state: SharedGroup;
+  readonly state: GroupSyncState;
   /** This device and all others that the user has ever had in this group, oldest first. */
   readonly own: readonly OwnMember[];
   /** The user's other devices that are members now. */
@@ -49,27 +49,27 @@ export class SyncedGroups {
 
   /** Like {@link all}, plus the unshared groups that already have another of the user's devices, so that no device is hidden. */
   allIncludingUnshared(): readonly SyncedGroup[] {
-    const open = this.#deps.manager.list().flatMap(({ ref }) => this.#of(ref) ?? []);
+    const open = this.#deps.manager.list().flatMap(({ ref }) => this.#find(ref) ?? []);
     return open.filter(({ ref, siblings }) => siblings.length > 0 || this.isShared(ref));
   }
 
   /** Null unless the group is open and shared, and this device is a member. */
   get(ref: GroupRef): SyncedGroup | null {
-    return this.isShared(ref) ? this.#of(ref) : null;
+    return this.isShared(ref) ? this.#find(ref) : null;
   }
 
   isShared(ref: GroupRef): boolean {
     return !this.#deps.deviceStore.state.withheld.includes(ref);
   }
 
-  #of(ref: GroupRef): SyncedGroup | null {
+  #find(ref: GroupRef): SyncedGroup | null {
     const { deviceStore, manager, store } = this.#deps;
     const session = manager.get(ref);
     const [running, stored] = [activeGroupOf(session, session?.lastStatus), store.group(ref)];
     if (running === null || stored === null) return null;
     const { status } = running;
     const state = deviceStore.group(ref);
-    const own = identify(status, state, deviceStore.state.self.id);
+    const own = identifyDevices(status, state, deviceStore.state.self.id);
     const siblings = own.filter((member) => member.key !== status.key && !isFormerMember(member));
     return { ...running, ref, stored, state, own, siblings };
   }
@@ -83,7 +83,11 @@ export class SyncedGroups {
  * Maps the user's members to devices. The oldest current member that claims an id gets it, so two members never appear
  * as one device.
  */
-function identify(status: PeerStatus, state: SharedGroup, self: DeviceId): readonly OwnMember[] {
+function identifyDevices(
+  status: PeerStatus,
+  state: GroupSyncState,
+  self: DeviceId,
+): readonly OwnMember[] {
   const taken = new Set([self]);
   const last = Number.MAX_SAFE_INTEGER;
   return devicesOf(personKeyOf(status), status.members)

@@ -2,7 +2,7 @@
 import { notificationLevel, integer, topic } from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
-import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
+import { timestampAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import * as v from 'valibot';
 
 const time = integer(0, TIME_MAX);
@@ -32,12 +32,13 @@ export function withLocalMutes(
   const topics = { ...known.topics };
   for (const id of new Set([...muted, ...Object.keys(topics)])) {
     const isMuted = muted.includes(id);
-    if (isMuted !== topics[id]?.isMuted) topics[id] = { isMuted, at: dateAfter(topics[id], now) };
+    if (isMuted !== topics[id]?.isMuted)
+      topics[id] = { isMuted, at: timestampAfter(topics[id], now) };
   }
   if (announced === (known.mute?.announced ?? null) && mutedUntil === known.mute?.mutedUntil)
     return { ...known, topics };
   const until = mutedUntil !== undefined && { mutedUntil };
-  return { mute: { announced, ...until, at: dateAfter(known.mute, now) }, topics };
+  return { mute: { announced, ...until, at: timestampAfter(known.mute, now) }, topics };
 }
 
 export function mergeMutes(a: SyncedMutes, b: SyncedMutes): SyncedMutes {

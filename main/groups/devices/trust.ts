@@ -10,7 +10,7 @@ import type { DeviceId } from '../../../shared/ipc/devices.ts';
 import { isFormerMember, type MemberDevice } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
-import type { DeviceState, SharedGroup } from './device-store.ts';
+import type { DeviceState, GroupSyncState } from './device-store.ts';
 
 export interface Trust {
   /**
@@ -22,23 +22,25 @@ export interface Trust {
   readonly trusts: (device: DeviceId) => boolean;
 }
 
-type Known = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
+type KnownDevices = Pick<DeviceState, 'devices' | 'retired' | 'self'>;
 
 interface GroupDevices {
   readonly own: readonly (MemberDevice & { readonly device: DeviceId })[];
-  readonly state: Pick<SharedGroup, 'offeredBy'>;
+  readonly state: Pick<GroupSyncState, 'offeredBy'>;
   readonly status: PeerStatus;
 }
 
-export function trustOf(known: Known, all: readonly GroupDevices[]): Trust {
+export function trustOf(known: KnownDevices, all: readonly GroupDevices[]): Trust {
   // Accept the retirement of device D even from an untrusted group, if only D offered that group. Only D's thief could have forged the
   // group, and all that the thief gains is D's retirement.
   const certain = all.flatMap(({ state: { offeredBy }, ...group }) =>
-    retiredIn(group).filter((id) => offeredBy.every((each) => each === id)),
+    retiredIn(group).filter((id) => offeredBy.every((offerer) => offerer === id)),
   );
-  const first = trustAfter(new Set([...known.retired, ...certain]), known, all);
-  const further = all.filter(({ state }) => state.offeredBy.every(first.trusts)).flatMap(retiredIn);
-  return trustAfter(new Set([...first.retired, ...further]), known, all);
+  const provisional = trustGiven(new Set([...known.retired, ...certain]), known, all);
+  const further = all
+    .filter(({ state }) => state.offeredBy.every(provisional.trusts))
+    .flatMap(retiredIn);
+  return trustGiven(new Set([...provisional.retired, ...further]), known, all);
 }
 
 function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly DeviceId[] {
@@ -48,20 +50,23 @@ function retiredIn({ own, status }: Omit<GroupDevices, 'state'>): readonly Devic
 }
 
 /** Whether a device is a former member of all its groups. It loses trust: *My devices* hides it, so it could not be retired if stolen. */
-function isGone(id: DeviceId, all: readonly GroupDevices[]): boolean {
+function isFormerMemberEverywhere(id: DeviceId, all: readonly GroupDevices[]): boolean {
   const entries = all.flatMap(({ own }) => own.filter(({ device }) => device === id));
   return entries.length > 0 && entries.every(isFormerMember);
 }
 
-function trustAfter(
+/** Computes the trusted devices as a fixed point: trust spreads from vouched devices through the groups that trusted devices have offered. */
+function trustGiven(
   retired: ReadonlySet<DeviceId>,
-  known: Known,
+  known: KnownDevices,
   all: readonly GroupDevices[],
 ): Trust {
   if (retired.size === 0) return { retired, trusts: () => true };
   const vouched = Object.values(known.devices).filter(({ isVouched }) => isVouched === true);
   const ids = [known.self, ...vouched].map(({ id }) => id);
-  const trusted = new Set(ids.filter((id) => !retired.has(id) && !isGone(id, all)));
+  const trusted = new Set(
+    ids.filter((id) => !retired.has(id) && !isFormerMemberEverywhere(id, all)),
+  );
   const trusts: Trust['trusts'] = (device) => trusted.has(device);
   for (let before = -1; before < trusted.size;) {
     before = trusted.size;

@@ -19,7 +19,7 @@ export interface Contact {
 }
 
 /** An invitation with its sender. */
-export interface Received extends Contact {
+export interface ReceivedInvitation extends Contact {
   readonly invitation: ChatInvitation;
 }
 
@@ -28,15 +28,15 @@ export interface Received extends Contact {
  * - `inviting`: the user has begun it, and the other person has not joined.
  * - `joining`: the user has accepted it, and waits for admission or for its history.
  */
-export type DirectChatPhase = 'joined' | 'inviting' | 'joining';
+export type DirectChatState = 'joined' | 'inviting' | 'joining';
 
 export interface FoundChat {
   readonly session: GroupSession;
   readonly origin: string;
-  readonly state: DirectChatPhase;
+  readonly state: DirectChatState;
 }
 
-const PREFERENCE: readonly DirectChatPhase[] = ['joined', 'inviting', 'joining'];
+const PREFERENCE: readonly DirectChatState[] = ['joined', 'inviting', 'joining'];
 
 export interface ChatFinderDeps {
   readonly manager: Pick<GroupManager, 'get' | 'list'>;
@@ -51,7 +51,7 @@ export class ChatFinder {
   readonly groups: readonly ActiveGroup[];
   readonly chats: readonly ActiveGroup[];
   /** The invitations of people who are still members. */
-  readonly received: readonly Received[];
+  readonly received: readonly ReceivedInvitation[];
   readonly #deps: ChatFinderDeps;
 
   constructor(deps: ChatFinderDeps) {
@@ -75,12 +75,12 @@ export class ChatFinder {
       const { chat: id, isAccepted } = invitation;
       const session = isAccepted === true ? this.sessionWithId(id) : null;
       if (session === null || session.hasMembershipEnded) continue;
-      const chat = this.chats.find((one) => one.origin === id);
-      const state = chat === undefined ? 'joining' : stateOf(chat);
+      const chat = this.chats.find((candidate) => candidate.origin === id);
+      const state = chat === undefined ? 'joining' : chatStateOf(chat);
       if (state !== null) found.set(id, { session, origin: id, state });
     }
     for (const chat of this.chats) {
-      const state = stateOf(chat);
+      const state = chatStateOf(chat);
       if (state !== null && !isOrphan(chat) && this.#isWith(chat, contact))
         found.set(chat.origin, { ...chat, state });
     }
@@ -109,12 +109,12 @@ export class ChatFinder {
   }
 
   /** All invitations from a contact, whatever their state. */
-  invitationsOf(contact: Contact): readonly Received[] {
-    return this.received.filter((one) => isFrom(one, contact));
+  invitationsOf(contact: Contact): readonly ReceivedInvitation[] {
+    return this.received.filter((received) => isFrom(received, contact));
   }
 
   /** Whether the user can still join with this invitation. */
-  isUsable(received: Received): boolean {
+  isUsable(received: ReceivedInvitation): boolean {
     const { chat, state } = received.invitation;
     return (
       state !== 'closed' &&
@@ -123,7 +123,7 @@ export class ChatFinder {
     );
   }
 
-  /** The user's group with this id, open or not, or the pending join to it. */
+  /** The session of the user's group with this id, open or not, or of the pending join to it. */
   sessionWithId(id: string): GroupSession | null {
     const { manager, settingsStore } = this.#deps;
     const stored =
@@ -144,27 +144,27 @@ export class ChatFinder {
    * The invitations that prompt the user. Excludes senders with whom the user has also started a chat: the tie-break between the two chats
    * resolves those invitations without a prompt.
    */
-  unanswered(): readonly Received[] {
+  unanswered(): readonly ReceivedInvitation[] {
     const addressees = this.chats
-      .filter((chat) => stateOf(chat) === 'inviting' && !isOrphan(chat))
+      .filter((chat) => chatStateOf(chat) === 'inviting' && !isOrphan(chat))
       .filter(({ session }) => !this.#deps.devices.isUntrusted(session.ref))
       .flatMap((chat) => this.addresseeOf(chat) ?? []);
     return this.received.filter(
-      (one) =>
-        one.invitation.state === 'open' &&
-        this.isUsable(one) &&
-        !addressees.some((contact) => isFrom(one, contact)),
+      (received) =>
+        received.invitation.state === 'open' &&
+        this.isUsable(received) &&
+        !addressees.some((contact) => isFrom(received, contact)),
     );
   }
 
   /** The blocked people, with one contact for the group of the block and for each group in which their invitations prove an alias. */
   blocked(): readonly Contact[] {
     if (this.#blocks.length === 0) return [];
-    return everybodyIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
+    return contactsIn(this.groups).filter((contact) => this.blocksOn(contact).length > 0);
   }
 
-  /** The addressee or the sender of a chat's invitation, in the group where it began. */
-  originOf(chat: ActiveGroup): Contact | null {
+  /** The other person of a chat (its invitation's addressee or sender), in the group where the chat began. */
+  initialContactOf(chat: ActiveGroup): Contact | null {
     return (
       this.addresseeOf(chat) ??
       this.received.find(({ invitation }) => invitation.chat === chat.origin) ??
@@ -177,10 +177,12 @@ export class ChatFinder {
    * note. The first is included whenever it is known, because in other groups the partner may lack the alias that identifies the user.
    */
   partnersIn(chat: ActiveGroup): readonly Contact[] {
-    const origin = this.originOf(chat);
-    const best = everybodyIn(rankedForDelivery(this.groups)).find((one) => this.#isWith(chat, one));
-    const partners = origin === null ? [] : [origin];
-    return best === undefined || best.carrier === origin?.carrier ? partners : [...partners, best];
+    const initial = this.initialContactOf(chat);
+    const best = contactsIn(rankedForDelivery(this.groups)).find((contact) =>
+      this.#isWith(chat, contact),
+    );
+    const partners = initial === null ? [] : [initial];
+    return best === undefined || best.carrier === initial?.carrier ? partners : [...partners, best];
   }
 
   /** The stored blocks that apply to a person. */
@@ -188,7 +190,7 @@ export class ChatFinder {
     return this.#blocks.filter(
       (block) =>
         (block.carrier.origin === contact.carrier.origin && block.person === contact.person) ||
-        this.invitationsOf(block).some((one) => isFrom(one, contact)),
+        this.invitationsOf(block).some((received) => isFrom(received, contact)),
     );
   }
 
@@ -200,22 +202,24 @@ export class ChatFinder {
   }
 }
 
-/** Null once the other person has left. */
-export function stateOf({ status }: ActiveGroup): DirectChatPhase | null {
+/** A chat's state; null once the other person has left. */
+export function chatStateOf({ status }: ActiveGroup): DirectChatState | null {
   const partner = partnerOf(status);
   if (partner !== null) return currentDevicesOf(partner.key, status).length > 0 ? 'joined' : null;
   return status.direct?.founder === personKeyOf(status) ? 'inviting' : 'joining';
 }
 
-export function isUnopened({ phase }: GroupSession): boolean {
+export function isOpeningOrJoining({ phase }: GroupSession): boolean {
   return phase.kind === 'opening' || phase.kind === 'joining';
 }
 
 /** Whether the chat can never be joined: it has no second person, and the device that holds its invitation is gone. */
 export function isOrphan(chat: ActiveGroup): boolean {
   const { direct, members } = chat.status;
-  const isHeld = members.some((one) => one.key === direct?.founder && !isFormerMember(one));
-  return stateOf(chat) === 'inviting' && !isHeld;
+  const isHeld = members.some(
+    (member) => member.key === direct?.founder && !isFormerMember(member),
+  );
+  return chatStateOf(chat) === 'inviting' && !isHeld;
 }
 
 /** The keys of a contact's current devices. */
@@ -223,13 +227,13 @@ export function deviceKeysOf({ carrier, person }: Contact): readonly PeerKey[] {
   return currentDevicesOf(person, carrier.status).map(({ key }) => key);
 }
 
-function everybodyIn(groups: readonly ActiveGroup[]): readonly Contact[] {
+function contactsIn(groups: readonly ActiveGroup[]): readonly Contact[] {
   return groups.flatMap((carrier) =>
     personsOf(carrier.status.members).map(({ key }) => ({ carrier, person: key })),
   );
 }
 
-function isFrom({ invitation, person, carrier }: Received, contact: Contact): boolean {
+function isFrom({ invitation, person, carrier }: ReceivedInvitation, contact: Contact): boolean {
   if (carrier.origin === contact.carrier.origin) return person === contact.person;
   // The aliases name the note's author, so another member cannot pass them off as its own.
   const sender = { chat: invitation.chat, person: invitation.author };

@@ -16,7 +16,7 @@ import { notReady } from '../error-text.ts';
 import type { GroupManager } from '../group-manager.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 import { type ActiveGroup, activeGroupOf } from '../user/active-group.ts';
-import type { Contact, Received } from './chat-finder.ts';
+import type { Contact, ReceivedInvitation } from './chat-finder.ts';
 import { beginJoin, type JoinsDeps } from '../joins.ts';
 
 export interface ChatOpenerDeps {
@@ -36,11 +36,11 @@ export async function createDirectChat(
   const ref = settingsStore.newRef();
   const opening = startParams({ ...identityIn(carrier, settingsStore), groupName: '' });
   const anywhere = carrier.status.anywhere !== 'off';
-  const entered = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
-  if (!entered.ok) return notReady(entered.error.message);
+  const opened = await manager.addAndOpen(ref, { ...opening, anywhere, isDirect: true }, true);
+  if (!opened.ok) return notReady(opened.error.message);
   const chat = activeGroupOf(manager.get(ref));
   if (chat === null) return notReady(t.errors.notOpen);
-  if (!(await begin(chat, contact))) {
+  if (!(await beginChat(chat, contact))) {
     await manager.leavePermanently(chat.session);
     return notReady(t.errors.notOpen);
   }
@@ -52,7 +52,7 @@ export async function createDirectChat(
 }
 
 /** Copies the shared group's mailbox servers to the new group, and makes it a direct chat. False if a record was refused. */
-async function begin({ peer }: ActiveGroup, { person, carrier }: Contact): Promise<boolean> {
+async function beginChat({ peer }: ActiveGroup, { person, carrier }: Contact): Promise<boolean> {
   const { mailbox } = carrier.status;
   if (mailbox?.state === 'on') {
     const relays = mailbox.relays.filter(({ isReplaced }) => isReplaced !== true);
@@ -69,19 +69,24 @@ async function begin({ peer }: ActiveGroup, { person, carrier }: Contact): Promi
 /** Resolves once the join is stored; it continues in the background, also after a restart. */
 export async function joinChat(
   { manager, settingsStore }: ChatOpenerDeps,
-  { invitation, person, carrier }: Received,
+  { invitation, person, carrier }: ReceivedInvitation,
 ): Promise<Result<GroupRef, PeerError>> {
   const parsed = parseInvite(invitation.link);
   if (!parsed.ok) return notReady(t.invitation.damaged);
-  const staysOut = carrier.status.mailbox?.state === 'opted-out';
+  const hasOptedOut = carrier.status.mailbox?.state === 'opted-out';
   // The names in a link are not authenticated.
   const name = nameOf(person, carrier.status);
-  const invite = formatInvite({ ...parsed.value, name, by: name, ...(staysOut && { relays: [] }) });
+  const invite = formatInvite({
+    ...parsed.value,
+    name,
+    by: name,
+    ...(hasOptedOut && { relays: [] }),
+  });
   const [ref, requested] = [settingsStore.newRef(), identityIn(carrier, settingsStore)];
   const join = { ref, requested, route: joinRouteOf({ invite }) };
-  const entered = await beginJoin({ manager, store: settingsStore }, join, true);
-  if (!entered.ok) return notReady(entered.error.message);
-  if (staysOut) await manager.get(ref)?.mailboxSetup.stayOutOfMailbox({ isOut: true });
+  const opened = await beginJoin({ manager, store: settingsStore }, join, true);
+  if (!opened.ok) return notReady(opened.error.message);
+  if (hasOptedOut) await manager.get(ref)?.mailboxSetup.stayOutOfMailbox({ isOut: true });
   return ok(ref);
 }
 

@@ -146,7 +146,7 @@ test('a first text counts as sent once its note is in the mailbox, and an ignore
       expect(app.status('Choir').mailbox).toMatchObject({ state: 'on', unreachable: [] });
   });
   await ben.quit();
-  await until(() => expect(ada.status('Choir').peers.some((one) => one.connected)).toBe(false));
+  await until(() => expect(ada.status('Choir').peers.some((peer) => peer.connected)).toBe(false));
   for (const relay of relays) relay.disappear();
   valueOf(await writeTo(ada, 'Choir', 'Ben'));
   await ada.say('Ben', 'first');

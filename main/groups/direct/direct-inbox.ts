@@ -6,10 +6,10 @@ import type { PeerKey, PersonKey } from '../../../shared/model.ts';
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { Logger } from '../../util/logger.ts';
-import { dateAfter, lastWriteOf } from '../user/last-writer-wins.ts';
+import { timestampAfter, lastWriteOf } from '../user/last-writer-wins.ts';
 import { type ParsedNote, NoteBus, writeNote } from '../user/note-bus.ts';
 import type { ActiveGroup } from '../user/active-group.ts';
-import { type ChatFinder, type Contact, deviceKeysOf, stateOf } from './chat-finder.ts';
+import { type ChatFinder, type Contact, deviceKeysOf, chatStateOf } from './chat-finder.ts';
 import { ANSWERS_MAX, type DirectNote, directNote } from './direct-note.ts';
 import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
@@ -37,11 +37,12 @@ export class DirectInbox {
         delete inbox.hasLostAnswers;
       },
       handle: (carrier, note) => this.#onNote(carrier, note),
-      onNews: onChange,
+      onLiveNote: onChange,
       logger,
     });
   }
 
+  /** Stores the user's response to an invitation, and marks it as due for their other devices. */
   answer(carrier: ActiveGroup, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
     invitation.state = state;
     this.#directStore.inboxOf(carrier.origin).told = [];
@@ -49,7 +50,7 @@ export class DirectInbox {
 
   setBlocked(carrier: ActiveGroup, person: PersonKey, isOn: boolean): void {
     const inbox = this.#directStore.inboxOf(carrier.origin);
-    applyBlock(inbox, { person, isOn, at: dateAfter(blockOn(inbox, person), wallNow()) });
+    applyBlock(inbox, { person, isOn, at: timestampAfter(blockOn(inbox, person), wallNow()) });
     inbox.told = [];
   }
 
@@ -57,11 +58,11 @@ export class DirectInbox {
   async notifyOwnDevices(carrier: ActiveGroup): Promise<void> {
     const { origin, peer, status } = carrier;
     const inbox = this.#directStore.inboxOf(origin);
-    const chatsThatAre = (state: ChatInvitation['state']): string[] =>
+    const chatsInState = (state: ChatInvitation['state']): string[] =>
       inbox.invitations
-        .flatMap((one) => (one.state === state ? [one.chat] : []))
+        .flatMap((invitation) => (invitation.state === state ? [invitation.chat] : []))
         .slice(-ANSWERS_MAX);
-    const [ignored, closed] = [chatsThatAre('ignored'), chatsThatAre('closed')];
+    const [ignored, closed] = [chatsInState('ignored'), chatsInState('closed')];
     const blocks = inbox.blocks.slice(-ANSWERS_MAX);
     const own = deviceKeysOf({ carrier, person: personKeyOf(status) });
     const to = own.filter((key) => key !== status.key && !inbox.told.includes(key));
@@ -96,24 +97,24 @@ export class DirectInbox {
   /** Records that the partner has left a chat. The note has an effect only if `sender` is that chat's partner. */
   #applyDeparture(id: string, sender: Contact): 'done' | 'later' {
     const finder = this.#finder();
-    const chat = finder.chats.find((one) => one.origin === id);
+    const chat = finder.chats.find((candidate) => candidate.origin === id);
     if (chat === undefined) return finder.sessionWithId(id) === null ? 'done' : 'later';
-    const isTheirs = finder
+    const isFromPartner = finder
       .chatsWith(sender)
-      .some((one) => one.origin === id && one.state === 'joined');
-    if (isTheirs) chat.session.trackPartnerLeft();
+      .some((found) => found.origin === id && found.state === 'joined');
+    if (isFromPartner) chat.session.trackPartnerLeft();
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
-    return isTheirs || stateOf(chat) === null ? 'done' : 'later';
+    return isFromPartner || chatStateOf(chat) === null ? 'done' : 'later';
   }
 }
 
 function applyInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): void {
   const earlier = inbox.invitations.filter(({ author }) => author === sent.author);
-  const known = earlier.find((one) => one.chat === sent.chat);
+  const known = earlier.find((invitation) => invitation.chat === sent.chat);
   if (known === undefined) {
-    for (const one of earlier) if (one.state === 'open') one.state = 'ignored';
+    for (const invitation of earlier) if (invitation.state === 'open') invitation.state = 'ignored';
     const dropped = earlier.slice(0, 1 - INVITATIONS_MAX);
-    const kept = inbox.invitations.filter((one) => !dropped.includes(one));
+    const kept = inbox.invitations.filter((invitation) => !dropped.includes(invitation));
     const state = inbox.hasLostAnswers === true ? 'ignored' : 'open';
     inbox.invitations = [...kept, { ...sent, state }];
   } else if (sent.sentAt > known.sentAt && known.isWithdrawn !== true) {
@@ -128,7 +129,9 @@ function applyUpdate(
   author: PeerKey,
   note: Extract<DirectNote, { kind: 'first-texts' | 'withdrawal' }>,
 ): void {
-  const sent = inbox.invitations.find((one) => one.chat === note.chat && one.author === author);
+  const sent = inbox.invitations.find(
+    (invitation) => invitation.chat === note.chat && invitation.author === author,
+  );
   if (sent === undefined) return;
   if (note.kind === 'first-texts') Object.assign(sent, { texts: note.texts, times: note.times });
   else Object.assign(sent, { state: 'closed', isWithdrawn: true });
@@ -147,9 +150,9 @@ function applyAnswers(inbox: Inbox, note: Extract<DirectNote, { kind: 'answers' 
 function applyBlock(inbox: Inbox, block: Block): void {
   const known = blockOn(inbox, block.person);
   if (lastWriteOf(known, block) === block)
-    inbox.blocks = [...inbox.blocks.filter((one) => one !== known), block];
+    inbox.blocks = [...inbox.blocks.filter((other) => other !== known), block];
 }
 
 function blockOn({ blocks }: Inbox, person: PersonKey): Block | undefined {
-  return blocks.find((one) => one.person === person);
+  return blocks.find((block) => block.person === person);
 }

@@ -52,7 +52,7 @@ test('closed pages hear of an invitation, an acceptance and a first answer, unle
 
   const reply = async (name: string, answer: 'accept' | 'ignore') => {
     const { chat } = must(
-      ada.direct.view()?.invitations.find((one) => one.name === name),
+      ada.direct.view()?.invitations.find((invitation) => invitation.name === name),
       name,
     );
     valueOf(await ada.direct.answerChatInvitation({ chat, answer }));

@@ -31,8 +31,8 @@ import {
   type Contact,
   deviceKeysOf,
   isOrphan,
-  type Received,
-  stateOf,
+  type ReceivedInvitation,
+  chatStateOf,
 } from './chat-finder.ts';
 import { createDirectChat, joinChat, nameOf } from './chat-opener.ts';
 import { DirectInbox } from './direct-inbox.ts';
@@ -92,7 +92,9 @@ export class DirectService {
       save: () => this.#directStore.save(),
       logger: deps.logger,
     });
-    const stored = Object.values(this.#directStore.data.inboxes).flatMap((one) => one.invitations);
+    const stored = Object.values(this.#directStore.data.inboxes).flatMap(
+      (inbox) => inbox.invitations,
+    );
     this.#notifiedChats = new Set(stored.map(({ chat }) => chat));
   }
 
@@ -107,12 +109,14 @@ export class DirectService {
 
   openDirectChat({ group, who }: Args<'openDirectChat'>): Promise<Outcome> {
     return this.#command(async (finder) => {
-      const carrier = finder.groups.find((one) => one.session.ref === group);
+      const carrier = finder.groups.find((active) => active.session.ref === group);
       if (carrier === undefined) return notReady(t.errors.notOpen);
       const contact = { carrier, person: who };
       const [known] = finder.chatsWith(contact);
       if (known !== undefined) return this.#show(ok(known.session.ref));
-      const invited = finder.invitationsOf(contact).findLast((one) => finder.isUsable(one));
+      const invited = finder
+        .invitationsOf(contact)
+        .findLast((received) => finder.isUsable(received));
       return this.#show(
         await (invited === undefined ? this.#begin(contact) : this.#accept(invited)),
       );
@@ -122,7 +126,7 @@ export class DirectService {
   answerChatInvitation({ answer, chat }: Args<'answerChatInvitation'>): Promise<Outcome> {
     return this.#command(async (finder) => {
       const received = finder.received.find(
-        (one) => one.invitation.chat === chat && finder.isUsable(one),
+        (candidate) => candidate.invitation.chat === chat && finder.isUsable(candidate),
       );
       if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
@@ -134,7 +138,7 @@ export class DirectService {
 
   unblock({ group, who }: Args<'unblock'>): Promise<Outcome> {
     return this.#command((finder) => {
-      const carrier = finder.groups.find((one) => one.session.ref === group);
+      const carrier = finder.groups.find((active) => active.session.ref === group);
       if (carrier === undefined) return notReady(t.errors.notOpen);
       for (const blocked of finder.blocksOn({ carrier, person: who })) {
         this.#inbox.setBlocked(blocked.carrier, blocked.person, false);
@@ -143,7 +147,7 @@ export class DirectService {
     });
   }
 
-  /** Call it when a group has opened or gone, or its members have changed. */
+  /** Call when a group has been opened or removed, or its members have changed. */
   reconcile(): void {
     this.#reconciler.reconcile();
   }
@@ -165,9 +169,13 @@ export class DirectService {
   /** Sends the partner a withdrawal note. Call before deleting a chat: an offline partner would never receive its departure record. */
   async announceLeaving(session: GroupSession): Promise<void> {
     const chat = activeGroupOf(session);
-    if (chat === null || stateOf(chat) !== 'joined') return;
+    if (chat === null || chatStateOf(chat) !== 'joined') return;
     for (const partner of this.#finder().partnersIn(chat))
-      await send(partner.carrier, { kind: 'withdrawal', chat: chat.origin }, deviceKeysOf(partner));
+      await sendNote(
+        partner.carrier,
+        { kind: 'withdrawal', chat: chat.origin },
+        deviceKeysOf(partner),
+      );
   }
 
   #finder(): ChatFinder {
@@ -200,7 +208,7 @@ export class DirectService {
     return createDirectChat(this.#deps, contact);
   }
 
-  async #accept(received: Received): Promise<Result<GroupRef, PeerError>> {
+  async #accept(received: ReceivedInvitation): Promise<Result<GroupRef, PeerError>> {
     const joined = await joinChat(this.#deps, received);
     if (joined.ok) {
       received.invitation.isAccepted = true;
@@ -215,13 +223,13 @@ export class DirectService {
     const finder = this.#finder();
     this.#isMerging = false;
     for (const chat of finder.chats) {
-      const state = stateOf(chat);
+      const state = chatStateOf(chat);
       if (state === 'inviting') await this.#advanceInvitation(chat, finder);
-      else await this.#forgetSent(chat.origin, finder);
+      else await this.#forgetSentInvitation(chat.origin, finder);
       if (state === 'joined') await this.#addAliases(chat, finder);
     }
-    await this.#withdrawAbandoned(finder);
-    await this.#dropWithdrawn(finder);
+    await this.#withdrawAbandonedInvitations(finder);
+    await this.#cancelWithdrawnJoins(finder);
     this.#pushes.notifyInviters(finder);
     for (const carrier of finder.groups) await this.#inbox.notifyOwnDevices(carrier);
     this.#forgetLeftGroups();
@@ -237,13 +245,13 @@ export class DirectService {
     const contact = finder.addresseeOf(chat);
     if (contact === null) return;
     const others = finder.chatsWith(contact).filter(({ origin }) => origin !== chat.origin);
-    const better = others.find(
+    const preferred = others.find(
       ({ origin, state }) =>
         state === 'joined' || (state === 'inviting' && (origin < chat.origin || isOrphan(chat))),
     );
-    if (better !== undefined) return this.#merge(chat, activeGroupOf(better.session));
+    if (preferred !== undefined) return this.#merge(chat, activeGroupOf(preferred.session));
     if (isOrphan(chat) || others.some(({ state }) => state === 'joining')) return;
-    const rivals = finder.invitationsOf(contact).filter((one) => finder.isUsable(one));
+    const rivals = finder.invitationsOf(contact).filter((received) => finder.isUsable(received));
     const winner = rivals.findLast(({ invitation }) => invitation.chat < chat.origin);
     if (winner === undefined) await this.#invite(chat, contact, { finder, rivals });
     else await this.#accept(winner);
@@ -253,7 +261,10 @@ export class DirectService {
   async #invite(
     chat: ActiveGroup,
     { person, carrier }: Contact,
-    { finder, rivals }: { readonly finder: ChatFinder; readonly rivals: readonly Received[] },
+    {
+      finder,
+      rivals,
+    }: { readonly finder: ChatFinder; readonly rivals: readonly ReceivedInvitation[] },
   ): Promise<void> {
     const link = chat.peer.direct.link();
     if (link === null) return;
@@ -282,7 +293,7 @@ export class DirectService {
         .slice(0, INVITATION_ALIASES_MAX)
         .map(base64UrlOf);
       const proof = proveInvitation(chat, carrier);
-      const note = await send(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
+      const note = await sendNote(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
       if (note !== null) {
         sent.told.push(...to);
         this.#pushes.notifyInvited(chat, carrier, to, note);
@@ -295,8 +306,8 @@ export class DirectService {
     delete sent.unsent;
   }
 
-  /** Forgets a sent invitation and deletes its first-texts note. One with such a note stays until the carrying group is open. */
-  async #forgetSent(chat: string, finder: ChatFinder): Promise<void> {
+  /** Forgets a sent invitation and deletes its first-texts note. An invitation with such a note is kept until its carrier is open. */
+  async #forgetSentInvitation(chat: string, finder: ChatFinder): Promise<void> {
     const { sentInvitations } = this.#directStore;
     const sent = sentInvitations[chat];
     if (sent?.firstTexts !== undefined) {
@@ -307,13 +318,14 @@ export class DirectService {
     delete sentInvitations[chat];
   }
 
+  /** Writes the user's aliases that the chat's log lacks, so that the partner recognises the user in other groups. */
   async #addAliases(chat: ActiveGroup, finder: ChatFinder): Promise<void> {
     const { direct } = chat.peer;
     // Wait until the peer has caught up, because its log may still lack the aliases that the user has already added.
     if (chat.status.progress !== null) return;
     const known = direct.aliases;
     for (const alias of aliasesFor(chat.origin, personKeyOf(chat.status), finder.groups)) {
-      if (!known.some((one) => bytesEqual(one, alias))) await direct.addAlias(alias);
+      if (!known.some((existing) => bytesEqual(existing, alias))) await direct.addAlias(alias);
     }
   }
 
@@ -327,18 +339,22 @@ export class DirectService {
     if (draft() === '') windows.replace(ref, to.session.ref);
     const isMoved = await moveMessages(from, to, this.#directStore);
     const now = activeGroupOf(from.session);
-    if (!isMoved || windows.isShown(ref) || now === null || stateOf(now) !== 'inviting') return;
+    if (!isMoved || windows.isShown(ref) || now === null || chatStateOf(now) !== 'inviting') return;
     if (draft() !== '') drafts.returnToDraft({ group: to.session.ref, text: draft() });
     await this.#deps.manager.leavePermanently(from.session);
   }
 
-  async #withdrawAbandoned(finder: ChatFinder): Promise<void> {
+  /** Withdraws the invitations to chats that the user has left. */
+  async #withdrawAbandonedInvitations(finder: ChatFinder): Promise<void> {
     const { sentInvitations } = this.#directStore;
     for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
       const carrier = finder.groups.find(({ origin }) => origin === group);
       if (finder.sessionWithId(chat) !== null || carrier === undefined) continue;
-      if (told.length === 0 || (await send(carrier, { kind: 'withdrawal', chat }, told)) !== null) {
-        await this.#forgetSent(chat, finder);
+      if (
+        told.length === 0 ||
+        (await sendNote(carrier, { kind: 'withdrawal', chat }, told)) !== null
+      ) {
+        await this.#forgetSentInvitation(chat, finder);
       }
     }
   }
@@ -347,7 +363,7 @@ export class DirectService {
    * Cancels the joins whose invitation was withdrawn, and moves their early messages to another chat with the same person. If there is no
    * such chat, a join that has early messages is kept.
    */
-  async #dropWithdrawn(finder: ChatFinder): Promise<void> {
+  async #cancelWithdrawnJoins(finder: ChatFinder): Promise<void> {
     const { drafts, manager } = this.#deps;
     for (const received of finder.received) {
       const { chat, isWithdrawn } = received.invitation;
@@ -374,7 +390,7 @@ export class DirectService {
       if (!ids.has(group)) delete sentInvitations[id];
   }
 
-  #notifyOf({ invitation, person, carrier }: Received): void {
+  #notifyOfInvitation({ invitation, person, carrier }: ReceivedInvitation): void {
     if (this.#notifiedChats.has(invitation.chat)) return;
     this.#notifiedChats.add(invitation.chat);
     const [sender, now] = [`${carrier.origin} ${person}`, monotonicNow()];
@@ -387,7 +403,7 @@ export class DirectService {
     const finder = this.#finder();
     const [before, view] = [this.#view, directViewOf(finder)];
     this.#view = view;
-    for (const received of finder.unanswered()) this.#notifyOf(received);
+    for (const received of finder.unanswered()) this.#notifyOfInvitation(received);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithId(chat)?.directChatColours.setColours({ own: own.colour, partner });
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
@@ -405,7 +421,7 @@ function aliasesFor(
     .map(({ peer }) => peer.direct.signAlias(chat, selfPerson));
 }
 
-function send(
+function sendNote(
   { peer }: ActiveGroup,
   note: DirectNote,
   devices: readonly string[],

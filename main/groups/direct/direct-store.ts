@@ -79,7 +79,7 @@ export class DirectStore extends JsonDocument<DirectState> {
     super({ folder, name: 'direct.json', schema, empty, cautious, damage, logger });
   }
 
-  /** By the chat's origin. The file's key for them is fixed. */
+  /** By the chat's origin. The released file format names them `offers`. */
   get sentInvitations(): DirectState['offers'] {
     return this.data.offers;
   }

@@ -1,14 +1,14 @@
 /** Builds the UI's view of direct chats from the state that is kept outside their logs. Pure. */
 import type { ChatFace, DirectChatView, DirectView } from '../../../shared/ipc/contract.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
-import type { ChatFinder, Contact, Received } from './chat-finder.ts';
+import type { ChatFinder, Contact, ReceivedInvitation } from './chat-finder.ts';
 import { nameOf } from './chat-opener.ts';
 
 export function directViewOf(finder: ChatFinder): DirectView {
   const chats = new Map<string, DirectChatView>();
   for (const chat of finder.chats) {
-    const origin = finder.originOf(chat);
-    if (origin !== null) chats.set(chat.origin, viewOf(chat.origin, origin));
+    const contact = finder.initialContactOf(chat);
+    if (contact !== null) chats.set(chat.origin, viewOf(chat.origin, contact));
   }
   for (const received of finder.received) {
     const { chat, isAccepted } = received.invitation;
@@ -24,7 +24,7 @@ export function directViewOf(finder: ChatFinder): DirectView {
   };
 }
 
-function withTexts(received: Received): DirectChatView {
+function withTexts(received: ReceivedInvitation): DirectChatView {
   const { chat, sentAt, texts = [], times = [] } = received.invitation;
   return {
     ...viewOf(chat, received),

@@ -10,7 +10,7 @@ import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { writeNote } from '../user/note-bus.ts';
 import { encodeNote } from '../user/note-format.ts';
 import type { ActiveGroup } from '../user/active-group.ts';
-import { type ChatFinder, deviceKeysOf, isUnopened } from './chat-finder.ts';
+import { type ChatFinder, deviceKeysOf, isOpeningOrJoining } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
 import type { SentChatInvitation } from './direct-store.ts';
 import { ownTextsIn } from './move-messages.ts';
@@ -61,7 +61,7 @@ export function forgetFirstTexts(finder: ChatFinder): void {
     const { invitation } = received;
     if (invitation.texts === undefined || finder.isUsable(received)) continue;
     const session = invitation.isWithdrawn === true ? null : finder.sessionWithId(invitation.chat);
-    if (session !== null && isUnopened(session)) continue;
+    if (session !== null && isOpeningOrJoining(session)) continue;
     delete invitation.texts;
     delete invitation.times;
   }

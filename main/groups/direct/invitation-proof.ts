@@ -13,7 +13,7 @@ import type { DirectNote } from './direct-note.ts';
 
 type InvitationNote = Extract<DirectNote, { kind: 'invitation' }>;
 
-/** `carrier` is the group that carries the invitation. */
+/** The proof fields of an invitation to a chat. `carrier` is the group that carries the invitation. */
 export function proveInvitation(
   { peer }: Pick<ActiveGroup, 'peer'>,
   carrier: Pick<ActiveGroup, 'origin' | 'status'>,

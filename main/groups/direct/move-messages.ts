@@ -28,7 +28,7 @@ export async function moveMessages(
     const due = texts.filter(({ id }) => !moved.includes(id));
     if (due.length === 0) return true;
     for (const text of due) {
-      if (!(await sendAgain(text, source, target)).ok) return false;
+      if (!(await resend(text, source, target)).ok) return false;
       moved.push(text.id);
       store.save();
     }
@@ -58,15 +58,16 @@ export async function ownTextsIn(
   return own;
 }
 
-function sendAgain(
+function resend(
   { file, id, list, text }: Text,
   source: OpenGroup,
   target: OpenGroup,
 ): Promise<Result<unknown, PeerError>> {
-  const whole = source.files.completeFile(id);
-  if (file !== undefined && whole !== null) return target.files.forward(file, whole, text);
+  const completeFile = source.files.completeFile(id);
+  if (file !== undefined && completeFile !== null)
+    return target.files.forward(file, completeFile, text);
   if (list !== undefined) return target.run(({ messages }) => messages.sendList({ ...list, text }));
   // If the user has removed the file from this disk, send only its name and caption.
-  const words = file === undefined ? text : `${file.name} ${text}`.trim();
-  return target.run(({ messages }) => messages.forwardText({ text: words }));
+  const plain = file === undefined ? text : `${file.name} ${text}`.trim();
+  return target.run(({ messages }) => messages.forwardText({ text: plain }));
 }

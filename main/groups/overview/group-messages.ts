@@ -41,7 +41,7 @@ export async function findInGroup(
   const rows = currentRows(final, foldPending(pending)).filter(({ id }) => wanted.has(id));
   const names = windowNamesOf(status?.members ?? []);
   return {
-    messages: rows.filter(isText).map((row) => listed(group, names, row, [])),
+    messages: rows.filter(isText).map((row) => toListedMessage(group, names, row, [])),
     erased: rows.filter(({ kind }) => kind === 'erased').map(({ id }) => id),
   };
 }
@@ -64,7 +64,7 @@ export async function searchInGroup(
   ]);
   const { status, pending } = group.snapshot();
   const names = windowNamesOf(status?.members ?? []);
-  const passes = searchFilterOf(
+  const matchesFilters = searchFilterOf(
     query,
     (author) => names.get(author) ?? '',
     status?.topics ?? [],
@@ -76,10 +76,10 @@ export async function searchInGroup(
   const messages = rows.filter(isText).flatMap((row) => {
     // A row without pending changes is still the object that the index has matched.
     const known = 'seq' in row ? indexed.get(row) : undefined;
-    if (known !== undefined) return [listed(group, names, row, known)];
-    if (passes?.(row) !== true) return [];
+    if (known !== undefined) return [toListedMessage(group, names, row, known)];
+    if (matchesFilters?.(row) !== true) return [];
     const { hasAll, marks } = matchSearchTerms(searchableTextOf(row), wanted);
-    return hasAll ? [listed(group, names, row, marks)] : [];
+    return hasAll ? [toListedMessage(group, names, row, marks)] : [];
   });
   return { messages, isComplete };
 }
@@ -97,7 +97,7 @@ function isText(row: Row | PendingMessageRow): row is AnyTextRow {
   return row.kind === 'text';
 }
 
-function listed(
+function toListedMessage(
   { ref }: Source,
   names: ReadonlyMap<PersonKey, string>,
   row: AnyTextRow,

@@ -19,7 +19,7 @@ export interface MessageListingsDeps {
 }
 
 /** The events after which a listing may differ. */
-const CHANGES: ReadonlySet<GroupEvent['kind']> = new Set([
+const INVALIDATING_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
   'message-pending',
   'phase-changed',
@@ -30,7 +30,7 @@ const CHANGES: ReadonlySet<GroupEvent['kind']> = new Set([
 export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   readonly #deps: MessageListingsDeps;
   #version = 0;
-  #changes = 0;
+  #changeCount = 0;
   /** An answer has been given, and nothing has changed since. */
   #isCurrent = false;
 
@@ -44,8 +44,8 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   }
 
   onGroupEvent({ kind }: GroupEvent): void {
-    if (!CHANGES.has(kind)) return;
-    this.#changes += 1;
+    if (!INVALIDATING_EVENTS.has(kind)) return;
+    this.#changeCount += 1;
     if (this.#isCurrent) this.#invalidate();
   }
 
@@ -72,9 +72,14 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       const found = await Promise.all(
         groups.map((session) => searchInGroup(session, query, limit + 1)),
       );
-      const messages = found.flatMap((one) => one.messages).sort((a, b) => b.sentAt - a.sentAt);
+      const messages = found
+        .flatMap((result) => result.messages)
+        .sort((a, b) => b.sentAt - a.sentAt);
       const listing = listingOf(messages, limit, groups);
-      return { ...listing, isComplete: listing.isComplete && found.every((one) => one.isComplete) };
+      return {
+        ...listing,
+        isComplete: listing.isComplete && found.every((result) => result.isComplete),
+      };
     });
   }
 
@@ -82,7 +87,9 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
   async #read(bookmarks: readonly Bookmark[]): Promise<readonly ListedMessage[]> {
     const found = new Map<string, ListedMessage>();
     const read = async (session: GroupSession): Promise<void> => {
-      const ids = bookmarks.flatMap((one) => (one.group === session.ref ? [one.message] : []));
+      const ids = bookmarks.flatMap((bookmark) =>
+        bookmark.group === session.ref ? [bookmark.message] : [],
+      );
       if (ids.length === 0) return;
       const { erased, messages } = await findInGroup(session, ids);
       session.groupListPreferences.removeBookmarks(erased);
@@ -94,9 +101,9 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
 
   /** Runs a query and tracks whether its result is current. A change during the query invalidates it at the end, so queries don't pile up. */
   async #runTrackedQuery(query: () => Promise<MessageListing>): Promise<MessageListing> {
-    const before = this.#changes;
+    const before = this.#changeCount;
     const listing = await query();
-    if (this.#changes === before) this.#isCurrent = true;
+    if (this.#changeCount === before) this.#isCurrent = true;
     else this.#invalidate();
     return listing;
   }

@@ -36,7 +36,7 @@ function appAt(root = temporaryFolder()) {
     send: (event) => void sent.push(event),
     notifier: {
       close: () => {},
-      onMessage: (one) => void news.push(one),
+      onMessage: (message) => void news.push(message),
       onCorrection: nothing,
       onAdmitted: nothing,
       onRead: nothing,

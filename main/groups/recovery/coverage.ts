@@ -40,6 +40,7 @@ export function revokeRecoveryInvites(
   );
 }
 
+/** Whether the file has this invite to the group `id`, directly or through a recovery note. */
 export function holdsInvite(file: KnownRecoveryFile | null, id: string, invite: string): boolean {
   return file?.groups[id]?.invites.includes(invite) === true;
 }

@@ -19,7 +19,7 @@ import { sealRecoveryNote } from './recovery-note.ts';
 import type { KnownRecoveryFile, RecoveryStore } from './recovery-store.ts';
 
 /** How many other groups carry the note about a newer group. */
-const CARRIERS = 3;
+const CARRIERS_MAX = 3;
 
 type Devices = Pick<LazyDeviceService, 'loaded'>;
 
@@ -41,11 +41,11 @@ export class FileMaker {
     const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
     this.#draft = draft;
-    for (const running of all.filter((one) => obstacleToRecovery(one) === null)) {
+    for (const group of all.filter((candidate) => obstacleToRecovery(candidate) === null)) {
       const made =
-        groups.length < RECOVERY_GROUPS_MAX ? await inviteTo(running, this.#devices) : null;
+        groups.length < RECOVERY_GROUPS_MAX ? await makeRecoveryEntry(group, this.#devices) : null;
       if (made === null) continue;
-      draft.groups[running.origin] = { invites: [made.invite], carriers: [] };
+      draft.groups[group.origin] = { invites: [made.invite], carriers: [] };
       groups.push(made.entry);
     }
     if (groups.length === 0) return notReady(t.recovery.nothingToOpen);
@@ -62,30 +62,30 @@ export class FileMaker {
     this.#recoveryStore.data.file = draft;
     this.#draft = null;
     this.#recoveryStore.save();
-    for (const running of all)
-      await revokeRecoveryInvites(running, (key) => !holdsInvite(draft, running.origin, key));
+    for (const group of all)
+      await revokeRecoveryInvites(group, (key) => !holdsInvite(draft, group.origin, key));
   }
 
   async discard(all: readonly ActiveGroup[]): Promise<void> {
     const draft = this.#draft;
     if (draft === null) return;
     this.#draft = null;
-    for (const running of all)
-      await revokeRecoveryInvites(running, (key) => holdsInvite(draft, running.origin, key));
+    for (const group of all)
+      await revokeRecoveryInvites(group, (key) => holdsInvite(draft, group.origin, key));
   }
 
-  /** Adds the later group `newer` to the recovery file, by a note with an invite in some of the groups that the file already covers (`opened`). */
-  async announce(
+  /** Adds the later group `newer` to the recovery file, by a note with an invite in some of the groups that the file already covers. */
+  async addGroup(
     file: KnownRecoveryFile,
     newer: ActiveGroup,
-    opened: readonly ActiveGroup[],
+    covered: readonly ActiveGroup[],
   ): Promise<void> {
     const isInFile = ({ origin }: ActiveGroup): number =>
       Number(file.groups[origin]?.carriers.length === 0);
-    const carriers = rankedForDelivery(opened)
+    const carriers = rankedForDelivery(covered)
       .toSorted((a, b) => isInFile(b) - isInFile(a))
-      .slice(0, CARRIERS);
-    const made = carriers.length === 0 ? null : await inviteTo(newer, this.#devices);
+      .slice(0, CARRIERS_MAX);
+    const made = carriers.length === 0 ? null : await makeRecoveryEntry(newer, this.#devices);
     if (made === null) return;
     const note = sealRecoveryNote(made.entry, file.box);
     const stored: string[] = [];
@@ -100,7 +100,7 @@ export class FileMaker {
   }
 }
 
-async function inviteTo(
+async function makeRecoveryEntry(
   { session, origin, peer, status }: ActiveGroup,
   devices: Devices,
 ): Promise<{ readonly invite: string; readonly entry: RecoveryEntry } | null> {

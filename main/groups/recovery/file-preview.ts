@@ -14,10 +14,10 @@ import {
 } from './recovery-file.ts';
 
 function problemText(problem: RecoveryProblem): string {
-  const words = t.recovery.problems;
-  if (problem.kind === 'word-count') return words['word-count'](problem.count);
-  if (problem.kind === 'unknown-word') return words['unknown-word'](problem.word);
-  return words[problem.kind];
+  const { problems } = t.recovery;
+  if (problem.kind === 'word-count') return problems['word-count'](problem.count);
+  if (problem.kind === 'unknown-word') return problems['unknown-word'](problem.word);
+  return problems[problem.kind];
 }
 
 export async function unlockRecoveryFile(

@@ -38,23 +38,26 @@ describe('a recovery file', () => {
   });
 
   test.each<[string, (text: string) => Buffer]>([
-    ['with CRLF', (one) => Buffer.from(one.replaceAll('\n', '\r\n'))],
-    ['as UTF-16', (one) => Buffer.from(`\ufeff${one}`, 'utf16le')],
-    ['as big-endian UTF-16', (one) => Buffer.from(one, 'utf16le').swap16()],
-    ['quoted in a mail', (one) => Buffer.from(`Hi!\n${one.replaceAll(/^/gm, '> ')}\n-- \nAda`)],
+    ['with CRLF', (original) => Buffer.from(original.replaceAll('\n', '\r\n'))],
+    ['as UTF-16', (original) => Buffer.from(`\ufeff${original}`, 'utf16le')],
+    ['as big-endian UTF-16', (original) => Buffer.from(original, 'utf16le').swap16()],
+    [
+      'quoted in a mail',
+      (original) => Buffer.from(`Hi!\n${original.replaceAll(/^/gm, '> ')}\n-- \nAda`),
+    ],
     [
       'on one line, with typographic dashes',
-      (one) => Buffer.from(one.replaceAll('\n', ' ').replaceAll('--', '—')),
+      (original) => Buffer.from(original.replaceAll('\n', ' ').replaceAll('--', '—')),
     ],
-    ['with no-break spaces', (one) => Buffer.from(one.replaceAll(' ', '\u00a0'))],
+    ['with no-break spaces', (original) => Buffer.from(original.replaceAll(' ', '\u00a0'))],
   ])('is read %s', (_, save) => {
     expect(readRecoveryFile(save(text))).toEqual(readRecoveryFile(Buffer.from(text)));
   });
 
   test('is told apart from another file, and from a damaged one', () => {
     const lines = text.split('\n');
-    const kindOf = (one: string) => {
-      const read = readRecoveryFile(Buffer.from(one));
+    const kindOf = (content: string) => {
+      const read = readRecoveryFile(Buffer.from(content));
       return read.ok ? 'whole' : read.error.kind;
     };
     expect(['', 'Dear diary'].map(kindOf)).toEqual(['no-file', 'no-file']);
@@ -64,7 +67,9 @@ describe('a recovery file', () => {
       lines.toSpliced(4, 1),
       lines.with(3, lines[4]),
     ];
-    expect(damaged.map((one) => kindOf(one.join('\n')))).toEqual(damaged.map(() => 'damaged'));
+    expect(damaged.map((variant) => kindOf(variant.join('\n')))).toEqual(
+      damaged.map(() => 'damaged'),
+    );
   });
 
   test('with the most groups stays below the limit, even as UTF-16', async () => {

@@ -26,7 +26,7 @@ import * as v from 'valibot';
 export const RECOVERY_WORDS = 6;
 const VERSION = 1;
 const SALT_BYTES = 16;
-const CHECK_BYTES = 4;
+const CHECKSUM_BYTES = 4;
 const LABEL = 'LOCKSTEP RECOVERY FILE';
 const [BEGIN, END] = ['BEGIN', 'END'].map(
   (word) => new RegExp([word, ...LABEL.split(' ')].join('[^a-z]{1,8}'), 'i'),
@@ -71,16 +71,16 @@ export function parseRecoveryWords(typed: string): Result<readonly string[], Rec
       .normalize('NFKC')
       .toLowerCase()
       .match(/\p{L}+/gu) ?? [];
-  const word = words.find((one) => !wordlist.includes(one));
+  const word = words.find((typedWord) => !wordlist.includes(typedWord));
   if (word !== undefined) return err({ kind: 'unknown-word', word });
   return words.length === RECOVERY_WORDS
     ? ok(words)
     : err({ kind: 'word-count', count: words.length });
 }
 
-function keyOf(words: readonly string[], salt: Uint8Array): Promise<Uint8Array> {
-  const effort = { ...SCRYPT_EFFORT, length: KEY_BYTES };
-  return crypto.scrypt(words.join(' '), `lockstep recovery ${hexOf(salt)}`, effort);
+function deriveKey(words: readonly string[], salt: Uint8Array): Promise<Uint8Array> {
+  const parameters = { ...SCRYPT_EFFORT, length: KEY_BYTES };
+  return crypto.scrypt(words.join(' '), `lockstep recovery ${hexOf(salt)}`, parameters);
 }
 
 /** `heading` says in the user's language what the file is for. */
@@ -90,9 +90,9 @@ export async function sealRecoveryFile(
   heading: string,
 ): Promise<string> {
   const salt = secureRandomBytes(SALT_BYTES);
-  const sealed = sealWithKey(await keyOf(words, salt), encodeUtf8(JSON.stringify(content)));
+  const sealed = sealWithKey(await deriveKey(words, salt), encodeUtf8(JSON.stringify(content)));
   const body = concatBytes(Uint8Array.of(VERSION), salt, sealed);
-  const base64 = btoa(latin1Of(concatBytes(body, sha256(body).subarray(0, CHECK_BYTES))));
+  const base64 = btoa(latin1Of(concatBytes(body, sha256(body).subarray(0, CHECKSUM_BYTES))));
   const lines = base64.match(/.{1,64}/g) ?? [];
   return [heading, '', `-----BEGIN ${LABEL}-----`, ...lines, `-----END ${LABEL}-----`, ''].join(
     '\n',
@@ -109,9 +109,12 @@ export function readRecoveryFile(file: Uint8Array): Result<Uint8Array, RecoveryP
   const base64 = block.replaceAll(/[^A-Za-z\d+/]/g, '');
   if (base64.length % 4 === 1) return err({ kind: 'damaged' });
   const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-  const body = bytes.subarray(0, -CHECK_BYTES);
-  const isWhole = bytesEqual(sha256(body).subarray(0, CHECK_BYTES), bytes.subarray(-CHECK_BYTES));
-  if (!isWhole || body.length <= SALT_BYTES) return err({ kind: 'damaged' });
+  const body = bytes.subarray(0, -CHECKSUM_BYTES);
+  const hasValidChecksum = bytesEqual(
+    sha256(body).subarray(0, CHECKSUM_BYTES),
+    bytes.subarray(-CHECKSUM_BYTES),
+  );
+  if (!hasValidChecksum || body.length <= SALT_BYTES) return err({ kind: 'damaged' });
   return body[0] === VERSION ? ok(body.subarray(1)) : err({ kind: 'newer' });
 }
 
@@ -124,7 +127,7 @@ export async function openRecoveryFile(
   const words = parseRecoveryWords(typed);
   if (!words.ok) return words;
   const [salt, sealed] = [body.value.subarray(0, SALT_BYTES), body.value.subarray(SALT_BYTES)];
-  const plain = openWithKey(await keyOf(words.value, salt), sealed);
+  const plain = openWithKey(await deriveKey(words.value, salt), sealed);
   if (plain === null) return err({ kind: 'wrong-words' });
   const content = decodeNote(contentSchema, plain);
   return content === null ? err({ kind: 'damaged' }) : ok(content);

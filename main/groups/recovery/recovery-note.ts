@@ -9,8 +9,8 @@ import { x25519PublicKeyOf } from '../../peer/sealing/note-sealer.ts';
 import { decodeNote, encodeNote } from '../user/note-format.ts';
 import { type RecoveryEntry, recoveryEntry } from './recovery-file.ts';
 
-/** The least padded size of the sealed content. The enclosing note is padded as well. */
-const SMALLEST_BYTES = 384;
+/** The minimum padded size of the sealed content. The enclosing note is padded as well. */
+const PADDED_BYTES_MIN = 384;
 
 function sealerOf(boxSecret: Uint8Array): Sealer {
   return new Sealer({ box: x25519PublicKeyOf(boxSecret), boxSecret });
@@ -18,8 +18,8 @@ function sealerOf(boxSecret: Uint8Array): Sealer {
 
 /** `box` is the file's X25519 public key, hex. */
 export function sealRecoveryNote(entry: RecoveryEntry, box: string): Uint8Array {
-  const once = sealerOf(secureRandomBytes(KEY_BYTES));
-  return once.seal(encodeNote(entry), [box], { smallest: SMALLEST_BYTES });
+  const ephemeral = sealerOf(secureRandomBytes(KEY_BYTES));
+  return ephemeral.seal(encodeNote(entry), [box], { smallest: PADDED_BYTES_MIN });
 }
 
 /** Null if it is malformed, or for another file. */

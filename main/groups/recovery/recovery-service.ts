@@ -87,7 +87,7 @@ export class RecoveryService {
 
   makeRecoveryFile(): Promise<Answer<'makeRecoveryFile'>> {
     return this.#reconciler.command(async () => {
-      const made = await (await this.#maker()).make(this.#all());
+      const made = await (await this.#maker()).make(this.#activeGroups());
       this.#isMaking = made.ok;
       return made;
     });
@@ -96,7 +96,7 @@ export class RecoveryService {
   async keepRecoveryFile({ isKept }: Args<'keepRecoveryFile'>): Promise<null> {
     await this.#reconciler.command(async () => {
       const maker = await this.#maker();
-      await (isKept ? maker.keep(this.#all()) : maker.discard(this.#all()));
+      await (isKept ? maker.keep(this.#activeGroups()) : maker.discard(this.#activeGroups()));
       this.#isMaking = false;
     });
     return null;
@@ -106,8 +106,8 @@ export class RecoveryService {
     await this.#reconciler.command(async () => {
       const { data } = this.#recoveryStore;
       if (!keepsOwn) data.file = null;
-      for (const running of this.#all()) {
-        await revokeRecoveryInvites(running, (key) => !holdsInvite(data.file, running.origin, key));
+      for (const group of this.#activeGroups()) {
+        await revokeRecoveryInvites(group, (key) => !holdsInvite(data.file, group.origin, key));
       }
     });
     return null;
@@ -132,12 +132,12 @@ export class RecoveryService {
     const content = await unlockRecoveryFile(file, words);
     if (!content.ok) return content;
     return this.#reconciler.command(async () => {
-      const isIn = new Set(this.#all().map(({ origin }) => origin));
-      if (content.value.groups.every(({ group }) => isIn.has(group)))
+      const joinedIds = new Set(this.#activeGroups().map(({ origin }) => origin));
+      if (content.value.groups.every(({ group }) => joinedIds.has(group)))
         return notReady(t.recovery.restore.isIn);
       const { devices, manager } = this.#deps;
       const restorer = await this.#restorer();
-      const isOwn = restorer.isOwn(content.value, this.#all());
+      const isOwn = restorer.isOwn(content.value, this.#activeGroups());
       if (!isOwn && !(await devices.withholdGroups()))
         return notReady(t.devices.request.alreadyLinked);
       const withheld = isOwn
@@ -153,53 +153,54 @@ export class RecoveryService {
       const session = this.#deps.manager.get(group);
       if (session === null) return notReady(t.errors.notOpen);
       const { rekeyCopy } = await import('./copied-folder.ts');
-      const adopted = await rekeyCopy(session, this.#deps.settingsStore);
-      if (!adopted.ok) return adopted;
+      const rekeyed = await rekeyCopy(session, this.#deps.settingsStore);
+      if (!rekeyed.ok) return rekeyed;
       // The device id is renewed only once, not for each group.
       if (this.#recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
       this.#recoveryStore.data.isCopy = true;
       // If that fails, the group's card says why.
       await session.opener.reopen();
-      return adopted;
+      return rekeyed;
     });
   }
 
-  #all(): readonly ActiveGroup[] {
+  #activeGroups(): readonly ActiveGroup[] {
     return allActiveGroups(this.#deps.manager);
   }
 
   /** The ids of the groups that the file can restore. A group that is not open is assumed not to have revoked it. */
-  #reach(all: readonly ActiveGroup[]): ReadonlySet<string> {
+  #restorableIds(all: readonly ActiveGroup[]): ReadonlySet<string> {
     const { manager, settingsStore } = this.#deps;
     const { file } = this.#recoveryStore.data;
     if (file === null) return new Set();
-    const kept = settingsStore
+    const memberships = settingsStore
       .groups()
       .filter(({ ref }) => manager.get(ref)?.hasMembershipEnded === false);
     return restorableGroups(
       file,
       (id) =>
-        kept.some(({ origin }) => origin === id) &&
-        !all.some((one) => one.origin === id && isRevokedIn(file, one)),
+        memberships.some(({ origin }) => origin === id) &&
+        !all.some((group) => group.origin === id && isRevokedIn(file, group)),
     );
   }
 
   async #reconcileNow(): Promise<void> {
     if (this.#deps.manager.isShutDown) return;
-    if (this.needsReconcile && !this.#isMaking) await (await this.#restorer()).advance(this.#all());
+    if (this.needsReconcile && !this.#isMaking)
+      await (await this.#restorer()).advance(this.#activeGroups());
     const { file, restoring } = this.#recoveryStore.data;
     if (file === null) return;
-    const all = this.#all();
-    const reach = this.#reach(all);
-    const opened = all.filter(
-      (one) => reach.has(one.origin) && obstacleToRecovery(one)?.why !== 'alone',
+    const all = this.#activeGroups();
+    const restorable = this.#restorableIds(all);
+    const covered = all.filter(
+      (group) => restorable.has(group.origin) && obstacleToRecovery(group)?.why !== 'alone',
     );
-    for (const running of all) {
+    for (const group of all) {
       // During a restore, a missing carrier group may still arrive.
-      const isCovered = reach.has(running.origin) || running.origin in (restoring?.groups ?? {});
-      if (isCovered || isRevokedIn(file, running) || obstacleToRecovery(running) !== null) continue;
-      if (file.withheld?.includes(running.session.ref) === true) continue;
-      if (opened.length > 0) await (await this.#maker()).announce(file, running, opened);
+      const isCovered = restorable.has(group.origin) || group.origin in (restoring?.groups ?? {});
+      if (isCovered || isRevokedIn(file, group) || obstacleToRecovery(group) !== null) continue;
+      if (file.withheld?.includes(group.session.ref) === true) continue;
+      if (covered.length > 0) await (await this.#maker()).addGroup(file, group, covered);
     }
   }
 
@@ -207,19 +208,19 @@ export class RecoveryService {
     const { manager } = this.#deps;
     if (manager.isShutDown) return;
     const { file, isOfferDismissed, refused } = this.#recoveryStore.data;
-    const all = this.#all();
-    const reach = this.#reach(all);
+    const all = this.#activeGroups();
+    const restorable = this.#restorableIds(all);
     const namesOf = (groups: readonly ActiveGroup[]): string[] =>
       groups.map(({ session }) => session.card().name).sort();
-    const opens = namesOf(all.filter(({ origin }) => reach.has(origin)));
+    const opens = namesOf(all.filter(({ origin }) => restorable.has(origin)));
     const view: RecoveryView = {
-      file: file === null || reach.size === 0 ? null : { madeAt: file.madeAt, opens },
-      coverable: namesOf(all.filter((one) => obstacleToRecovery(one) === null)),
+      file: file === null || restorable.size === 0 ? null : { madeAt: file.madeAt, opens },
+      coverable: namesOf(all.filter((group) => obstacleToRecovery(group) === null)),
       uncovered: all
-        .flatMap((one) => obstacleToRecovery(one) ?? [])
+        .flatMap((group) => obstacleToRecovery(group) ?? [])
         .sort((a, b) => (a.name < b.name ? -1 : 1)),
-      hasOtherFiles: all.some((one) =>
-        recoveryInvitesIn(one).some(({ key }) => !holdsInvite(file, one.origin, key)),
+      hasOtherFiles: all.some((group) =>
+        recoveryInvitesIn(group).some(({ key }) => !holdsInvite(file, group.origin, key)),
       ),
       isOfferDismissed,
       refused: [...refused],

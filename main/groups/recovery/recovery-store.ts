@@ -36,7 +36,7 @@ const restoring = v.object({
 const schema = v.object({
   file: v.nullable(file),
   restoring: v.nullable(restoring),
-  /** The titles of the groups that have refused the file, until the user has seen that. */
+  /** The titles of the groups that have refused the file, until the user dismisses the notice. */
   refused: v.array(v.string()),
   isOfferDismissed: v.boolean(),
   /** This data folder began as a copy of another device's, and its device id has since been renewed. */

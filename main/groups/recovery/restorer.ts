@@ -53,28 +53,28 @@ export class Restorer {
     return all.flatMap(recoveryInvitesIn).some(({ key }) => held.has(key));
   }
 
-  /** Takes each group one step further. */
+  /** Advances the restore in each group, and ends it once all are done or it has timed out. */
   async advance(all: readonly ActiveGroup[]): Promise<void> {
     const { data } = this.#deps.recoveryStore;
     const { restoring } = data;
     if (restoring === null) return;
-    for (const running of all) {
-      const step = restoring.groups[running.origin];
-      if (step?.isDone === false)
-        step.isDone = await this.#tryFinishIn(running, step.invite, restoring);
+    for (const group of all) {
+      const progress = restoring.groups[group.origin];
+      if (progress?.isDone === false)
+        progress.isDone = await this.#tryFinishIn(group, progress.invite, restoring);
     }
-    const isOver = Math.abs(wallNow() - restoring.since) > RESTORE_TIMEOUT_MS;
-    if (isOver || Object.values(restoring.groups).every(({ isDone }) => isDone))
+    const hasTimedOut = Math.abs(wallNow() - restoring.since) > RESTORE_TIMEOUT_MS;
+    if (hasTimedOut || Object.values(restoring.groups).every(({ isDone }) => isDone))
       data.restoring = null;
   }
 
   /** Call when a group has refused the join with `link`. Ends that group's restore, and lists the group as refused. */
   onOpenFailed(link: string): void {
     const { data } = this.#deps.recoveryStore;
-    for (const step of Object.values(data.restoring?.groups ?? {})) {
-      if (step.isDone || step.invite !== inviteKeyOf(link)) continue;
-      step.isDone = true;
-      data.refused.push(step.title);
+    for (const progress of Object.values(data.restoring?.groups ?? {})) {
+      if (progress.isDone || progress.invite !== inviteKeyOf(link)) continue;
+      progress.isDone = true;
+      data.refused.push(progress.title);
     }
   }
 
@@ -97,25 +97,27 @@ export class Restorer {
     return offers.length === 0 || ((await devices.joinGroups(offers)) && recoveryStore.save());
   }
 
-  /** Resolves with whether nothing is left to do in this group. */
+  /** `restoreInvite` is the key of the file's invite to this group. Resolves with whether nothing is left to do in the group. */
   async #tryFinishIn(
-    running: ActiveGroup,
-    cameWith: string,
+    group: ActiveGroup,
+    restoreInvite: string,
     restoring: Restoring,
   ): Promise<boolean> {
-    const { session, origin, peer, status } = running;
+    const { session, origin, peer, status } = group;
     const self = ownMemberOf(status);
     if (self === null || status.commit === 0 || status.progress !== null) return false;
-    const near = status.peers.filter(isLive);
+    const livePeers = status.peers.filter(isLive);
     // A peer's commit index is 0 until it has reported one.
     const hasPeersCommit =
-      near.length > 0 && near.every(({ commit }) => commit > 0 && commit <= status.commit);
+      livePeers.length > 0 &&
+      livePeers.every(({ commit }) => commit > 0 && commit <= status.commit);
     // Also require an established leader: without a quorum, a recovery note may still be pending at an offline member.
     const isCaughtUp = hasPeersCommit && status.established;
-    await this.#join(await newerGroupsIn(running, bytesOfHex(restoring.secret)), [origin]);
+    await this.#join(await newerGroupsIn(group, bytesOfHex(restoring.secret)), [origin]);
     // This device's admission did not use the recovery file's invite: either it was a member already, or that admission has not arrived.
     // Finish only once it is caught up and a voter.
-    if (self.invitedWith !== cameWith) return isCaughtUp && status.lists.flat().includes(status.id);
+    if (self.invitedWith !== restoreInvite)
+      return isCaughtUp && status.lists.flat().includes(status.id);
     const earlier = devicesOf(personKeyOf(status), status.members).filter(
       ({ key }) => key !== self.key,
     );
@@ -130,8 +132,11 @@ export class Restorer {
       await peer.devices.retire({ device: key, isLost: true });
     }
     // Revoke the invites of all other recovery files, because a thief may have made a file too.
-    const own = [cameWith, ...(this.#deps.recoveryStore.data.file?.groups[origin]?.invites ?? [])];
-    await revokeRecoveryInvites(running, (key) => !own.includes(key));
+    const own = [
+      restoreInvite,
+      ...(this.#deps.recoveryStore.data.file?.groups[origin]?.invites ?? []),
+    ];
+    await revokeRecoveryInvites(group, (key) => !own.includes(key));
     return isCaughtUp;
   }
 }
@@ -157,11 +162,11 @@ function isLost(
   others: readonly MemberDevice[],
 ): boolean {
   if (isFormerMember(device)) return false;
-  for (let at: MemberDevice | undefined = device; at !== undefined;) {
-    const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = at;
+  for (let ancestor: MemberDevice | undefined = device; ancestor !== undefined;) {
+    const { invitedWith, linkedAt = 0, linkedBy }: MemberDevice = ancestor;
     if (linkedBy === self.key) return false;
     if (invitedWith === self.invitedWith) return linkedAt < (self.linkedAt ?? Infinity);
-    at = others.find(({ key }) => key === linkedBy);
+    ancestor = others.find(({ key }) => key === linkedBy);
   }
   return true;
 }

@@ -24,12 +24,12 @@ import {
 } from './settings-schema.ts';
 import * as v from 'valibot';
 
-const fileName = 'lockstep.json';
+const MAIN_FILE = 'lockstep.json';
 /** A backup, written whenever a group or a pending join is added, updated or removed. */
-const copyName = 'lockstep.copy.json';
+const BACKUP_FILE = 'lockstep.copy.json';
 
 /** The privacy settings after the main file is lost: the backup may predate the user's last opt-out. */
-const DISCLOSING_NOTHING: Partial<Settings> = {
+const STRICTEST_PRIVACY: Partial<Settings> = {
   previews: false,
   showWriting: false,
   showReading: false,
@@ -55,15 +55,17 @@ export interface LoadedSettings {
  */
 export function readSettings(root: string, logger: Logger): LoadedSettings {
   files.documents.makeFolder(root);
-  const [copy, main] = [read(root, copyName, logger), read(root, fileName, logger)];
+  const [backup, main] = [read(root, BACKUP_FILE, logger), read(root, MAIN_FILE, logger)];
   removeUnsent(root, logger);
-  const isNew = main.kind === 'missing' && copy.kind === 'missing';
-  const backup = contentOf(copy, emptySettingsJson);
-  const settings = { ...backup.settings, ...DISCLOSING_NOTHING };
-  const content = settingsFromJson(contentOf(main, isNew ? backup : { ...backup, settings }));
+  const isNew = main.kind === 'missing' && backup.kind === 'missing';
+  const backedUp = contentOf(backup, emptySettingsJson);
+  const settings = { ...backedUp.settings, ...STRICTEST_PRIVACY };
+  const content = settingsFromJson(contentOf(main, isNew ? backedUp : { ...backedUp, settings }));
   if (main.kind === 'damaged') writeSettings(root, content, logger);
-  if (copy.kind === 'damaged') writeSettingsBackup(root, content, logger);
-  const warnings = [main, copy].flatMap((file) => (file.kind === 'damaged' ? [file.warning] : []));
+  if (backup.kind === 'damaged') writeSettingsBackup(root, content, logger);
+  const warnings = [main, backup].flatMap((file) =>
+    file.kind === 'damaged' ? [file.warning] : [],
+  );
   return { content, isNew, warnings };
 }
 
@@ -81,20 +83,20 @@ function read(folder: string, name: string, logger: Logger): StateFile<SettingsJ
   return { kind: 'read', data: file.data };
 }
 
-function contentOf(file: StateFile<SettingsJson>, rest: SettingsJson): SettingsJson {
-  if (file.kind === 'missing') return rest;
-  return file.kind === 'read' ? file.data : salvage(file.json, rest);
+function contentOf(file: StateFile<SettingsJson>, fallback: SettingsJson): SettingsJson {
+  if (file.kind === 'missing') return fallback;
+  return file.kind === 'read' ? file.data : salvage(file.json, fallback);
 }
 
 /** Logs a failure instead of throwing: a lost draft or window position is no reason to end a conversation. */
 export function writeSettings(root: string, content: SettingsContent, logger: Logger): void {
-  write(files.join(root, fileName), content, logger);
+  write(files.join(root, MAIN_FILE), content, logger);
 }
 
 /** Like {@link writeSettings}, for the backup. Leaves out unsent text. */
 export function writeSettingsBackup(root: string, content: SettingsContent, logger: Logger): void {
   const backup = { ...content, drafts: {}, draftTargets: {}, early: {} };
-  write(files.join(root, copyName), backup, logger);
+  write(files.join(root, BACKUP_FILE), backup, logger);
 }
 
 function write(path: string, content: SettingsContent, logger: Logger): void {
@@ -108,12 +110,12 @@ function write(path: string, content: SettingsContent, logger: Logger): void {
 /** Removes unsent text from all but the main file. A crash, an older version or damage may have left some behind. */
 function removeUnsent(root: string, logger: Logger): void {
   try {
-    const [main, copy] = [files.join(root, fileName), files.join(root, copyName)];
-    for (const path of [main, copy]) files.documents.removeLeftover(path);
-    for (const path of [copy, ...setAsidePaths(main), ...setAsidePaths(copy)]) {
+    const [main, backup] = [files.join(root, MAIN_FILE), files.join(root, BACKUP_FILE)];
+    for (const path of [main, backup]) files.documents.removeLeftover(path);
+    for (const path of [backup, ...setAsidePaths(main), ...setAsidePaths(backup)]) {
       const text = files.documents.read(path) ?? '';
-      const rest = withoutUnsent(text);
-      if (rest !== text) files.documents.write(path, rest);
+      const blanked = withoutUnsent(text);
+      if (blanked !== text) files.documents.write(path, blanked);
     }
   } catch (error) {
     logger.warn('unsent-text-not-removed', { reason: (error as Error).message });
@@ -128,25 +130,25 @@ function withoutUnsent(text: string): string {
   );
 }
 
-/** Takes every valid part of a damaged file, and the rest from `copy`. */
-function salvage(json: unknown, copy: SettingsJson): SettingsJson {
+/** Takes every valid part of a damaged file, and the rest from `backup`. */
+function salvage(json: unknown, backup: SettingsJson): SettingsJson {
   const parts = v.safeParse(v.looseObject({ version: v.literal(1) }), json);
-  if (!parts.success) return copy;
+  if (!parts.success) return backup;
   const { settings, place, closingExplained } = settingsContentSchema.entries;
   const found = parts.output;
   const known = itemsIn(found['groups'], groupSchema).map(([, group]) => group);
-  const others = copy.groups.filter(({ ref }) => !known.some((group) => group.ref === ref));
-  const bookmarks = itemsIn(found['bookmarks'] ?? copy.bookmarks, bookmarkSchema);
+  const others = backup.groups.filter(({ ref }) => !known.some((group) => group.ref === ref));
+  const bookmarks = itemsIn(found['bookmarks'] ?? backup.bookmarks, bookmarkSchema);
   return {
     version: 1,
     groups: [...known, ...others],
     joins: itemsIn(found['joins'], joinSchema).map(([, join]) => join),
-    settings: v.parse(v.fallback(settings, copy.settings), found['settings']),
+    settings: v.parse(v.fallback(settings, backup.settings), found['settings']),
     hasTopicDrafts: found['hasTopicDrafts'] === true,
     drafts: Object.fromEntries(itemsIn(found['drafts'], v.string())),
     aims: Object.fromEntries(itemsIn(found['aims'], draftTarget)),
     early: Object.fromEntries(itemsIn(found['early'], earlySchema)),
-    place: v.parse(v.fallback(place, copy.place), found['place']),
+    place: v.parse(v.fallback(place, backup.place), found['place']),
     closingExplained: v.parse(v.fallback(closingExplained, true), found['closingExplained']),
     ...(bookmarks.length > 0 && { bookmarks: bookmarks.map(([, bookmark]) => bookmark) }),
   };

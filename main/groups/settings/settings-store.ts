@@ -40,9 +40,9 @@ export class SettingsStore {
   /** No app has used this data root before. */
   #isNew: boolean;
 
-  constructor(root: string, remembered: SettingsContent, logger: Logger, isNew = false) {
+  constructor(root: string, content: SettingsContent, logger: Logger, isNew = false) {
     this.#root = root;
-    this.#content = withTopicDrafts(remembered);
+    this.#content = withTopicDrafts(content);
     this.#logger = logger;
     this.#isNew = isNew;
   }
@@ -62,7 +62,7 @@ export class SettingsStore {
 
   /** Null unless the group is being joined. */
   join(ref: GroupRef): StoredJoin | null {
-    return this.joins().find((one) => one.ref === ref) ?? null;
+    return this.joins().find((join) => join.ref === ref) ?? null;
   }
 
   /** The refs of all groups and pending joins. */
@@ -117,7 +117,7 @@ export class SettingsStore {
     const { ref } = stored;
     if (isDeepEqual(this.group(ref), stored)) return;
     this.#changeWithBackup({
-      groups: [...this.#others(ref), stored],
+      groups: [...this.#otherGroups(ref), stored],
       joins: this.#otherJoins(ref),
     });
   }
@@ -143,7 +143,7 @@ export class SettingsStore {
     }
     if (this.group(ref) === null) return;
     const bookmarks = this.#content.bookmarks?.filter(({ group }) => group !== ref);
-    this.#changeWithBackup({ groups: this.#others(ref), ...(bookmarks && { bookmarks }) });
+    this.#changeWithBackup({ groups: this.#otherGroups(ref), ...(bookmarks && { bookmarks }) });
   }
 
   /** Updates a known group, with a delayed write: a crash may lose the change. */
@@ -152,7 +152,7 @@ export class SettingsStore {
     if (known === null) return;
     const changed = { ...known, ...change };
     if (isDeepEqual(changed, known)) return;
-    this.#change({ groups: [...this.#others(ref), changed] }, this.#lazyWriteDelayMs);
+    this.#change({ groups: [...this.#otherGroups(ref), changed] }, this.#lazyWriteDelayMs);
   }
 
   /** Shortens the delay of {@link updateGroupLater}. For browsers, where a reload routinely ends the app without a flush. */
@@ -241,7 +241,7 @@ export class SettingsStore {
     writeSettings(this.#root, this.#content, this.#logger);
   }
 
-  #others(ref: GroupRef): readonly GroupSettings[] {
+  #otherGroups(ref: GroupRef): readonly GroupSettings[] {
     return this.#content.groups.filter((group) => group.ref !== ref);
   }
 
@@ -262,11 +262,11 @@ export class SettingsStore {
   }
 }
 
-function withTopicDrafts(remembered: SettingsContent): SettingsContent {
-  if (remembered.hasTopicDrafts === true) return remembered;
-  const { draftTargets, drafts, groups } = remembered;
+function withTopicDrafts(content: SettingsContent): SettingsContent {
+  if (content.hasTopicDrafts === true) return content;
+  const { draftTargets, drafts, groups } = content;
   return {
-    ...remembered,
+    ...content,
     hasTopicDrafts: true,
     drafts: movedToShownTopics(drafts, groups),
     draftTargets: movedToShownTopics(draftTargets, groups),

@@ -9,7 +9,7 @@ import type * as v from 'valibot';
 import { type Note, NOTE_RECIPIENTS_MAX, type NoteChannel } from '../../peer/note.ts';
 
 /** Maximum number of deferred notes per group. Further notes are not redelivered. */
-const HELD_MAX = 64;
+const DEFERRED_MAX = 64;
 
 /** The final notes before `from` have been applied. A fork renumbers entries, so `from` is valid only while the group's id is `fork`. */
 export interface NoteCursor {
@@ -34,7 +34,7 @@ export interface NoteBusDeps<Content> {
   /** Handles a note; must be idempotent. `later` defers the note, which is then redelivered at each {@link NoteBus.listen}. */
   readonly handle: (carrier: ActiveGroup, note: ParsedNote<Content>) => 'done' | 'later';
   /** Called after each live note is delivered, but not for the notes that were already stored when the subscription began. */
-  readonly onNews?: () => void;
+  readonly onLiveNote?: () => void;
   readonly logger: Logger;
 }
 
@@ -56,7 +56,7 @@ export class NoteBus<Content> {
   /** Subscribes to exactly these groups. Resolves once their stored notes are handled. */
   async listen(groups: readonly ActiveGroup[]): Promise<void> {
     for (const [ref, { peer, stop }] of this.#subscriptions) {
-      if (groups.some((one) => one.session.ref === ref && one.peer === peer)) continue;
+      if (groups.some((group) => group.session.ref === ref && group.peer === peer)) continue;
       stop?.();
       this.#subscriptions.delete(ref);
     }
@@ -75,7 +75,7 @@ export class NoteBus<Content> {
   }
 
   async #subscribe(carrier: ActiveGroup): Promise<void> {
-    const { channel, onNews, onRead } = this.#deps;
+    const { channel, onLiveNote, onRead } = this.#deps;
     const { session, peer } = carrier;
     const subscription: Subscription = { peer, deferred: new Map() };
     this.#subscriptions.set(session.ref, subscription);
@@ -83,11 +83,11 @@ export class NoteBus<Content> {
     const next = Math.max(this.#firstUnread(carrier), commit + 1);
     await this.catchUp(carrier);
     if (peer.notes.isClosed || this.#subscriptions.get(session.ref) !== subscription) return;
-    const held = [...subscription.deferred.values()].map(({ seq }) => seq ?? next);
-    onRead(carrier, { from: Math.min(next, ...held), fork });
+    const deferredSeqs = [...subscription.deferred.values()].map(({ seq }) => seq ?? next);
+    onRead(carrier, { from: Math.min(next, ...deferredSeqs), fork });
     const handle = (note: Note): void => {
       this.#deliver(carrier, note);
-      onNews?.();
+      onLiveNote?.();
     };
     subscription.stop = peer.notes.subscribe(channel, handle, { from: next });
   }
@@ -98,10 +98,10 @@ export class NoteBus<Content> {
   }
 
   #deliver({ session }: ActiveGroup, note: Note): void {
-    const held = this.#subscriptions.get(session.ref)?.deferred;
-    if (this.#handle(activeGroupOf(session), note) === 'done') held?.delete(note.id);
-    else if (held !== undefined && (held.size < HELD_MAX || held.has(note.id)))
-      held.set(note.id, note);
+    const deferred = this.#subscriptions.get(session.ref)?.deferred;
+    if (this.#handle(activeGroupOf(session), note) === 'done') deferred?.delete(note.id);
+    else if (deferred !== undefined && (deferred.size < DEFERRED_MAX || deferred.has(note.id)))
+      deferred.set(note.id, note);
   }
 
   /** Decodes and handles a note. A note whose handler throws is logged and dropped, so that it can't block later notes. */

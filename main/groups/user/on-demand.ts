@@ -35,6 +35,7 @@ export class OnDemand<Service> {
   }
 }
 
+/** Builds a handler for each request in `table` that loads the service and passes the request on. */
 export function forward<Table extends object>(
   table: Table,
   service: { readonly load: () => Promise<Handlers<Table>> },

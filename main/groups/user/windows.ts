@@ -17,7 +17,7 @@ export class Windows {
   }
 
   isShown(ref: GroupRef): boolean {
-    return this.#listeners.some((one) => one.isShown(ref));
+    return this.#listeners.some((listener) => listener.isShown(ref));
   }
 
   /** Selects the group in the first window. */
@@ -25,12 +25,12 @@ export class Windows {
     this.#listeners[0]?.onShowGroup(ref);
   }
 
-  /** In the windows that show `from`. */
+  /** Selects `to` in the windows that show `from`. */
   replace(from: GroupRef, to: GroupRef): void {
-    for (const one of this.#listeners) if (one.isShown(from)) one.onShowGroup(to);
+    for (const listener of this.#listeners) if (listener.isShown(from)) listener.onShowGroup(to);
   }
 
   reportAutomaticJoin(ref: GroupRef): void {
-    for (const one of this.#listeners) one.onJoinedAutomatically(ref);
+    for (const listener of this.#listeners) listener.onJoinedAutomatically(ref);
   }
 }

@@ -169,7 +169,7 @@ export class TestApp {
   texts(name: string): readonly string[] {
     const { conversation, pending } = this.group(name).snapshot();
     const payload = [...conversation.rows, ...pending.map((message) => message.payload)];
-    return payload.flatMap((one) => (one.kind === 'text' ? [one.text] : []));
+    return payload.flatMap((content) => (content.kind === 'text' ? [content.text] : []));
   }
 
   async startGroup(groupName: string, id: number | null = null): Promise<void> {
@@ -244,7 +244,7 @@ export class TestApp {
     const ids = names.map(
       (name) =>
         must(
-          this.view.list.find((one) => one.name === name),
+          this.view.list.find((device) => device.name === name),
           name,
         ).id,
     );
@@ -266,8 +266,8 @@ export async function untilInStep(...apps: readonly TestApp[]): Promise<void> {
   await until(() => {
     for (const app of apps) {
       expect(app.groupNames).toEqual(groups);
-      const listed = app.view.list.filter(({ name }) => apps.some((one) => one.name === name));
-      expect(listed.map((one) => one.groups.map(({ name }) => name).sort())).toEqual(
+      const listed = app.view.list.filter(({ name }) => apps.some((other) => other.name === name));
+      expect(listed.map((device) => device.groups.map(({ name }) => name).sort())).toEqual(
         apps.map(() => groups),
       );
     }

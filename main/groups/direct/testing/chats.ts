@@ -47,7 +47,7 @@ export async function meet(
 }
 
 export function contactIn(app: TestApp, group: string, name: string): Args<'openDirectChat'> {
-  const person = personsOf(app.status(group).members).find((one) => one.name === name);
+  const person = personsOf(app.status(group).members).find((member) => member.name === name);
   return { group: app.group(group).ref, who: must(person, name).key };
 }
 
