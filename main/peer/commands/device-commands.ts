@@ -80,7 +80,7 @@ export class DeviceCommands {
         ? { until: wallNow() + DEVICE_LINK_MS, uses: 1 }
         : { until: 0, uses: 0 };
     const { kind: device, until = defaults.until, uses = defaults.uses } = terms;
-    const { made, ticket } = this.#create({ device, until, uses });
+    const { made, ticket } = this.#createInvite({ device, until, uses });
     if (!(await outbox.trySendAutomatic(DEVICE_INVITE, encodeInvite(made))))
       return err(CLOSED_BEFORE_STORED);
     const [invite, link] = [group.roster.invites.get(made.key), membership.inviteLinkOf(ticket)];
@@ -88,7 +88,7 @@ export class DeviceCommands {
     return ok({ ...membership.toInviteView(invite), link });
   }
 
-  #create(limits: InviteLimits): ReturnType<typeof createRecoveryInvite> {
+  #createInvite(limits: InviteLimits): ReturnType<typeof createRecoveryInvite> {
     const { identity } = this.#deps;
     if (limits.device === 'recovery') return createRecoveryInvite(identity, limits);
     const made = createInvite(identity, limits);
@@ -143,9 +143,11 @@ export class DeviceCommands {
     }
     const devices = status
       .current()
-      .members.filter((one) => one.key !== device && lineage.has(one.key) && !isFormerMember(one));
+      .members.filter(
+        (member) => member.key !== device && lineage.has(member.key) && !isFormerMember(member),
+      );
     const invites = this.#deviceInvites()
-      .filter((one) => one.device === 'recovery' && isInviteUsable(one, wallNow()))
+      .filter((invite) => invite.device === 'recovery' && isInviteUsable(invite, wallNow()))
       .filter(({ key, maker }) => lineage.has(maker) || usedInvites.has(key));
     return { devices, invites: invites.map((invite) => membership.toInviteView(invite)) };
   }
@@ -154,8 +156,8 @@ export class DeviceCommands {
   invitationsOf(device: PeerKey): InviteView[] {
     const { group, membership } = this.#deps;
     return [...group.roster.invites.values()]
-      .filter((one) => one.maker === device && one.device === undefined)
-      .filter((one) => isInviteUsable(one, wallNow()))
+      .filter((invite) => invite.maker === device && invite.device === undefined)
+      .filter((invite) => isInviteUsable(invite, wallNow()))
       .map((invite) => membership.toInviteView(invite));
   }
 

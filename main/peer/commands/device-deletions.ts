@@ -54,7 +54,7 @@ export class DeviceDeletions implements MessageListener {
     const authorised = { deletion, target, devices };
     // One deletion is kept per person, so that another person's deletion can't displace the author's.
     const others = (this.#byTarget.get(target) ?? []).filter(
-      (one) => personOf(one.deletion.author) !== person,
+      (retained) => personOf(retained.deletion.author) !== person,
     );
     this.#byTarget.set(target, [...others, authorised]);
     const [oldest = target] = this.#byTarget.keys();

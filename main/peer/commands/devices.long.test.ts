@@ -103,7 +103,7 @@ test('either device edits, deletes and picks for the person, and a later member 
   expect(isOnDisk(phone, 'first-secret')).toBe(true);
   valueOf(await phone.peer.messages.deleteMessage({ message }));
   await until(() =>
-    expect([laptop, phone].filter((one) => isOnDisk(one, '-secret')).length).toBe(0),
+    expect([laptop, phone].filter((device) => isOnDisk(device, '-secret')).length).toBe(0),
   );
 
   // After a restart the texts are in no memory either.

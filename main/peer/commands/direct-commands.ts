@@ -58,13 +58,13 @@ export class DirectCommands {
   /** The chat's invite link with the current addresses; null except on the device that has begun it. */
   link(): string | null {
     const invites = this.#deps.membership.invites();
-    const read = parseInviteAllowingNoSeeds(
+    const parsed = parseInviteAllowingNoSeeds(
       invites.find(({ key }) => key === this.terms?.invite)?.link ?? '',
     );
     // A direct chat is identified by its original group id, also after a fork.
     const origin = this.#deps.group.knownGroup?.origin;
-    return read.ok && origin !== undefined
-      ? formatInvite({ ...read.value, groupId: origin })
+    return parsed.ok && origin !== undefined
+      ? formatInvite({ ...parsed.value, groupId: origin })
       : null;
   }
 

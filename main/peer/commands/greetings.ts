@@ -33,12 +33,12 @@ export class Greetings {
 
   /** Whether the next join request would carry a greeting that has not been posted yet. */
   get isDue(): boolean {
-    return this.#fitting().some(({ isPosted }) => !isPosted);
+    return this.#fittingGreetings().some(({ isPosted }) => !isPosted);
   }
 
   /** Converts queued early messages into greetings, as many as fit into a join request. */
   addQueued(): void {
-    this.#replaceFirst(this.#fitting());
+    this.#replaceFirst(this.#fittingGreetings());
   }
 
   /** The records of all greetings. */
@@ -81,21 +81,21 @@ export class Greetings {
   }
 
   #greetings(): readonly Greeting[] {
-    return (this.#deps.early?.read() ?? []).filter((one) => one.kind === 'greeting');
+    return (this.#deps.early?.read() ?? []).filter((message) => message.kind === 'greeting');
   }
 
   /**
    * The existing greetings, then the queued texts as new greetings, up to the first that does not fit into a join request. Once
    * the greetings are submitted to the replica, no queued text is added.
    */
-  #fitting(): readonly Greeting[] {
+  #fittingGreetings(): readonly Greeting[] {
     if (this.#stored !== null) return this.#greetings();
     const fitting: Greeting[] = [];
-    let room = GREETINGS_BYTES_MAX;
-    for (const one of this.#deps.early?.read() ?? []) {
-      room -= framedLength(RECORD_OVERHEAD_MAX + encodeUtf8(one.text).length);
-      if (room < 0 || one.text === '') break;
-      fitting.push(one.kind === 'greeting' ? one : greetingOf(one.text));
+    let bytesLeft = GREETINGS_BYTES_MAX;
+    for (const message of this.#deps.early?.read() ?? []) {
+      bytesLeft -= framedLength(RECORD_OVERHEAD_MAX + encodeUtf8(message.text).length);
+      if (bytesLeft < 0 || message.text === '') break;
+      fitting.push(message.kind === 'greeting' ? message : greetingOf(message.text));
     }
     return fitting;
   }

@@ -104,8 +104,8 @@ export class ListIndex implements MessageListener {
     }
     const records = [...(this.#records.get(message)?.values() ?? [])];
     const final = isFinal(list) ? this.#changesIn(records.filter(isFinal), list) : [];
-    const uncommitted = records.flatMap((one) =>
-      isFinal(one) ? [] : history.toPendingMessage(one, null),
+    const uncommitted = records.flatMap((record) =>
+      isFinal(record) ? [] : history.toPendingMessage(record, null),
     );
     const pending = foldPending(uncommitted).changes.get(message) ?? [];
     return this.#resultAfter(list, [...final, ...pending], status.current().commit);
@@ -124,9 +124,9 @@ export class ListIndex implements MessageListener {
   #resultAfter(list: Message, changes: readonly ListChange[], seq: Seq): ListResult | null {
     const author = this.#deps.group.personOf(list.author);
     const payload = verifiedPayloadOf(list, this.#deps.history.hasValidSignature);
-    const now = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
-    if (now?.kind !== 'text' || now.list === undefined) return null;
-    return { author, text: now.text, list: now.list, seq };
+    const content = payload.kind === 'text' ? contentAfterChanges(payload, author, changes) : null;
+    if (content?.kind !== 'text' || content.list === undefined) return null;
+    return { author, text: content.text, list: content.list, seq };
   }
 
   /** The committed entries about a list, and the departures and removals, which free seats in all lists. */

@@ -98,7 +98,7 @@ export class MembershipCommands {
     const invites = [...this.#deps.group.roster.invites.values()];
     return invites
       .filter(({ device }) => device === undefined)
-      .map((one) => this.toInviteView(one));
+      .map((invite) => this.toInviteView(invite));
   }
 
   toInviteView(invite: InviteState): InviteView {

@@ -16,7 +16,7 @@ import type { ServiceParts } from '../services/parts.ts';
 import type { OwnAdditions } from './own-additions.ts';
 
 /** A token bucket in bytes: a burst of three envelopes, then two a minute, which leaves room for texts at the strictest relay. */
-const PACE = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
+const RATE_LIMITS = { capacity: 3 * REDUCED_BYTES_MAX, rate: (2 * REDUCED_BYTES_MAX) / 60 };
 /** Maximum number of reduced pictures that wait for the rate limit. Further ones are dropped, and their messages keep only a thumbnail. */
 const WAITING_MAX = 50;
 
@@ -25,13 +25,13 @@ export interface ReducedPicturesDeps extends Pick<
   'history' | 'lifecycle' | 'outbox' | 'status'
 > {
   readonly additions: Pick<OwnAdditions, 'hasDeleted'>;
-  /** Resolves with whether the file servers bring a message's file to every device. */
+  /** Resolves with whether every device can get a message's file from the file servers. */
   readonly isMailedWhole: (message: MessageId) => Promise<boolean>;
 }
 
 export class ReducedPictures {
   readonly #deps: ReducedPicturesDeps;
-  readonly #bucket = new TokenBucket(PACE, monotonicNow());
+  readonly #bucket = new TokenBucket(RATE_LIMITS, monotonicNow());
   #waiting = 0;
 
   constructor(deps: ReducedPicturesDeps) {
@@ -60,7 +60,7 @@ export class ReducedPictures {
       this.#waiting -= 1;
       void this.#write(reduced);
     };
-    this.#deps.lifecycle.timeouts.after((debt / PACE.rate) * 1_000, writeLater);
+    this.#deps.lifecycle.timeouts.after((debt / RATE_LIMITS.rate) * 1_000, writeLater);
   }
 
   async #write(reduced: ReducedPicture): Promise<void> {

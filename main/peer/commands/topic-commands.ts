@@ -49,9 +49,9 @@ export class TopicCommands {
   }
 
   /** The id of the topic with this name. If the group has none, this opens it. */
-  #idFor(name: string): Result<TopicId, PeerError> {
-    const wrong = topicNameError(name);
-    if (wrong !== null) return badCommand(wrong);
+  #findOrOpen(name: string): Result<TopicId, PeerError> {
+    const problem = topicNameError(name);
+    if (problem !== null) return badCommand(problem);
     const topics = this.#deps.directories.topics.all;
     const known = findTopicByName(topics, name);
     if (known !== undefined) return ok(known.id);
@@ -68,7 +68,7 @@ export class TopicCommands {
 
   /** Opens a topic unless one has this name. Resolves with its id once it is durable. */
   async openTopic({ name }: { readonly name: string }): Promise<Result<TopicId, PeerError>> {
-    const topic = this.#idFor(name);
+    const topic = this.#findOrOpen(name);
     const opened = topic.ok ? await this.#opening.get(topic.value) : undefined;
     return opened?.ok === false ? opened : topic;
   }
@@ -97,16 +97,16 @@ export class TopicCommands {
   async renameTopic({ name, topic }: { name: string; topic: TopicId }): Promise<SendOutcome> {
     const other = findTopicByName(this.#deps.directories.topics.all, name);
     const taken = other !== undefined && other.id !== topic ? NAME_TAKEN : null;
-    const wrong = this.#changeError(topic) ?? topicNameError(name) ?? taken;
-    if (wrong !== null) return badCommand(wrong);
+    const problem = this.#changeError(topic) ?? topicNameError(name) ?? taken;
+    if (problem !== null) return badCommand(problem);
     return this.#send({ topic, verb: 'rename', name });
   }
 
   /** Closes a topic, or opens it again. Like {@link renameTopic}. */
   async closeTopic(change: { isClosed: boolean; topic: TopicId }): Promise<SendOutcome> {
     const { isClosed, topic } = change;
-    const wrong = this.#changeError(topic);
-    if (wrong !== null) return badCommand(wrong);
+    const problem = this.#changeError(topic);
+    if (problem !== null) return badCommand(problem);
     return this.#send({ topic, verb: isClosed ? 'close' : 'reopen' });
   }
 
@@ -127,7 +127,7 @@ export class TopicCommands {
   }
 
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {
-    const topic = typeof wanted === 'string' ? ok(wanted) : this.#idFor(wanted.name);
+    const topic = typeof wanted === 'string' ? ok(wanted) : this.#findOrOpen(wanted.name);
     if (!topic.ok || this.#opening.has(topic.value)) return topic;
     const known = this.#find(topic.value);
     if (known === undefined) return badCommand(NO_TOPIC);
@@ -137,16 +137,16 @@ export class TopicCommands {
   #changeError(topic: TopicId): string | null {
     const known = this.#find(topic);
     if (known === undefined) return NO_TOPIC;
-    const may = this.#deps.group.isOwnPerson(known.by) || this.#deps.group.isAdmin;
-    return may ? null : 'only admins and the member who has opened a topic can change it';
+    const mayChange = this.#deps.group.isOwnPerson(known.by) || this.#deps.group.isAdmin;
+    return mayChange ? null : 'only admins and the member who has opened a topic can change it';
   }
 
   #find(topic: TopicId): TopicView | undefined {
     return this.#deps.directories.topics.all.find(({ id }) => id === topic);
   }
 
-  #send(act: TopicAction): Promise<SendOutcome> {
-    return this.#deps.outbox.send(TOPIC, encodeTopicAction(act));
+  #send(action: TopicAction): Promise<SendOutcome> {
+    return this.#deps.outbox.send(TOPIC, encodeTopicAction(action));
   }
 }
 

@@ -15,8 +15,8 @@ const blobsOf = ({ data }: TestPeer): string[] => {
   const folder = join(data, 'files.noindex');
   return existsSync(folder) ? readdirSync(folder) : [];
 };
-const digestsOf = (one: TestPeer): string[] =>
-  [...new Set(blobsOf(one).map((name) => name.slice(0, 64)))].sort();
+const digestsOf = (member: TestPeer): string[] =>
+  [...new Set(blobsOf(member).map((name) => name.slice(0, 64)))].sort();
 const pictureOf = ({ peer }: TestPeer, id: number) =>
   peer.status().members.find((member) => member.id === id)?.picture;
 const refusal = (message: RegExp) => ({
@@ -45,11 +45,11 @@ test('a picture reaches the others without its metadata, and leaves every disk w
   const { digest } = pictureOf(ada, 1)!;
   expect(digest).not.toBe(first.digest);
   const back = await startPeer(3, { data: cleo.data });
-  for (const one of [ada, ben, back]) {
+  for (const member of [ada, ben, back]) {
     await until(() =>
-      expect([digestsOf(one), pictureOf(one, 1)?.isHere]).toEqual([[digest], true]),
+      expect([digestsOf(member), pictureOf(member, 1)?.isHere]).toEqual([[digest], true]),
     );
-    expect(one.peer.status().members.map(({ colour }) => colour)).toEqual([0, 1, 2]);
+    expect(member.peer.status().members.map(({ colour }) => colour)).toEqual([0, 1, 2]);
   }
 
   valueOf(await back.peer.info.setPicture({ of: 'self', bytes: photoOf(67, 67) }));
@@ -95,7 +95,7 @@ test('a picture that is set again and again stays on the disk', async () => {
   const sent = [1, 2, 1, 1].map((side) =>
     ada.peer.info.setPicture({ of: 'self', bytes: photoOf(side, side) }),
   );
-  for (const one of sent) await finalAt(ada.peer, one);
+  for (const id of sent) await finalAt(ada.peer, id);
   const { digest, message, size } = pictureOf(ada, 1)!;
   await until(() => expect(digestsOf(ada)).toEqual([digest]));
   expect(await ada.peer.files.read(message, 0, size)).toHaveLength(size);
@@ -115,7 +115,7 @@ test('commands are refused with their cause', async () => {
     refusal(/only a text/),
   );
   await Promise.all(
-    others.map(async (one) => valueOf(await info.pinMessage({ message: one, isOn: true }))),
+    others.map(async (id) => valueOf(await info.pinMessage({ message: id, isOn: true }))),
   );
   expect(await info.pinMessage({ message, isOn: true })).toMatchObject(refusal(/at most 50 pins/));
   valueOf(await messages.hideMessage({ message: others[0]!, isHidden: true }));

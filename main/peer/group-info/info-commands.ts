@@ -131,7 +131,7 @@ export class InfoCommands {
   /** Strips the picture's metadata, and replaces the user's or the group's picture with it. Null removes the picture. */
   setPicture({ bytes, of }: PictureChoice): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
-      const stored = bytes === null ? ok(null) : await this.#store(bytes);
+      const stored = bytes === null ? ok(null) : await this.#storePicture(bytes);
       if (!stored.ok) return stored;
       const picture = stored.value;
       const sent = await (of === 'group'
@@ -142,17 +142,17 @@ export class InfoCommands {
     });
   }
 
-  async #store(original: Uint8Array): Promise<Result<PictureFile, PeerError>> {
+  async #storePicture(original: Uint8Array): Promise<Result<PictureFile, PeerError>> {
     const bytes = stripPicture(original);
     if (bytes === null || pictureTypeOf(bytes) === null) return badCommand(BAD_PICTURE);
     try {
-      const intake = await this.#deps.files.startImport();
-      if (intake === null) return err(CLOSED_BEFORE_STORED);
-      await intake.add(bytes).catch(async (error: unknown) => {
-        await intake.drop();
+      const fileImport = await this.#deps.files.startImport();
+      if (fileImport === null) return err(CLOSED_BEFORE_STORED);
+      await fileImport.add(bytes).catch(async (error: unknown) => {
+        await fileImport.drop();
         throw error;
       });
-      return ok({ size: bytes.length, digest: await intake.end() });
+      return ok({ size: bytes.length, digest: await fileImport.end() });
     } catch (error) {
       return badCommand(`this computer’s disk takes no copy of the picture: ${String(error)}`);
     }

@@ -1,4 +1,4 @@
-/** What the senders and loaders of sealed blobs share. */
+/** What the uploaders and downloaders of sealed blobs share. */
 import type { BlobDirectory } from '../../../../shared/mailbox/blob-directory.ts';
 import type { PeerKey } from '../../../../shared/model.ts';
 import { DAY_MS } from '../../../../shared/util/durations.ts';

@@ -29,7 +29,7 @@ export class BlobUploader {
     this.jobs = new JobPool(context);
   }
 
-  /** Two, unless the group has only one server. */
+  /** How many servers must have a blob: two, unless the group has only one server. */
   get copiesNeeded(): number {
     return Math.min(COPIES, this.#context.topology.fileServers.length);
   }
@@ -37,7 +37,7 @@ export class BlobUploader {
   /** How many of the group's servers have all parts. */
   copiesOf({ served, silent }: UploadState, partCount: number): number {
     return this.#context.topology.fileServers.filter(
-      (one) => served[one] === partCount && !silent.includes(one),
+      (server) => served[server] === partCount && !silent.includes(server),
     ).length;
   }
 
@@ -95,7 +95,7 @@ export class BlobUploader {
     return confirmed;
   }
 
-  /** Resolves with the part if it has been sent. */
+  /** Uploads a part unless the server has it (`present`). Resolves with the part's bytes if it was uploaded. */
   async #sendPart(
     server: string,
     index: number,
@@ -109,7 +109,7 @@ export class BlobUploader {
     const mayBeThere = source.isRenewal || index < (upload.served[server] ?? 0);
     const isThere = mayBeThere ? await client.has(server, hash) : false;
     if (isClosed()) return 'failed';
-    upload.silent = upload.silent.filter((one) => one !== server);
+    upload.silent = upload.silent.filter((other) => other !== server);
     if (isThere === null) upload.silent.push(server);
     if (isThere !== false) return isThere === true ? 'present' : 'failed';
     upload.served[server] = Math.min(index, upload.served[server] ?? 0);
@@ -130,7 +130,7 @@ export class BlobUploader {
   /** Starts the deletions that are due. */
   step(): void {
     for (const deletion of this.#context.mailStore.data.blobs.deletions)
-      this.jobs.offer(deletion.server, '', () => this.#delete(deletion));
+      this.jobs.tryStart(deletion.server, '', () => this.#delete(deletion));
   }
 
   async #delete(deletion: BlobState['deletions'][number]): Promise<boolean> {
@@ -140,7 +140,7 @@ export class BlobUploader {
       else if (ageOf(deletion.at) < RETENTION_MS) return false;
     }
     const { blobs } = mailStore.data;
-    blobs.deletions = blobs.deletions.filter((one) => one !== deletion);
+    blobs.deletions = blobs.deletions.filter((other) => other !== deletion);
     mailStore.scheduleSave();
     return true;
   }

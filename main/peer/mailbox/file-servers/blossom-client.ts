@@ -48,25 +48,25 @@ export class BlossomClient {
     this.#secret = secret;
   }
 
-  /** Tries the fastest server first. */
+  /** Downloads a part and verifies its hash. Tries the fastest server first, and hedges with the next one if no data arrives. */
   async download(servers: readonly string[], hash: string): Promise<Uint8Array | DownloadFailure> {
     const msOf = (server: string): number => this.#downloadMs.get(server) ?? 0;
     const untried = servers.toSorted((a, b) => msOf(a) - msOf(b) || 0);
     const running = new Map<string, Promise<void>>();
     const answers: (Uint8Array | Failure)[] = [];
-    let pieces = 0;
+    let chunksReceived = 0;
     const ask = async (server: string): Promise<void> => {
       const start = monotonicNow();
       if (!this.#downloadMs.has(server)) this.#downloadMs.set(server, Infinity);
-      const answer = await this.#getVerified(server, hash, () => pieces++);
+      const answer = await this.#getVerified(server, hash, () => chunksReceived++);
       this.#downloadMs.set(server, typeof answer === 'string' ? Infinity : monotonicNow() - start);
       answers.push(answer);
       running.delete(server);
     };
     while (answers.length < servers.length) {
-      const next = pieces === 0 || running.size === 0 ? untried.shift() : undefined;
+      const next = chunksReceived === 0 || running.size === 0 ? untried.shift() : undefined;
       if (next !== undefined) running.set(next, ask(next));
-      pieces = 0;
+      chunksReceived = 0;
       await withTimeout(Promise.race(running.values()), HEDGE_MS);
       const part = answers.find((answer) => typeof answer !== 'string');
       if (part !== undefined) return part;
@@ -84,7 +84,7 @@ export class BlossomClient {
   /** Resolves with null if the server has acknowledged the part. Only {@link readBack} shows that it is kept. */
   async upload(server: string, hash: string, body: Uint8Array): Promise<Failure | null> {
     const headers = { 'Content-Type': 'application/octet-stream', 'X-SHA-256': hash };
-    const answer = await this.#authorised(server, hash, { method: 'PUT', headers, body });
+    const answer = await this.#signedRequest(server, hash, { method: 'PUT', headers, body });
     if (typeof answer === 'string') return answer === 'lost' ? 'unreachable' : answer;
     if (answer.status >= 400) return isTransient(answer.status) ? 'unreachable' : 'refusing';
     return null;
@@ -98,7 +98,7 @@ export class BlossomClient {
 
   /** Resolves with whether the server's response is definitive, so that no retry is needed. The server may keep the part all the same. */
   async delete(server: string, hash: string): Promise<boolean> {
-    const answer = await this.#authorised(server, hash, { method: 'DELETE', headers: {} });
+    const answer = await this.#signedRequest(server, hash, { method: 'DELETE', headers: {} });
     return typeof answer !== 'string' && !isTransient(answer.status);
   }
 
@@ -127,7 +127,7 @@ export class BlossomClient {
    * Sends a signed request. A 400 or 401 may be due to a wrong clock, so it is retried once with the server's time. If that time is
    * unknown, as it may be in a browser, the retry uses a token with a wide validity margin.
    */
-  async #authorised(server: string, hash: string, request: Fields): Promise<HttpOutcome> {
+  async #signedRequest(server: string, hash: string, request: RequestFields): Promise<HttpOutcome> {
     const verb = request.method === 'PUT' ? 'upload' : 'delete';
     // Sign with a separate key per server, so that a token is useless at any other server. A `server` tag would do the same, but servers
     // that don't know their own name reject it.
@@ -157,7 +157,7 @@ export class BlossomClient {
   async #request(
     server: string,
     path: string,
-    fields: Fields,
+    fields: RequestFields,
     onData?: () => void,
   ): Promise<HttpOutcome> {
     const start = monotonicNow();
@@ -191,7 +191,7 @@ export class BlossomClient {
   }
 }
 
-type Fields = Pick<HttpRequest, 'body' | 'headers' | 'method'>;
+type RequestFields = Pick<HttpRequest, 'body' | 'headers' | 'method'>;
 
 function isTransient(status: number): boolean {
   return status === 429 || status >= 500;

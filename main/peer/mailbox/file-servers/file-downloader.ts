@@ -22,7 +22,7 @@ const UPLOAD_GRACE_MS = 10 * 60_000;
 /** `stopped`: the user, the quota or the disk has ended the download. */
 type Outcome = 'whole' | 'stopped' | 'gone' | 'unreachable';
 
-interface Candidate {
+interface BlobCandidate {
   readonly file: SentFile;
   readonly parts: readonly string[];
 }
@@ -44,7 +44,7 @@ export class FileDownloader {
     this.jobs = new JobPool(deps);
   }
 
-  /** Null unless the file is wanted, and only a server could bring it now. */
+  /** A file's download state. Null unless the file is wanted and no connected peer has it. */
   mailOf(digest: string): FileMail | null {
     const { exchange, index } = this.#deps.files;
     if (!exchange.isWanted(digest) || exchange.sourcesOf(digest) > 0) return null;
@@ -64,7 +64,7 @@ export class FileDownloader {
       .flatMap((digest) => this.#messagesOf(digest)[0] ?? [])
       .sort((a, b) => a.size - b.size);
     const { members } = mailStore.data;
-    const newestLetter = Math.max(...Object.values(members).map((one) => one.letterAt));
+    const newestLetter = Math.max(...Object.values(members).map((member) => member.letterAt));
     const wants: SentFile[] = [];
     for (const file of wanted) {
       const { digest, sentAt } = file;
@@ -81,7 +81,7 @@ export class FileDownloader {
       }
       if (kind !== 'downloading' && kind !== 'gone' && kind !== 'unreachable') continue;
       const inputs = [...servers, this.#candidatesOf(digest).length, isAskedFor, newestLetter];
-      this.jobs.offer(digest, inputs.join(), () => this.#load(digest));
+      this.jobs.tryStart(digest, inputs.join(), () => this.#download(digest));
     }
     mailStore.data.blobs.wants = wants
       .sort((a, b) => b.sentAt - a.sentAt)
@@ -99,7 +99,7 @@ export class FileDownloader {
     return first === undefined ? [] : [first, ...later.slice(1 - MESSAGES_MAX)];
   }
 
-  #candidatesOf(digest: string): readonly Candidate[] {
+  #candidatesOf(digest: string): readonly BlobCandidate[] {
     return this.#messagesOf(digest).flatMap((file) =>
       this.#deps.directory
         .pointersTo(file.message, file.author)
@@ -107,18 +107,18 @@ export class FileDownloader {
     );
   }
 
-  async #load(digest: string): Promise<boolean> {
+  async #download(digest: string): Promise<boolean> {
     // Wait for the file store: after a restart, it reports a partly downloaded file as absent until it has scanned the file.
     await this.#deps.files.blobs.idle(digest);
     let outcome: Outcome = 'gone';
     for (const candidate of this.#candidatesOf(digest))
-      if (outcome === 'gone') outcome = await this.#loadFrom(candidate);
+      if (outcome === 'gone') outcome = await this.#downloadFrom(candidate);
     if (outcome === 'gone' || outcome === 'unreachable') this.#failures.set(digest, outcome);
     return outcome === 'whole';
   }
 
   /** Downloads a file through one pointer. Resolves with `gone` also if the pointer names the wrong parts. */
-  async #loadFrom({ file, parts }: Candidate): Promise<Outcome> {
+  async #downloadFrom({ file, parts }: BlobCandidate): Promise<Outcome> {
     const { client, files, isClosed, topology } = this.#deps;
     const { digest, size } = file;
     const isStopped = (): boolean => isClosed() || !files.exchange.isWanted(digest);

@@ -45,17 +45,17 @@ export class FileUploader {
     this.jobs = new JobPool(deps);
   }
 
-  /** The recent files that this device has whole, the newest last. */
+  /** The recent files of which this device has a complete copy, the newest last. */
   get recent(): readonly SentFile[] {
     return this.#heldAmong(isRecent);
   }
 
-  /** Counts the user's files that an absent device lacks, and that are on no server or still on their way. */
+  /** Counts the user's files that an absent device lacks, and that are on no server or are still uploading. */
   unpostedAmong(recent: readonly SentFile[]): number {
     if (this.#deps.topology.fileServers.length === 0) return 0;
     const absent = this.#absent;
     return recent.filter((file) => {
-      if (file.author !== this.#deps.self || !this.#isLacked(file, absent)) return false;
+      if (file.author !== this.#deps.self || !this.#isMissingOnAny(file, absent)) return false;
       // Don't keep the app open for a failed upload once another person has the file, because every holder retries the upload.
       if (this.#wasTried(file) && this.isDelivered(file)) return false;
       const needed = this.#wasTried(file) ? 1 : this.#deps.uploader.copiesNeeded;
@@ -69,7 +69,7 @@ export class FileUploader {
     return topology.others.some(({ member: { key } }) => !isOwnPerson(key) && this.#has(key, file));
   }
 
-  /** Null unless this is a recent file of the user. */
+  /** A file's upload state. Null unless this is a recent file of the user. */
   mailOf(file: SentFile): FileMail | null {
     const { topology, self, uploader } = this.#deps;
     if (file.author !== self) return null;
@@ -78,16 +78,17 @@ export class FileUploader {
     const receivedBy = keys.filter((key) => this.#has(key, file));
     const awaitedBy = keys.filter((key) => !receivedBy.includes(key) && this.#supportsBlobs(key));
     const copies = this.#copiesOf(file);
-    const isShort = copies < uploader.copiesNeeded;
+    const lacksCopies = copies < uploader.copiesNeeded;
     const isDue =
-      this.#isLacked(file, this.#absent) && (isShort || !this.#isPointerPublished(file));
+      this.#isMissingOnAny(file, this.#absent) && (lacksCopies || !this.#isPointerPublished(file));
     if (!isDue)
       return { kind: copies === 0 ? 'unneeded' : 'stored', copies, receivedBy, awaitedBy };
-    if (isShort && this.#wasTried(file)) return { kind: 'refused', copies, receivedBy, awaitedBy };
+    if (lacksCopies && this.#wasTried(file))
+      return { kind: 'refused', copies, receivedBy, awaitedBy };
     const served = this.#uploadOf(file)?.served ?? {};
     const bytes = topology.fileServers
       .map((server) => Math.min(file.size, (served[server] ?? 0) * FILE_CHUNK_BYTES))
-      .reduce((sum, one) => sum + one, 0);
+      .reduce((sum, uploaded) => sum + uploaded, 0);
     const fraction = Math.min(1, bytes / file.size / uploader.copiesNeeded);
     return { kind: 'uploading', fraction, copies, receivedBy, awaitedBy };
   }
@@ -105,18 +106,19 @@ export class FileUploader {
         wantedAt.set(id, Math.max(at, wantedAt.get(id) ?? 0));
     }
     const absent = this.#absent;
-    const wantOf = ({ message }: SentFile): number => wantedAt.get(shortIdOf(message)) ?? 0;
+    const lastRequestOf = ({ message }: SentFile): number => wantedAt.get(shortIdOf(message)) ?? 0;
     const isRequested = (file: SentFile): boolean =>
-      ![0, this.#uploadOf(file)?.servedWant].includes(wantOf(file));
+      ![0, this.#uploadOf(file)?.servedWant].includes(lastRequestOf(file));
     const held = this.#heldAmong((file) => isRecent(file) || isRequested(file));
     const due = held
       .filter(
-        (file) => isRequested(file) || (this.#isCheckDue(file) && this.#isLacked(file, absent)),
+        (file) =>
+          isRequested(file) || (this.#isCheckDue(file) && this.#isMissingOnAny(file, absent)),
       )
       .filter(({ author, size }) => author === self || !this.#deps.isTooCostly(size));
     for (const file of due.toSorted((a, b) => a.size - b.size))
-      this.jobs.offer(file.message, [...servers, wantOf(file)].join(), () =>
-        this.#upload(file, wantOf(file)),
+      this.jobs.tryStart(file.message, [...servers, lastRequestOf(file)].join(), () =>
+        this.#upload(file, lastRequestOf(file)),
       );
     return held.filter(isRecent);
   }
@@ -163,7 +165,7 @@ export class FileUploader {
     return this.#deps.deviceState(device).isAble !== false;
   }
 
-  #isLacked(file: SentFile, devices: readonly PeerKey[]): boolean {
+  #isMissingOnAny(file: SentFile, devices: readonly PeerKey[]): boolean {
     return devices.some((key) => !this.#has(key, file));
   }
 
@@ -200,8 +202,8 @@ export class FileUploader {
       // After the author's first hour, a missing second copy waits for the next check: each try at a refusing server costs a part's
       // traffic.
       const isNew = file.author === self && ageOf(file.sentAt) < HOUR_MS;
-      const isShort = this.#copiesOf(file) < (isNew ? uploader.copiesNeeded : 1);
-      return isShort || !this.#hasPointer(file) || ageOf(upload.checkedAt) >= RECHECK_MS;
+      const lacksCopies = this.#copiesOf(file) < (isNew ? uploader.copiesNeeded : 1);
+      return lacksCopies || !this.#hasPointer(file) || ageOf(upload.checkedAt) >= RECHECK_MS;
     }
     const age = ageOf(file.sentAt);
     if (file.author === self || age >= RECHECK_MS) return true;
@@ -216,7 +218,7 @@ export class FileUploader {
     const { directory, self } = this.#deps;
     const parts = this.#uploadOf(file)?.parts.join();
     return [file.author, self].some((first) =>
-      directory.pointersTo(file.message, first).some((one) => one.parts.join() === parts),
+      directory.pointersTo(file.message, first).some((pointer) => pointer.parts.join() === parts),
     );
   }
 
@@ -226,7 +228,7 @@ export class FileUploader {
     const id = directory.pointersTo(message, self)[0]?.record.id;
     if (id === undefined) return false;
     const { deposits, own } = mailStore.data;
-    const isOnlyHere = own.some((one) => one.id === id && one.deliveredTo.length === 0);
+    const isOnlyHere = own.some((record) => record.id === id && record.deliveredTo.length === 0);
     return !isOnlyHere || deposits.some(({ ids }) => ids.includes(id));
   }
 
@@ -235,7 +237,7 @@ export class FileUploader {
     const { author, message, size } = file;
     const upload = (mailStore.data.blobs.files[message] ??= newUpload());
     const { checkedAt } = upload;
-    let pointing: Promise<boolean> | undefined;
+    let pointerWrite: Promise<boolean> | undefined;
     const isStored = await uploader.upload(upload, {
       partCount: fileChunkCount(size),
       isRenewal: author !== self,
@@ -246,7 +248,7 @@ export class FileUploader {
         // One copy is enough for the other members to start downloading, and a browser tab may be closed before the second is complete.
         this.jobs.moveToBackground(message);
         if (!this.#hasPointer(file) && files.index.sent.has(message))
-          pointing ??= outbox.trySendAutomatic(
+          pointerWrite ??= outbox.trySendAutomatic(
             BLOB_POINTER,
             encodeBlobPointer({ target: message, parts: upload.parts }),
           );
@@ -257,7 +259,7 @@ export class FileUploader {
       // Post a letter, because the device that requested the file retries its download when it receives a new letter.
       if (wantedAt > 0 && upload.sentTo.length > 0) announce();
     }
-    return (await pointing) !== false && isStored;
+    return (await pointerWrite) !== false && isStored;
   }
 
   /**

@@ -38,8 +38,8 @@ export interface HistoryDownloaderDeps extends BlobContext, Pick<ServiceParts, '
 /** `useless`: the offer is invalid, or brings nothing new. */
 type Failure = DownloadFailure | 'useless';
 
-/** A history that is one hash chain. */
-interface Verified {
+/** The result of verifying that a history is one hash chain. */
+interface VerifiedHistory {
   /** The voters' checkpoints that agree with the history, in log order. */
   readonly checkpoints: readonly Pick<VerifiedCheckpoint, 'by' | 'seq'>[];
   /** The last seq of each part. */
@@ -73,7 +73,7 @@ export class HistoryDownloader {
       ];
     const offer = section?.offer ?? null;
     if (offer === null || !offer.to.includes(recipientOf(self))) return;
-    if (blobs.offers.some((one) => one.offer.key === offer.key)) return;
+    if (blobs.offers.some((known) => known.offer.key === offer.key)) return;
     const others = blobs.offers.filter(({ from }) => from !== sender.key);
     blobs.offers = [...others, { from: sender.key, offer, receivedAt: wallNow(), trustedTo: 0 }];
   }
@@ -83,22 +83,24 @@ export class HistoryDownloader {
     const { blobs } = mailStore.data;
     const servers = topology.fileServers.join();
     blobs.offers = blobs.offers.filter(
-      (one) => servers !== '' && ageOf(one.receivedAt) < RETENTION_MS,
+      (received) => servers !== '' && ageOf(received.receivedAt) < RETENTION_MS,
     );
     const [next] = blobs.offers;
-    if (next === undefined && spool.mayHaveParts) this.jobs.offer(JOB, '', () => spool.clear());
+    if (next === undefined && spool.mayHaveParts) this.jobs.tryStart(JOB, '', () => spool.clear());
     // Don't load an offer during a catch-up over a connection, which fetches the same entries.
     if (next === undefined || !runner.isCaughtUp) return;
     const keys = blobs.offers.map(({ offer }) => offer.key);
     const inputs = servers + keys.sort().join();
-    this.jobs.offer(JOB, inputs, () => this.#load(next).finally(() => (this.#fraction = null)));
+    this.jobs.tryStart(JOB, inputs, () =>
+      this.#download(next).finally(() => (this.#fraction = null)),
+    );
   }
 
-  async #load(received: ReceivedOffer): Promise<boolean> {
+  async #download(received: ReceivedOffer): Promise<boolean> {
     const { announce, group, isClosed, applier, runner, spool, mailStore } = this.#deps;
     const { from, offer } = received;
-    const isOfUse = offer.checkpoint.seq > runner.commitIndex && group.roster.isMember(from);
-    const verified = isOfUse ? await this.#verify(offer) : 'useless';
+    const isUseful = offer.checkpoint.seq > runner.commitIndex && group.roster.isMember(from);
+    const verified = isUseful ? await this.#verify(offer) : 'useless';
     if (typeof verified !== 'string') await this.#adopt(received, verified);
     if (verified === 'unreachable' || isClosed()) return false;
     const { data } = mailStore;
@@ -107,9 +109,10 @@ export class HistoryDownloader {
       applier.adopt();
       mailStore.closeGap(runner.commitIndex);
     }
-    data.blobs.offers = data.blobs.offers.filter((one) => one !== received);
+    data.blobs.offers = data.blobs.offers.filter((other) => other !== received);
     // A server that did not answer may come back before another member sends a new offer, so this offer is kept.
-    const isKept = verified === 'in-doubt' && !data.blobs.offers.some((one) => one.from === from);
+    const isKept =
+      verified === 'in-doubt' && !data.blobs.offers.some((other) => other.from === from);
     if (isKept) data.blobs.offers.push(received);
     if (!isKept || data.blobs.triedOffer !== offerIdOf(offer)) announce();
     data.blobs.triedOffer = offerIdOf(offer);
@@ -130,13 +133,13 @@ export class HistoryDownloader {
     return (content && decodeSegment(content)) ?? 'useless';
   }
 
-  async #verify(offer: HistoryOffer): Promise<Verified | Failure> {
+  async #verify(offer: HistoryOffer): Promise<VerifiedHistory | Failure> {
     const { group, applier, runner } = this.#deps;
     const { by, seq, signature } = offer.checkpoint;
     const hash = bytesOfHex(offer.checkpoint.hash);
     const signed = group.knownGroup && checkpointSignedBytes(group.knownGroup.id, { seq, hash });
     if (signed === null || !verifySignature(by, signed, bytesOfHex(signature))) return 'useless';
-    const checkpoints: Verified['checkpoints'][number][] = [];
+    const checkpoints: VerifiedHistory['checkpoints'][number][] = [];
     const ends: Seq[] = [];
     const voterSets = new Map<Seq, string>();
     const voters = new Set<PeerKey>();
@@ -151,21 +154,23 @@ export class HistoryDownloader {
           : bytesEqual(last.hash, segment.prevHash);
       last = segment.entries.at(-1);
       if (last === undefined || !follows || !isHashChain(chainHash, segment)) return 'useless';
-      if (!records.every((one) => group.isIntact(one))) return 'useless';
-      for (const one of segment.entries.filter(({ kind }) => kind === 'voters')) {
-        voterSets.set(one.seq, hexOf(one.hash));
-        for (const { key } of votersIn(one)) voters.add(key);
+      if (!records.every((record) => group.isIntact(record))) return 'useless';
+      for (const entry of segment.entries.filter(({ kind }) => kind === 'voters')) {
+        voterSets.set(entry.seq, hexOf(entry.hash));
+        for (const { key } of votersIn(entry)) voters.add(key);
       }
-      for (const one of applier.checkpointsAmong(records))
-        if (voterSets.get(one.seq) === hexOf(one.hash))
-          checkpoints.push({ by: one.by, seq: one.seq });
+      for (const checkpoint of applier.checkpointsAmong(records))
+        if (voterSets.get(checkpoint.seq) === hexOf(checkpoint.hash))
+          checkpoints.push({ by: checkpoint.by, seq: checkpoint.seq });
       ends.push(last.seq);
-      this.#report((index + 1) / offer.parts.length / 2);
+      this.#reportProgress((index + 1) / offer.parts.length / 2);
     }
     if (last?.seq !== seq || !bytesEqual(last.hash, hash)) return 'useless';
     checkpoints.push({ by, seq });
     return {
-      checkpoints: checkpoints.filter((one) => voters.has(one.by) || runner.wasEverVoter(one.by)),
+      checkpoints: checkpoints.filter(
+        (checkpoint) => voters.has(checkpoint.by) || runner.wasEverVoter(checkpoint.by),
+      ),
       ends,
     };
   }
@@ -184,7 +189,7 @@ export class HistoryDownloader {
   }
 
   /** Adopts entries in rounds, because the entries up to one checkpoint may show that the signer of the next one is a voter. */
-  async #adopt(received: ReceivedOffer, { checkpoints, ends }: Verified): Promise<void> {
+  async #adopt(received: ReceivedOffer, { checkpoints, ends }: VerifiedHistory): Promise<void> {
     const { isClosed, mailStore, runner } = this.#deps;
     for (let before = -1; before < runner.commitIndex;) {
       before = runner.commitIndex;
@@ -192,18 +197,18 @@ export class HistoryDownloader {
       received.trustedTo = Math.max(received.trustedTo, trusted?.seq ?? 0);
       mailStore.scheduleSave();
       await mailStore.save();
-      let open: readonly Entry[] = [];
+      let uncommitted: readonly Entry[] = [];
       for (const [index, end] of ends.entries()) {
         if (end <= runner.commitIndex || runner.commitIndex >= received.trustedTo) continue;
         const segment = await this.#segmentAt(received.offer, index);
         if (typeof segment === 'string' || isClosed()) return;
         const commit = runner.commitIndex;
-        open = [...open, ...segment.entries].filter(
+        uncommitted = [...uncommitted, ...segment.entries].filter(
           ({ seq }) => seq > commit && seq <= received.trustedTo,
         );
-        if (this.#commitEntries(open) === 'refused') return;
+        if (this.#commitEntries(uncommitted) === 'refused') return;
         await runner.whenDurable();
-        this.#report((1 + (index + 1) / ends.length) / 2);
+        this.#reportProgress((1 + (index + 1) / ends.length) / 2);
       }
     }
   }
@@ -221,7 +226,7 @@ export class HistoryDownloader {
       log.commitIndex > 0
         ? [...runner.knownPeers.keys()]
         : entries
-            .flatMap((one) => (one.kind === 'voters' ? votersIn(one) : []))
+            .flatMap((entry) => (entry.kind === 'voters' ? votersIn(entry) : []))
             .map(({ key }) => key);
     const by = voters.find((key) => runner.replica?.trustsCheckpointBy(key) === true);
     if (by === undefined) return 'no-voter';
@@ -234,7 +239,7 @@ export class HistoryDownloader {
     return runner.commitIndex >= seq ? 'committed' : 'refused';
   }
 
-  #report(fraction: number): void {
+  #reportProgress(fraction: number): void {
     this.#fraction = fraction;
     this.#deps.wakeWithin(0);
   }

@@ -68,9 +68,9 @@ export class HistoryUploader {
   /** Tracks from a device's newest letter whether it needs a history. */
   onReceipt({ blobs, receipt, sender, sentAt }: Letter): void {
     const device = this.#deps.deviceState(sender.key);
-    const isFar = this.#deps.runner.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
+    const isFarBehind = this.#deps.runner.commitIndex - receipt.commit > LAG_ENTRIES_MAX;
     const hasAsked = receipt.wantsRefill || device.isBehind;
-    device.isBehind = receipt.seen > receipt.commit || (isFar && hasAsked);
+    device.isBehind = receipt.seen > receipt.commit || (isFarBehind && hasAsked);
     const { id = 0, sentAt: offeredAt = 0 } = device.openOffer ?? {};
     // Close the offer once the device has tried it, or still hasn't a day later: it has then probably missed the offer's letter.
     if (id === blobs?.triedOffer || Math.abs(sentAt - offeredAt) > DAY_MS) device.openOffer = null;
@@ -103,23 +103,23 @@ export class HistoryUploader {
     const servers = topology.fileServers.join();
     if (servers !== '') this.#shareCheckpoint(isFlushing);
     if (this.jobs.isRunning(JOB)) return;
-    for (const one of blobs.histories)
-      if (servers === '' || !this.#isNeeded(one)) this.#discard(one);
+    for (const history of blobs.histories)
+      if (servers === '' || !this.#isNeeded(history)) this.#discard(history);
     if (this.offer !== null) return;
     const unannounced = this.#unannounced;
     if (unannounced === undefined && spool.mayHaveParts)
-      return this.jobs.offer(JOB, '', () => spool.clear());
+      return this.jobs.tryStart(JOB, '', () => spool.clear());
     const next =
       unannounced ??
       blobs.histories.find(({ madeAt, upload }) => ageOf(upload.checkedAt || madeAt) >= RECHECK_MS);
-    if (next !== undefined) return this.jobs.offer(JOB, servers, () => this.#upload(next));
+    if (next !== undefined) return this.jobs.tryStart(JOB, servers, () => this.#upload(next));
     if (servers === '') return;
     const due = this.#dueDevices;
     this.#dueAt =
       due.length === 0 ? null : (this.#dueAt ?? monotonicNow() + staggerMsOf(topology.view));
     if (this.#dueAt === null) return;
     if (isFlushing || this.#dueAt <= monotonicNow())
-      this.jobs.offer(JOB, '', () => this.#seal(due));
+      this.jobs.tryStart(JOB, '', () => this.#seal(due));
     else wakeWithin(this.#dueAt - monotonicNow());
   }
 
@@ -132,18 +132,20 @@ export class HistoryUploader {
     if (!runner.wasEverVoter(self) || !topology.isPoster) return;
     const { absent, others } = topology;
     const { at, seq, to } = this.#lastCheckpointLetter;
-    const phones = others
-      .filter((one) => !absent.includes(one) && !runner.wasEverVoter(one.member.key))
-      .filter((one) => isFlushing || this.#commitOf(one.member.key) >= (one.seq ?? Infinity))
+    const nonVoters = others
+      .filter((device) => !absent.includes(device) && !runner.wasEverVoter(device.member.key))
+      .filter(
+        (device) => isFlushing || this.#commitOf(device.member.key) >= (device.seq ?? Infinity),
+      )
       .map(({ member }) => member.key);
     const isStale = runner.commitIndex - seq > LAG_ENTRIES_MAX;
-    if (!phones.some((key) => isStale || !to.has(key))) return;
+    if (!nonVoters.some((key) => isStale || !to.has(key))) return;
     if (!isFlushing && monotonicNow() < at + CHECKPOINT_INTERVAL_MS)
       return this.#deps.wakeWithin(CHECKPOINT_INTERVAL_MS);
     this.#lastCheckpointLetter = {
       seq: runner.commitIndex,
       at: monotonicNow(),
-      to: new Set([...to, ...phones]),
+      to: new Set([...to, ...nonVoters]),
     };
     announce();
   }
@@ -189,7 +191,7 @@ export class HistoryUploader {
 
   #discard(history: OwnHistory): void {
     const { blobs } = this.#deps.mailStore.data;
-    blobs.histories = blobs.histories.filter((one) => one !== history);
+    blobs.histories = blobs.histories.filter((other) => other !== history);
     this.#deps.uploader.discard(history.upload);
   }
 
@@ -204,7 +206,7 @@ export class HistoryUploader {
   async #seal(to: readonly PeerKey[]): Promise<boolean> {
     const { composer, isClosed, logger, spool, mailStore, store } = this.#deps;
     const checkpoint = await this.#checkpoint();
-    let from = Math.min(...to.map((one) => this.#commitOf(one))) + 1;
+    let from = Math.min(...to.map((device) => this.#commitOf(device))) + 1;
     if (checkpoint === null || from > checkpoint.seq) return false;
     const key = secureRandomBytes(BLOB_KEY_BYTES);
     const { seq } = checkpoint;
@@ -222,7 +224,7 @@ export class HistoryUploader {
     }
     const { blobs } = mailStore.data;
     const offer = { to: to.map(recipientOf), key: hexOf(key), parts, checkpoint };
-    for (const one of to) this.#deps.deviceState(one).offeredAt = wallNow();
+    for (const device of to) this.#deps.deviceState(device).offeredAt = wallNow();
     if (from <= seq) logger.info('history-too-large', { seq });
     else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), offer });
     mailStore.scheduleSave();

@@ -49,7 +49,7 @@ export class JobPool {
    * Starts `job`, unless the pool is full or this key is running or backing off. `job` resolves with whether it has succeeded. `inputs`
    * describes what the job depends on: a changed value ends the backoff.
    */
-  offer(key: string, inputs: string, job: () => Promise<boolean>): void {
+  tryStart(key: string, inputs: string, job: () => Promise<boolean>): void {
     const { logger, wakeWithin } = this.#owner;
     const isFull = this.#foreground.size >= FOREGROUND_MAX || this.#running.size >= RUNNING_MAX;
     if (isFull || this.#running.has(key)) return;

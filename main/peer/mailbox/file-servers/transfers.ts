@@ -1,6 +1,6 @@
 /**
  * Carries what is too large for a letter, files and long histories, as sealed blobs on the group's file servers
- * (docs/file-servers.md). It runs the senders and loaders, and reads and writes the letters' blob sections.
+ * (docs/file-servers.md). It runs the uploaders and downloaders, and reads and writes the letters' blob sections.
  */
 import { files as fileSystem } from '#platform/files';
 import { SMALL_FILE_BYTES_MAX } from '../../../../shared/files/chunks.ts';
@@ -57,8 +57,8 @@ export class FileServerTransfers implements FileMailer {
   /** Null until the group's files are indexed. */
   #files: {
     readonly local: LocalFiles;
-    readonly sender: FileUploader;
-    readonly loader: FileDownloader;
+    readonly fileUploader: FileUploader;
+    readonly fileDownloader: FileDownloader;
   } | null = null;
   readonly #attaching: Promise<void>;
   /** Each file's last reported `FileMail` as JSON, by digest. */
@@ -104,23 +104,27 @@ export class FileServerTransfers implements FileMailer {
     this.#historyDownloader = new HistoryDownloader({ ...shared, spool: this.#spools[1] });
     this.#attaching = deps.files.setMailer(this).then(async (local) => {
       if (local === null) return;
-      const sender = new FileUploader({ ...shared, files: local });
-      await sender.pruneUploads();
-      this.#files = { local, sender, loader: new FileDownloader({ ...shared, files: local }) };
+      const fileUploader = new FileUploader({ ...shared, files: local });
+      await fileUploader.pruneUploads();
+      this.#files = {
+        local,
+        fileUploader,
+        fileDownloader: new FileDownloader({ ...shared, files: local }),
+      };
       this.#wakeWithin(0);
     });
   }
 
   get status(): BlobStatus {
-    return this.#statusWith(this.#files?.sender.recent ?? []);
+    return this.#statusWith(this.#files?.fileUploader.recent ?? []);
   }
 
   #statusWith(recent: readonly SentFile[]): BlobStatus {
     const { fraction } = this.#historyDownloader;
     return {
-      unposted: this.#files?.sender.unpostedAmong(recent) ?? 0,
+      unposted: this.#files?.fileUploader.unpostedAmong(recent) ?? 0,
       ...(fraction !== null && { historyFraction: fraction }),
-      ...((this.#running.length > 0 || this.isSectionDue) && { isTransferring: true }),
+      ...((this.#runningJobs.length > 0 || this.isSectionDue) && { isTransferring: true }),
     };
   }
 
@@ -141,7 +145,8 @@ export class FileServerTransfers implements FileMailer {
   /** Adds the blob section to a letter. `isForAll`: every device will get the letter. */
   addSection(letter: Letter, isForAll: boolean): Letter {
     const { topology, mailStore } = this.#deps;
-    const recent = topology.fileServers.length === 0 ? [] : (this.#files?.sender.recent ?? []);
+    const recent =
+      topology.fileServers.length === 0 ? [] : (this.#files?.fileUploader.recent ?? []);
     const blobs: BlobSection = {
       has: recent.slice(-HAS_MAX).map(({ message }) => shortIdOf(message)),
       wants: mailStore.data.blobs.wants,
@@ -197,14 +202,14 @@ export class FileServerTransfers implements FileMailer {
 
   mailOf(digest: string): FileMail | null {
     if (this.#files === null || this.#deps.topology.fileServers.length === 0) return null;
-    const { loader, local, sender } = this.#files;
+    const { fileDownloader, local, fileUploader } = this.#files;
     const sent = local.index.sentWith(digest);
     const file = sent.findLast(({ author }) => author === this.#context.self) ?? sent[0];
     if (file === undefined || file.size === 0) return null;
     if (file.size > MAILED_FILE_BYTES_MAX) return { kind: 'too-large' };
     return local.blobs.holding(digest)?.isWhole === true
-      ? sender.mailOf(file)
-      : loader.mailOf(digest);
+      ? fileUploader.mailOf(file)
+      : fileDownloader.mailOf(digest);
   }
 
   /** Resolves, within seconds, with whether every device can get this file of the user without a connection. */
@@ -221,8 +226,8 @@ export class FileServerTransfers implements FileMailer {
     await this.#attaching;
     const { receipt } = this.#deps.mailStore.data;
     let hasWorked = false;
-    for (this.#step(true); this.#sending.length > 0; this.#step(true)) {
-      await Promise.race(this.#sending);
+    for (this.#step(true); this.#runningUploads.length > 0; this.#step(true)) {
+      await Promise.race(this.#runningUploads);
       hasWorked = true;
     }
     return hasWorked || this.isSectionDue || receipt !== this.#deps.mailStore.data.receipt;
@@ -238,21 +243,21 @@ export class FileServerTransfers implements FileMailer {
 
   /** Call it after {@link close} when this device stops using the mailbox. A spooled history would keep deleted texts. */
   async clearSpools(): Promise<void> {
-    await Promise.all(this.#running);
+    await Promise.all(this.#runningJobs);
     await Promise.allSettled(this.#spools.map((spool) => spool.clear()));
   }
 
-  get #sending(): readonly Promise<void>[] {
-    return [this.#uploader, this.#historyUploader, this.#files?.sender].flatMap(
-      (one) => one?.jobs.running ?? [],
+  get #runningUploads(): readonly Promise<void>[] {
+    return [this.#uploader, this.#historyUploader, this.#files?.fileUploader].flatMap(
+      (uploader) => uploader?.jobs.running ?? [],
     );
   }
 
-  get #running(): readonly Promise<void>[] {
+  get #runningJobs(): readonly Promise<void>[] {
     return [
-      ...this.#sending,
+      ...this.#runningUploads,
       ...this.#historyDownloader.jobs.running,
-      ...(this.#files?.loader.jobs.running ?? []),
+      ...(this.#files?.fileDownloader.jobs.running ?? []),
     ];
   }
 
@@ -265,8 +270,8 @@ export class FileServerTransfers implements FileMailer {
   #step(isFlushing: boolean): void {
     if (this.#isClosed || !this.#hasReadMail || this.#deps.topology.fileServerChoice === null)
       return;
-    const recent = this.#files?.sender.step() ?? [];
-    this.#files?.loader.step();
+    const recent = this.#files?.fileUploader.step() ?? [];
+    this.#files?.fileDownloader.step();
     this.#historyUploader.step(isFlushing);
     this.#historyDownloader.step();
     this.#uploader.step();
@@ -284,17 +289,18 @@ export class FileServerTransfers implements FileMailer {
   /** Reports changed transfer states to the UI, and makes a receipt due to tell the other members of files that have arrived. */
   #reportFiles(recent: readonly SentFile[]): void {
     if (this.#files === null) return;
-    const { local, sender } = this.#files;
+    const { local, fileUploader } = this.#files;
     const { self } = this.#context;
     const own = recent.filter(({ author }) => author === self);
     const hasArrived = ({ author, message }: SentFile): boolean =>
       author !== self && this.#previousFiles?.has(message) === false;
     if (recent.some(hasArrived)) this.#deps.mailStore.requireReceipt('due');
     this.#previousFiles = new Set(recent.map(({ message }) => message));
-    for (const file of own) if (sender.isDelivered(file)) local.holders.markDelivered(file.digest);
+    for (const file of own)
+      if (fileUploader.isDelivered(file)) local.holders.markDelivered(file.digest);
     const before = this.#reportedMail;
     this.#reportedMail = new Map();
-    for (const digest of [...own.map((one) => one.digest), ...local.exchange.wanted]) {
+    for (const digest of [...own.map((file) => file.digest), ...local.exchange.wanted]) {
       const mail = this.mailOf(digest);
       this.#reportedMail.set(digest, JSON.stringify(mail));
       if (JSON.stringify(mail) !== (before.get(digest) ?? 'null')) local.mailChanged(digest);

@@ -8,7 +8,7 @@ export function withoutFinalSlash(url: string): string {
 }
 
 /** The URL with an explicit port, and without a trailing slash or a trailing dot in the host. */
-export function normalised(url: string): string {
+export function normaliseUrl(url: string): string {
   return withoutFinalSlash(url).replace(
     /^(wss?):\/\/([^/]*?)\.*(?::(\d+))?(?=\/|$)/,
     (_, scheme: string, host: string, port: string | undefined) =>
@@ -18,7 +18,7 @@ export function normalised(url: string): string {
 
 /** Host name and port: the key under which rate limits are tracked. */
 export function serverOf(url: string): string {
-  return normalised(url).split('/')[2] ?? url;
+  return normaliseUrl(url).split('/')[2] ?? url;
 }
 
 /** A relay's failure domain: relays with the same address count as one copy of an event. */
@@ -27,7 +27,7 @@ export function addressOf(url: string): string {
   return ALIASES.get(server) ?? server;
 }
 
-/** The first of the relays for each key. */
+/** Removes duplicates: keeps the first relay for each value of `keyOf`. */
 export function distinctBy<Relay extends { readonly url: string }>(
   keyOf: (url: string) => string,
   relays: readonly Relay[],

@@ -12,8 +12,8 @@ export class AwaitedReplies {
   #watchdog: Timer | undefined;
   #isClosed = false;
 
-  constructor(stalled: () => void) {
-    this.#onStalled = stalled;
+  constructor(onStalled: () => void) {
+    this.#onStalled = onStalled;
   }
 
   /** Null if no reply comes. */
@@ -44,6 +44,7 @@ export class AwaitedReplies {
     return settle !== undefined;
   }
 
+  /** Call for each reply, awaited or not: it resets the watchdog. */
   trackHeard(): void {
     this.#silentSince = monotonicNow();
   }

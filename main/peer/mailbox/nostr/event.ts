@@ -79,6 +79,7 @@ function cacheSignature({ id, sig }: NostrEvent): void {
   validSignatures.set(id, sig);
 }
 
+/** Builds and signs the Nostr event for the mailbox's content. Throws if the content is too large. */
 export function eventOf(
   { content, createdAt, signer, tag }: OutgoingEvent,
   kind: number,

@@ -24,19 +24,19 @@ export type BacklogFilter = NostrFilter & { readonly since: number };
 
 /** The filters of each live subscription. They have no `since`: it would hide the events of an author whose clock is behind. */
 export function liveRequestsOf(field: KeyField, keys: readonly string[]): NostrFilter[][] {
-  return split(keys, KEYS_PER_REQUEST[field], LIVE_REQUESTS_MAX).map((ofRequest) =>
-    split(ofRequest, KEYS_PER_FILTER[field], FILTERS_PER_REQUEST).map((ofFilter) => ({
+  return split(keys, KEYS_PER_REQUEST[field], LIVE_REQUESTS_MAX).map((requestKeys) =>
+    split(requestKeys, KEYS_PER_FILTER[field], FILTERS_PER_REQUEST).map((filterKeys) => ({
       kinds: KINDS,
-      [field]: ofFilter,
+      [field]: filterKeys,
       limit: 0,
     })),
   );
 }
 
 /** One query for as many of the backlogs as fit, and those that it covers. No key is in two of its filters. */
-export function nextQueryOf<One extends Backlog>(
-  backlogs: readonly One[],
-): { readonly filters: BacklogFilter[]; readonly covered: Set<One> } {
+export function nextQueryOf<Item extends Backlog>(
+  backlogs: readonly Item[],
+): { readonly filters: BacklogFilter[]; readonly covered: Set<Item> } {
   const field = backlogs[0]?.field ?? 'authors';
   const groups: { readonly since: number; readonly keys: string[] }[] = [];
   const keys = new Set<string>();

@@ -25,7 +25,7 @@ export async function fetchPages(
     const limited = open.map((filter) => ({ ...filter, limit: PAGE_EVENTS }));
     const isComplete = await session.query(limited, (event) => {
       receive(event);
-      const [filter, other] = open.filter((one) => matches(one, event));
+      const [filter, other] = open.filter((candidate) => matches(candidate, event));
       if (filter === undefined) return;
       count++;
       // An event that matches two filters doesn't show how far back either filter has been paged.

@@ -16,7 +16,7 @@ import type {
   Relays,
   RelaySubscription,
 } from '../../network/nostr-relays.ts';
-import { distinctBy, normalised, serverOf, withoutFinalSlash } from './address.ts';
+import { distinctBy, normaliseUrl, serverOf, withoutFinalSlash } from './address.ts';
 import { PostQueue } from './post-queue.ts';
 import { Prober } from './prober.ts';
 import { RateLimitedServers } from './rate-limited-servers.ts';
@@ -100,7 +100,7 @@ class RelayPool implements Relays {
   post(request: PostRequest): Promise<PostResult | null> {
     const connections = request.relays.map((url) => this.#relay(url).connection);
     // Equivalent URLs count as one relay.
-    return this.#posts.post(request, distinctBy(normalised, connections));
+    return this.#posts.post(request, distinctBy(normaliseUrl, connections));
   }
 
   holds(relay: string, id: string): Promise<boolean | null> {

@@ -47,15 +47,15 @@ export class PostQueue {
       if (!this.#lastSerials.has(relay))
         this.#lastSerials.set(relay, -crypto.randomInt(1, 2 ** 30));
     const releases = relays.map((relay) => relay.retain());
-    const withdraw = (): void => this.dispatchSoon();
-    request.signal.addEventListener('abort', withdraw);
+    const onAbort = (): void => this.dispatchSoon();
+    request.signal.addEventListener('abort', onAbort);
     try {
       return await new Promise((settle) => {
         this.#waiting.add({ request, relays, settle });
         this.dispatchSoon();
       });
     } finally {
-      request.signal.removeEventListener('abort', withdraw);
+      request.signal.removeEventListener('abort', onAbort);
       for (const release of releases) release();
     }
   }
@@ -80,7 +80,7 @@ export class PostQueue {
       const kind = priority === 'offer' || priority === 'answer' ? EPHEMERAL_KIND : STORED_KIND;
       const usable = post.relays.filter((relay) => relay.isUsable && accepts(relay, kind));
       const spare = priority === 'offer' ? OFFER_RESERVE : 0;
-      const ready = this.#ready(usable, (relay) => spare + (reserved.get(relay) ?? 0));
+      const ready = this.#readyRelays(usable, (relay) => spare + (reserved.get(relay) ?? 0));
       const targets = distinctBy(addressOf, ready).slice(0, COPIES);
       const copiesNeeded = Math.min(COPIES, distinctBy(addressOf, usable).length);
       if (targets.length > 0 && targets.length >= copiesNeeded) {
@@ -98,7 +98,7 @@ export class PostQueue {
   }
 
   /** The open relays with a spare token, least recently used first. */
-  #ready(
+  #readyRelays(
     relays: readonly RelayConnection[],
     reservedAt: (relay: RelayConnection) => number = () => 0,
   ): RelayConnection[] {
@@ -142,7 +142,7 @@ export class PostQueue {
       if (isPlaced && ++copies === 1) request.onFirstCopy?.();
       if (isPlaced) return [relay.url];
       taken.delete(addressOf(relay.url));
-      const [substitute] = this.#ready(
+      const [substitute] = this.#readyRelays(
         relays.filter(
           (other) => !tried.has(other) && !taken.has(addressOf(other.url)) && accepts(other, kind),
         ),

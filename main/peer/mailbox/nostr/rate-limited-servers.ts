@@ -6,7 +6,7 @@ import type { Logger } from '../../../util/logger.ts';
 import * as v from 'valibot';
 
 const FILE = 'relay-limits.json';
-const STRICT_MS = DAY_MS;
+const RETENTION_MS = DAY_MS;
 /** Each server with the time of its last refusal. */
 const SCHEMA = v.array(v.tuple([v.string(), v.number()]));
 
@@ -26,12 +26,12 @@ export class RateLimitedServers {
 
   has(server: string): boolean {
     // The clock may have been set back.
-    return Math.abs(wallNow() - (this.#refusedAt.get(server) ?? -Infinity)) < STRICT_MS;
+    return Math.abs(wallNow() - (this.#refusedAt.get(server) ?? -Infinity)) < RETENTION_MS;
   }
 
   add(server: string): void {
     this.#refusedAt.set(server, wallNow());
-    const current = [...this.#refusedAt].filter(([one]) => this.has(one));
+    const current = [...this.#refusedAt].filter(([known]) => this.has(known));
     this.#withFile((path) => files.documents.write(path, JSON.stringify(current)));
   }
 

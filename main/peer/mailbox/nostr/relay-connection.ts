@@ -16,7 +16,7 @@ const STABLE_MS = 60_000;
 /** A relay that floods or forges starts with the backoff of this many failures. */
 const ABUSE_FAILURES = 6;
 
-export interface ConnectionParts {
+export interface RelayConnectionDeps {
   /** Null if the URL is forbidden by its syntax alone, such as its scheme. */
   readonly endpoint: RelayEndpoint | null;
   readonly limiter: WriteLimiter;
@@ -36,14 +36,14 @@ export class RelayConnection {
   readonly #reconnect = new Alarm(() => this.#connect());
   #state: Exclude<RelayState, WriteFault['state']>;
   #session: RelaySession | null = null;
-  #users = 0;
+  #retainCount = 0;
   #failures = 0;
   #dialledAt = 0;
   #retryAt = 0;
   #wasAbusive = false;
   #isClosed = false;
 
-  constructor(url: string, { onChange, endpoint, limiter, logger }: ConnectionParts) {
+  constructor(url: string, { onChange, endpoint, limiter, logger }: RelayConnectionDeps) {
     this.url = url;
     this.endpoint = endpoint;
     this.limiter = limiter;
@@ -69,13 +69,13 @@ export class RelayConnection {
 
   /** Keeps the connection open until the returned function is called, once. */
   retain(): () => void {
-    this.#users++;
+    this.#retainCount++;
     this.#connect();
     return () => {
-      this.#users--;
+      this.#retainCount--;
       // The disconnect is deferred, so that consecutive posts share a socket.
       runtime.setImmediate(() => {
-        if (this.#users === 0) this.#disconnect();
+        if (this.#retainCount === 0) this.#disconnect();
       });
     };
   }
@@ -90,7 +90,7 @@ export class RelayConnection {
 
   /** Call it when the network may have changed. Tests an open socket, and resets the backoff unless the relay was flooding or forging. */
   recheck(): void {
-    this.session?.test();
+    this.session?.checkLiveness();
     if (this.#wasAbusive) return;
     this.#failures = 0;
     this.#retryAt = 0;
@@ -115,7 +115,12 @@ export class RelayConnection {
   }
 
   #connect(): void {
-    if (this.endpoint === null || this.#session !== null || this.#users === 0 || this.#isClosed)
+    if (
+      this.endpoint === null ||
+      this.#session !== null ||
+      this.#retainCount === 0 ||
+      this.#isClosed
+    )
       return;
     if (monotonicNow() < this.#retryAt) {
       this.#reconnect.set(this.#retryAt);
@@ -127,11 +132,11 @@ export class RelayConnection {
         this.#state = 'ok';
         this.#onChange();
       },
-      onEnd: (cause) => this.#ended(cause),
+      onEnd: (cause) => this.#onSessionEnd(cause),
     });
   }
 
-  #ended(cause: SessionEnd): void {
+  #onSessionEnd(cause: SessionEnd): void {
     this.#session = null;
     if (cause === 'closed') {
       if (this.#state === 'ok') this.#state = 'connecting';

@@ -11,7 +11,7 @@ import { KEY_FIELDS, type KeyField, type Subscriber } from './subscriber.ts';
 const FETCHES_MAX = 2;
 
 /** A subscriber's progress in one session. */
-interface Reading {
+interface SubscriberProgress {
   readonly subscriber: Subscriber;
   /** The subscriber's version when backlog fetches were last queued. */
   version: number;
@@ -19,11 +19,11 @@ interface Reading {
   askedAt: number;
 }
 
-type DueBacklog = Backlog & { readonly reading: Reading };
+type DueBacklog = Backlog & { readonly progress: SubscriberProgress };
 
 interface SessionState {
   readonly session: RelaySession;
-  readonly readings: Map<Subscriber, Reading>;
+  readonly progressBySubscriber: Map<Subscriber, SubscriberProgress>;
   /** The confirmed live subscriptions. */
   readonly live: Record<KeyField, { readonly id: string; readonly keys: readonly string[] }[]>;
   /** The latest update. The next one waits for it, and then covers all changes since. */
@@ -58,7 +58,7 @@ export class RelayReader {
 
   remove(subscriber: Subscriber): void {
     this.#subscribers.get(subscriber)?.();
-    this.#state?.readings.delete(subscriber);
+    this.#state?.progressBySubscriber.delete(subscriber);
     if (this.#subscribers.delete(subscriber)) this.refreshSoon();
   }
 
@@ -79,7 +79,7 @@ export class RelayReader {
     if (this.#state?.session !== session) {
       this.#state = {
         session,
-        readings: new Map(),
+        progressBySubscriber: new Map(),
         live: { authors: [], '#t': [] },
         update: Promise.resolve(),
         backlogs: [],
@@ -91,7 +91,9 @@ export class RelayReader {
   }
 
   async #update(state: SessionState): Promise<void> {
-    const versions = [...this.#subscribers.keys()].map((one) => [one, one.version] as const);
+    const versions = [...this.#subscribers.keys()].map(
+      (subscriber) => [subscriber, subscriber.version] as const,
+    );
     // Live first, so that no event falls between the backlog and the subscription.
     await Promise.all(KEY_FIELDS.map((field) => this.#subscribeLive(state, field)));
     if (state.session.end !== null) return;
@@ -121,25 +123,25 @@ export class RelayReader {
 
   #queueBacklogs(state: SessionState, subscriber: Subscriber, version: number): void {
     const { url } = this.#connection;
-    const reading = state.readings.get(subscriber) ?? {
+    const progress = state.progressBySubscriber.get(subscriber) ?? {
       subscriber,
       version: -1,
       backlogs: 0,
       askedAt: wallNow(),
     };
-    if (reading.version === version) return;
+    if (progress.version === version) return;
     for (const field of KEY_FIELDS) {
       for (const [key, addedIn] of subscriber.keys[field]) {
-        if (addedIn <= reading.version || addedIn > version) continue;
+        if (addedIn <= progress.version || addedIn > version) continue;
         const since = secondsOf(subscriber.listener.since(url, key));
-        state.backlogs.push({ reading, field, key, since });
-        reading.backlogs++;
-        reading.askedAt = wallNow();
+        state.backlogs.push({ progress, field, key, since });
+        progress.backlogs++;
+        progress.askedAt = wallNow();
       }
     }
-    reading.version = version;
-    state.readings.set(subscriber, reading);
-    this.#announceSynced(state, reading);
+    progress.version = version;
+    state.progressBySubscriber.set(subscriber, progress);
+    this.#announceSynced(state, progress);
   }
 
   #fetchBacklogs(state: SessionState): void {
@@ -160,15 +162,15 @@ export class RelayReader {
     if (!(await fetchPages(session, filters, (event) => this.#receive(session, event)))) return;
     state.fetches--;
     this.#fetchBacklogs(state);
-    for (const { reading } of covered) {
-      reading.backlogs--;
-      this.#announceSynced(state, reading);
+    for (const { progress } of covered) {
+      progress.backlogs--;
+      this.#announceSynced(state, progress);
     }
   }
 
-  #announceSynced({ readings }: SessionState, reading: Reading): void {
-    const { askedAt, backlogs, subscriber, version } = reading;
-    if (backlogs > 0 || readings.get(subscriber) !== reading) return;
+  #announceSynced({ progressBySubscriber }: SessionState, progress: SubscriberProgress): void {
+    const { askedAt, backlogs, subscriber, version } = progress;
+    if (backlogs > 0 || progressBySubscriber.get(subscriber) !== progress) return;
     // An update may have added keys whose backlogs are not queued yet.
     if (version === subscriber.version) subscriber.listener.synced(this.#connection.url, askedAt);
   }

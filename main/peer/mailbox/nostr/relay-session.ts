@@ -63,14 +63,14 @@ export class RelaySession {
   readonly #requests = new Map<string, Request>();
   /** The keys are `open`, `auth`, `ok ID`, `end ID` and `pause N`. */
   readonly #replies = new AwaitedReplies(() => this.close('stalled'));
-  readonly #idle = new Alarm(() => this.#testIfIdle());
+  readonly #idle = new Alarm(() => this.#checkLivenessIfIdle());
   #serial = 0;
   #challenge: string | null = null;
   #readerAuth: Promise<boolean> | null = null;
   #notice = '';
   #heardAt = monotonicNow();
   #hasAnswered = false;
-  readonly #testDeadline = new Alarm(() => this.close('stalled'));
+  readonly #livenessDeadline = new Alarm(() => this.close('stalled'));
   #end: SessionEnd | null = null;
 
   constructor(endpoint: RelayEndpoint, listener: SessionListener = {}) {
@@ -81,7 +81,7 @@ export class RelaySession {
     this.#socket = new RelaySocket(endpoint, {
       onOpen: () => {
         this.#replies.settle('open', null);
-        if (!endpoint.webSockets.hasKeepalive) this.#testIfIdle();
+        if (!endpoint.webSockets.hasKeepalive) this.#checkLivenessIfIdle();
         listener.onOpen?.();
       },
       onReply: (reply) => this.#handle(reply),
@@ -93,7 +93,7 @@ export class RelaySession {
     return this.#end;
   }
 
-  /** Null if the session ended without an answer. */
+  /** Publishes an event, and authenticates as `signer` if the relay demands it. Null if the session ended without an answer. */
   async publish(event: NostrEvent, signer: Uint8Array): Promise<Acknowledgement | null> {
     const answer = await this.#send('EVENT', event);
     if (answer === null || answer.isAccepted || !asksForAuth(answer.reason)) return answer;
@@ -103,7 +103,7 @@ export class RelaySession {
 
   /** Opens a live subscription, and returns its id once the relay has confirmed it. Otherwise the session ends. */
   async subscribe(filters: readonly NostrFilter[], receive: Receive): Promise<string | null> {
-    const id = await this.#ask({
+    const id = await this.#request({
       filters,
       receive,
       purpose: 'reading',
@@ -122,7 +122,7 @@ export class RelaySession {
   async query(filters: readonly NostrFilter[], receive: Receive): Promise<boolean> {
     for (let attempt = 0; attempt < QUERY_ATTEMPTS; attempt++) {
       if (attempt > 0) await this.#pause();
-      if ((await this.#ask({ filters, receive, purpose: 'reading' })) !== null) return true;
+      if ((await this.#request({ filters, receive, purpose: 'reading' })) !== null) return true;
     }
     this.close('unreadable');
     return false;
@@ -134,7 +134,7 @@ export class RelaySession {
     const receive: Receive = (event) => {
       isHeld ||= event.id === id && this.verify(event);
     };
-    const answered = await this.#ask({
+    const answered = await this.#request({
       filters: [{ ids: [id] }],
       receive,
       purpose,
@@ -151,9 +151,9 @@ export class RelaySession {
   }
 
   /** Liveness probe: ends the session if no reply arrives. A browser can't ping, so this asks for an event that no relay has. */
-  test(): void {
-    if (this.#end !== null || this.#testDeadline.isSet) return;
-    this.#testDeadline.within(LIVENESS_TIMEOUT_MS);
+  checkLiveness(): void {
+    if (this.#end !== null || this.#livenessDeadline.isSet) return;
+    this.#livenessDeadline.within(LIVENESS_TIMEOUT_MS);
     void this.holds('0'.repeat(64), 'read-back');
   }
 
@@ -171,16 +171,16 @@ export class RelaySession {
     this.#end = cause;
     this.#socket.close();
     this.#idle.clear();
-    this.#testDeadline.clear();
+    this.#livenessDeadline.clear();
     this.#replies.close();
     this.#queue.close();
     this.#listener.onEnd?.(cause);
   }
 
-  #testIfIdle(): void {
+  #checkLivenessIfIdle(): void {
     const now = monotonicNow();
     const isIdle = now >= this.#heardAt + IDLE_MS;
-    if (isIdle) this.test();
+    if (isIdle) this.checkLiveness();
     this.#idle.set((isIdle ? now : this.#heardAt) + IDLE_MS);
   }
 
@@ -203,8 +203,8 @@ export class RelaySession {
       : { isAccepted: false, reason: this.#notice };
   }
 
-  /** The REQ's id after a clean EOSE, and otherwise null. Each attempt has its own id, so that no late EOSE counts for the next. */
-  async #ask(request: Request, mayRepeat = true): Promise<string | null> {
+  /** Sends a REQ. Resolves with its id after a clean EOSE, and otherwise with null. Each attempt has its own id, so that no late EOSE counts for the next. */
+  async #request(request: Request, mayRepeat = true): Promise<string | null> {
     const id = `q${this.#serial++}`;
     let isFirst = false;
     const reply = await this.#queue.run(request.purpose, async () => {
@@ -221,8 +221,8 @@ export class RelaySession {
     });
     if (reply?.kind === 'eose') return id;
     const isRepeated =
-      reply?.kind === 'closed' ? await this.#logInFor(request, reply.reason) : isFirst;
-    return isRepeated ? this.#ask(request, false) : null;
+      reply?.kind === 'closed' ? await this.#authenticateForRetry(request, reply.reason) : isFirst;
+    return isRepeated ? this.#request(request, false) : null;
   }
 
   async #authenticate(signer: Uint8Array): Promise<Acknowledgement | null> {
@@ -235,7 +235,7 @@ export class RelaySession {
    * Handles a CLOSED reply, and returns whether to retry the request. If the relay demands AUTH, authenticates with a throwaway key, once
    * per request. Any other reason, or a failed AUTH, ends the session.
    */
-  async #logInFor(request: Request, reason: string): Promise<boolean> {
+  async #authenticateForRetry(request: Request, reason: string): Promise<boolean> {
     if (asksForAuth(reason) && request.hasAuthenticated !== true) {
       request.hasAuthenticated = true;
       this.#readerAuth ??= this.#authenticate(randomSigner()).then(
@@ -250,14 +250,14 @@ export class RelaySession {
   /** Handles a CLOSED after the EOSE, which is normal for a query. */
   async #reopenIfLive(id: string, reason: string): Promise<void> {
     const request = this.#requests.get(id);
-    if (request?.isLive !== true || !(await this.#logInFor(request, reason))) return;
+    if (request?.isLive !== true || !(await this.#authenticateForRetry(request, reason))) return;
     if (this.#requests.has(id)) this.#socket.send('REQ', id, ...request.filters);
   }
 
   #handle(reply: Reply): void {
     this.#heardAt = monotonicNow();
     this.#replies.trackHeard();
-    this.#testDeadline.clear();
+    this.#livenessDeadline.clear();
     this.#hasAnswered ||= reply.kind !== 'auth' && reply.kind !== 'notice';
     switch (reply.kind) {
       case 'event':

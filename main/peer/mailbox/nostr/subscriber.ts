@@ -24,9 +24,9 @@ export class Subscriber {
 
   setKeys({ authors, tags }: RelayFilter): void {
     const next = this.version + 1;
-    const dated = (field: KeyField, keys: readonly string[]): Map<string, number> =>
+    const withVersions = (field: KeyField, keys: readonly string[]): Map<string, number> =>
       new Map(keys.map((key) => [key, this.keys[field].get(key) ?? next]));
-    this.keys = { authors: dated('authors', authors), '#t': dated('#t', tags) };
+    this.keys = { authors: withVersions('authors', authors), '#t': withVersions('#t', tags) };
     if (KEY_FIELDS.some((field) => [...this.keys[field].values()].includes(next)))
       this.version = next;
   }

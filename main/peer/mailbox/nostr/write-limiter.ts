@@ -6,6 +6,7 @@ import { monotonicNow } from '../../../util/clock.ts';
 import type { RateLimitedServers } from './rate-limited-servers.ts';
 
 const LIMITS: BucketLimits = { capacity: 10, rate: 10 / 60 };
+/** For a relay that has recently rate-limited this client. */
 const STRICT_LIMITS: BucketLimits = { capacity: 6, rate: 3 / 60 };
 const BACKOFF_MS = 60_000;
 const BACKOFF_MS_MAX = 3_600_000;
@@ -36,15 +37,15 @@ export class WriteLimiter {
   readonly ephemeralBackoff: Backoff = new Backoff();
   readonly #backoff = new Backoff();
   readonly #server: string;
-  readonly #strict: RateLimitedServers;
+  readonly #rateLimitedServers: RateLimitedServers;
   readonly #bucket = new TokenBucket(LIMITS, monotonicNow());
   readonly #strictBucket = new TokenBucket(STRICT_LIMITS, monotonicNow());
   #fault: WriteFault | null = null;
   #isTestDue = false;
 
-  constructor(server: string, strict: RateLimitedServers) {
+  constructor(server: string, rateLimitedServers: RateLimitedServers) {
     this.#server = server;
-    this.#strict = strict;
+    this.#rateLimitedServers = rateLimitedServers;
   }
 
   /** What went wrong with the last event. */
@@ -84,7 +85,7 @@ export class WriteLimiter {
 
   report(fault: WriteFault | null): void {
     if (fault?.state === 'refusing' && fault.detail === 'rate-limit')
-      this.#strict.add(this.#server);
+      this.#rateLimitedServers.add(this.#server);
     if (this.isBackingOff) return;
     this.#fault = fault;
     this.#isTestDue = fault !== null;
@@ -92,7 +93,7 @@ export class WriteLimiter {
   }
 
   get #current(): { readonly bucket: TokenBucket; readonly rate: number } {
-    return this.#strict.has(this.#server)
+    return this.#rateLimitedServers.has(this.#server)
       ? { bucket: this.#strictBucket, rate: STRICT_LIMITS.rate }
       : { bucket: this.#bucket, rate: LIMITS.rate };
   }

@@ -10,8 +10,8 @@ import { liveListener, OfferResponder, type SignallingDeps } from './offer-respo
 import { encodeOffer, offerKeyOf, openAnswer } from './signals.ts';
 
 /** How long an offer waits for the rate limit, and then for its answer. */
-const POST_MS = 30_000;
-const ANSWER_MS = 15_000;
+const POST_TIMEOUT_MS = 30_000;
+const ANSWER_TIMEOUT_MS = 15_000;
 /** An offer is sealed for at most this many computers. */
 const RECIPIENTS_MAX = 200;
 
@@ -59,20 +59,20 @@ export class MailSignalling implements Signalling {
     const { seal, tag } = this.#addressee();
     const replyKey = secureRandomBytes(KEY_BYTES);
     const signals = [signal, this.#closing.signal];
-    const over = new AbortController();
+    const finished = new AbortController();
     if (tag === null || signals.some(({ aborted }) => aborted)) return Promise.resolve(null);
     return new Promise((resolve) => {
       const finish = (answer: string | null): void => {
-        if (over.signal.aborted) return;
-        over.abort();
+        if (finished.signal.aborted) return;
+        finished.abort();
         clearTimeout(timer);
         subscription.close();
-        for (const one of signals) one.removeEventListener('abort', giveUp);
+        for (const source of signals) source.removeEventListener('abort', giveUp);
         resolve(answer);
       };
       const giveUp = (): void => finish(null);
-      let timer = setTimeout(giveUp, POST_MS);
-      for (const one of signals) one.addEventListener('abort', giveUp);
+      let timer = setTimeout(giveUp, POST_TIMEOUT_MS);
+      for (const source of signals) source.addEventListener('abort', giveUp);
       const subscription = relays.subscribe(
         { relays: directory.relays(), authors: [], tags: [tag] },
         liveListener(({ content }) => {
@@ -81,10 +81,10 @@ export class MailSignalling implements Signalling {
         }),
       );
       const build = async (): Promise<OutgoingEvent | null> => {
-        const sdp = over.signal.aborted ? null : await createSdp();
-        if (sdp === null || over.signal.aborted) return null;
+        const sdp = finished.signal.aborted ? null : await createSdp();
+        if (sdp === null || finished.signal.aborted) return null;
         clearTimeout(timer);
-        timer = setTimeout(giveUp, ANSWER_MS);
+        timer = setTimeout(giveUp, ANSWER_TIMEOUT_MS);
         const content = seal(encodeOffer({ replyKey, sentAt: wallNow(), attempt, sdp }));
         return { signer: keys.signer, tag, content };
       };
@@ -92,7 +92,7 @@ export class MailSignalling implements Signalling {
         .post({
           relays: directory.relays(),
           priority: () => 'offer',
-          signal: over.signal,
+          signal: finished.signal,
           build,
         })
         .then((posted) => posted ?? giveUp());

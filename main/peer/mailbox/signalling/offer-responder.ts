@@ -19,20 +19,20 @@ import type { SignallingDirectory } from './signalling-directory.ts';
 import { decodeOffer, type SdpOffer, offerKeyOf, openAnswer, sealAnswer } from './signals.ts';
 
 /** An offer whose time differs more from this computer's is stale. */
-const FRESH_MS = 60_000;
+const OFFER_AGE_MS_MAX = 60_000;
 /** The stagger between computers: the nth waits n times this long before it answers. */
 const STAGGER_MS = 3_000;
 /** After this long the browser has given up. */
-const ANSWER_MS = 13_000;
+const ANSWER_TIMEOUT_MS = 13_000;
 /** A new subscription looks back this far, to catch an offer that was posted just before the subscription opened. */
 const LOOK_BACK_MS = 5_000;
 /**
  * Answers have priority over all mail, so no source of offers may use up a relay's rate limit. All holders of invites count as one
  * source.
  */
-const STRANGER_LIMITS = { capacity: 5, rate: 2 / 60 };
+const GUEST_LIMITS = { capacity: 5, rate: 2 / 60 };
 const MEMBER_LIMITS = { capacity: 4, rate: 1 / 60 };
-const STRANGERS = 'invited';
+const GUESTS = 'invited';
 
 export interface SignallingDeps {
   readonly directory: SignallingDirectory;
@@ -41,6 +41,7 @@ export interface SignallingDeps {
   readonly sealer: Sealer;
 }
 
+/** A relay listener for new events only, which ignores the relays' progress and status. */
 export function liveListener(event: RelayListener['event']): RelayListener {
   const since = (): number => wallNow() - LOOK_BACK_MS;
   const ignore = (): void => undefined;
@@ -101,7 +102,7 @@ export class OfferResponder {
     const invite = directory.openInvites().find(({ tag }) => tag === event.tag);
     if (invite !== undefined) {
       const content = openWithKey(offerKeyOf(invite), event.content);
-      return content === null ? null : { content, source: STRANGERS };
+      return content === null ? null : { content, source: GUESTS };
     }
     const devices = directory.members().filter(({ nostr }) => nostr === event.author);
     const opened = devices.length === 0 ? null : sealer.open(event.content);
@@ -113,21 +114,21 @@ export class OfferResponder {
   #tryAccept({ replyKey, sentAt }: SdpOffer, source: string): boolean {
     const [id, now] = [hexOf(replyKey), wallNow()];
     for (const [old, until] of this.#seen) if (until < now) this.#seen.delete(old);
-    if (Math.abs(now - sentAt) > FRESH_MS || this.#seen.has(id)) return false;
-    const limits = source === STRANGERS ? STRANGER_LIMITS : MEMBER_LIMITS;
+    if (Math.abs(now - sentAt) > OFFER_AGE_MS_MAX || this.#seen.has(id)) return false;
+    const limits = source === GUESTS ? GUEST_LIMITS : MEMBER_LIMITS;
     const bucket = this.#buckets.get(source) ?? new TokenBucket(limits, monotonicNow());
     this.#buckets.set(source, bucket);
     if (!bucket.tryTake(1, monotonicNow())) return false;
-    this.#seen.set(id, sentAt + FRESH_MS);
+    this.#seen.set(id, sentAt + OFFER_AGE_MS_MAX);
     return true;
   }
 
   #answerInTurn(offer: SdpOffer, source: string, tag: string | null): void {
     const { directory, keys, relays } = this.#deps;
-    const over = new AbortController();
-    const { signal } = over;
+    const dropped = new AbortController();
+    const { signal } = dropped;
     const drop = (): void => {
-      over.abort();
+      dropped.abort();
       for (const timer of timers) clearTimeout(timer);
       this.#waiting.delete(offer);
     };
@@ -140,7 +141,7 @@ export class OfferResponder {
       void relays.post({ relays: directory.relays(), priority: () => 'answer', signal, build });
     const { of, place } = directory.turn();
     const turn = (place + of - (offer.attempt % of)) % of;
-    const timers = [setTimeout(post, turn * STAGGER_MS), setTimeout(drop, ANSWER_MS)];
+    const timers = [setTimeout(post, turn * STAGGER_MS), setTimeout(drop, ANSWER_TIMEOUT_MS)];
     this.#waiting.set(offer, drop);
   }
 }

@@ -49,7 +49,9 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
       const { knownGroup, roster } = group;
       if (knownGroup === null) return [];
       return [...roster.invites.values()]
-        .filter((one) => isInviteUsable(one, wallNow()) && roster.isMember(one.maker))
+        .filter(
+          (candidate) => isInviteUsable(candidate, wallNow()) && roster.isMember(candidate.maker),
+        )
         .slice(-INVITES_MAX)
         .map(({ key }) => rendezvousOf(knownGroup.id, key));
     },
@@ -57,8 +59,8 @@ export function directoryOf(deps: DirectoryDeps): SignallingDirectory {
     computers,
     turn: () => {
       const { id, key, leader, peers } = status.current();
-      const able = new Set(computers().map(({ member }) => member.key));
-      const online = peers.filter((peer) => peer.connected && able.has(peer.key));
+      const computerKeys = new Set(computers().map(({ member }) => member.key));
+      const online = peers.filter((peer) => peer.connected && computerKeys.has(peer.key));
       const before = online.filter((peer) => peer.id === leader || peer.key < key);
       return { place: leader === id ? 0 : before.length, of: online.length + 1 };
     },

@@ -115,5 +115,5 @@ test('a crowd with an invite gets five answers, and a member still gets one', as
   computer(LEADER, 'v=0 leader');
   const crowd = Array.from({ length: 9 }, () => offer(REMOVED, { isJoining: true }));
   const [member, ...answers] = await Promise.all([offer(MEMBER), ...crowd]);
-  expect([member, answers.filter((one) => one !== null).length]).toEqual(['v=0 leader', 5]);
+  expect([member, answers.filter((answer) => answer !== null).length]).toEqual(['v=0 leader', 5]);
 });

@@ -35,12 +35,12 @@ export class FakeRelay extends RelayCore {
 
 export function fakeRelays(faults: readonly (RelayFaults & { url?: string })[]) {
   const relays = faults.map(
-    (each, index) => new FakeRelay(each.url ?? `wss://relay${index}.test`, each),
+    (behaviour, index) => new FakeRelay(behaviour.url ?? `wss://relay${index}.test`, behaviour),
   );
   const webSockets: WebSockets = {
     hasKeepalive: true,
     connect: (url, _options, listener) => {
-      const relay = relays.find((one) => url.startsWith(one.url)) as FakeRelay;
+      const relay = relays.find((candidate) => url.startsWith(candidate.url)) as FakeRelay;
       let server: ReturnType<RelayCore['accept']> | undefined;
       const close = () => {
         relay.cuts.delete(cut);
