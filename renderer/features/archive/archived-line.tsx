@@ -25,12 +25,13 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
   const [isUnfolded, setIsUnfolded] = useState(false);
   const shown = isUnfolded || isCurrent ? text : foldText(text);
   const isNewDay = above?.time.slice(0, 10) !== time.slice(0, 10);
+  const showsAuthor = isNewDay || above?.author !== author;
   return (
     <li data-index={index}>
       {isNewDay && <h3 className="archived-day">{formatLocal(time, 'weekday')}</h3>}
       <div className="archived" data-notice={author === ''} aria-current={isCurrent}>
         {author !== '' && (
-          <bdi className={isNewDay || above?.author !== author ? 'archived-author' : 'sr-only'}>
+          <bdi className={showsAuthor ? 'archived-author truncate' : 'sr-only'}>
             {sanitizeLine(author)}
           </bdi>
         )}

@@ -130,7 +130,7 @@ function ChatChoice(props: {
         {shown.map(({ id, messages, title }) => (
           <li key={id}>
             <button type="button" onClick={() => props.onChoose(id)}>
-              <bdi>{sanitizeLine(title) || t.importing.untitled}</bdi>{' '}
+              <bdi className="truncate">{sanitizeLine(title) || t.importing.untitled}</bdi>{' '}
               <span className="archive-facts">{t.archive.count(messages)}</span>
             </button>
           </li>

@@ -99,8 +99,12 @@ const MessageLinks = memo(function MessageLinks(props: {
               )}
             </span>
             <div>
-              {preview !== null && <bdi className="gallery-link-title">{preview.title}</bdi>}
-              <BrowserLink href={url}>{url}</BrowserLink>
+              {preview !== null && (
+                <bdi className="gallery-link-title truncate">{preview.title}</bdi>
+              )}
+              <BrowserLink href={url} className="truncate">
+                {url}
+              </BrowserLink>
               <button type="button" className="gallery-from" title={t.message.show} onClick={show}>
                 {from}
               </button>

@@ -58,7 +58,7 @@ function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
     <section className="file-sending" aria-label={t.delivery.sending}>
       <CardList files={files} />
       {[...captions].map((text) => (
-        <p key={text} className="file-caption" dir="auto">
+        <p key={text} className="file-caption truncate" dir="auto">
           {withoutSpoilerMarks(text)}
         </p>
       ))}

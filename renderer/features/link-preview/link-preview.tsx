@@ -39,7 +39,7 @@ function PreviewBody({ of }: { readonly of: LinkPreview }) {
       )}
       <span className="link-words">
         <bdi className="link-title">{of.title}</bdi>
-        <span className="link-site">
+        <span className="link-site truncate">
           {of.site !== '' && of.site.toLowerCase() !== site && <bdi>{of.site}</bdi>}
           {/* Always show the host: a page can spoof its title, but not its URL. */}
           <bdi>{site}</bdi>

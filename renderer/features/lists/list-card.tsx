@@ -145,7 +145,7 @@ function Avatars({
           <span key={who} className="seat-person" data-crowd={isCrowd} title={name}>
             {isLine && <span className="seat-place">{t.lists.place(index + 1)}</span>}
             <MemberAvatar who={who} size="small" />
-            <bdi className={isCrowd ? 'sr-only' : undefined}>{name} </bdi>
+            <bdi className={isCrowd ? 'sr-only' : 'truncate'}>{name} </bdi>
           </span>
         );
       })}

@@ -35,7 +35,7 @@ export function OpenLists() {
           {open.map(({ list, row }) => (
             <li key={row.id}>
               <button type="button" className="open-list" onClick={() => show(row)}>
-                <PreviewLine className="open-list-question" text={row.content.text} />{' '}
+                <PreviewLine className="open-list-question truncate" text={row.content.text} />{' '}
                 <span>{describeList(list)}</span>
               </button>
             </li>

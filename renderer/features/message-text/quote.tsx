@@ -34,7 +34,7 @@ export function Quote(props: {
       {isThere && (
         <>
           <span className="sr-only">{t.message.answersAloud} </span>
-          <bdi className="quote-author">{name}</bdi>
+          <bdi className="quote-author truncate">{name}</bdi>
         </>
       )}
       <Words message={message} />
@@ -60,7 +60,7 @@ export function useMessage(id: MessageId): MessageRow | null | undefined {
 
 function Words({ message }: { readonly message: MessageRow | null | undefined }) {
   const status = useChat((state) => state.status);
-  const className = 'quote-text';
+  const className = 'quote-text truncate';
   if (message?.content.kind === 'text') {
     return <PreviewLine className={className} text={messageSummaryOf(message.content)} />;
   }

@@ -189,7 +189,7 @@ function HitLine(props: {
   return (
     <ComboboxOption id={id} className="hit" isChosen={isShown} onChoose={() => props.onChoose(hit)}>
       <span className="hit-head">
-        <bdi className="hit-author">{author}</bdi>
+        <bdi className="hit-author truncate">{author}</bdi>
         <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
         {!isPlain && (
           <span className="hit-number mono">

@@ -91,7 +91,7 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       data-muted={isMuted}
       onClick={() => void showTopic({ topic: topic.id })}
     >
-      <bdi>{sanitizeLine(topic.name)}</bdi>
+      <bdi className="truncate">{sanitizeLine(topic.name)}</bdi>
       {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}
       {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
       <DraftMark topic={topic.id} />

@@ -27,7 +27,7 @@ export function TopicLabel({
   return (
     <button
       type="button"
-      className="row-topic"
+      className="row-topic truncate"
       title={t.topics.show(name)}
       tabIndex={isTabbable ? 0 : -1}
       onClick={() => void showTopic({ topic })}
