@@ -16,16 +16,23 @@ function isTime(at: number): boolean {
  */
 const formats = new Map<string, Intl.DateTimeFormat>();
 
-function inWords(at: number, options: Intl.DateTimeFormatOptions): string {
-  // Shift the timestamp so that formatting it in UTC gives the local time.
-  const localTime = at - new Date(at).getTimezoneOffset() * 60_000;
-  if (!isTime(localTime)) return t.dates.unknown;
-  const written = locale();
-  const name = written + JSON.stringify(options);
+/** Formats a valid timestamp as its date and time in UTC. */
+export function formatInUtc(at: number, options: Intl.DateTimeFormatOptions): string {
+  const key = locale() + JSON.stringify(options);
   const format =
-    formats.get(name) ?? new Intl.DateTimeFormat(written, { ...options, timeZone: 'UTC' });
-  formats.set(name, format);
-  return format.format(localTime);
+    formats.get(key) ?? new Intl.DateTimeFormat(locale(), { ...options, timeZone: 'UTC' });
+  formats.set(key, format);
+  return format.format(at);
+}
+
+/** Shifts a timestamp so that its time in UTC is the local time. */
+function shiftToLocal(at: number): number {
+  return at - new Date(at).getTimezoneOffset() * 60_000;
+}
+
+function inWords(at: number, options: Intl.DateTimeFormatOptions): string {
+  const localTime = shiftToLocal(at);
+  return isTime(localTime) ? formatInUtc(localTime, options) : t.dates.unknown;
 }
 
 /** Machine-readable ISO 8601; undefined for an invalid timestamp. */
@@ -43,12 +50,7 @@ export function dayOf(at: number): number {
 export function formatDay(at: number, now: number): string {
   if (dayOf(at) === dayOf(now)) return t.dates.today;
   if (isDayBefore(at, now)) return t.dates.yesterday;
-  return inWords(at, {
-    weekday: 'long',
-    day: 'numeric',
-    month: 'long',
-    year: 'numeric',
-  });
+  return inWords(at, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' });
 }
 
 /** A compact form for lists: the time if today, “Yesterday”, the weekday if this week, else the date. */
@@ -64,12 +66,12 @@ export function formatBrief(at: number, now: number): string {
 export function formatShortDay(at: number, now: number): string {
   if (dayOf(at) === dayOf(now)) return t.dates.today;
   if (isDayBefore(at, now)) return t.dates.yesterday;
+  return formatDayAndMonth(at, now, 'short');
+}
+
+function formatDayAndMonth(at: number, now: number, month: 'short' | 'long'): string {
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
-  return inWords(at, {
-    day: 'numeric',
-    month: 'short',
-    ...(!isThisYear && { year: 'numeric' }),
-  });
+  return inWords(at, { day: 'numeric', month, ...(!isThisYear && { year: 'numeric' }) });
 }
 
 /** “Thu”. */
@@ -115,12 +117,7 @@ export function formatUntil(at: number, now: number): string {
 function dayInSentence(at: number, now: number): string {
   if (dayOf(at) === dayOf(now)) return t.dates.sentence.today;
   if (isDayBefore(at, now)) return t.dates.sentence.yesterday;
-  const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
-  return inWords(at, {
-    day: 'numeric',
-    month: 'long',
-    ...(!isThisYear && { year: 'numeric' }),
-  });
+  return formatDayAndMonth(at, now, 'long');
 }
 
 function isDayBefore(at: number, now: number): boolean {
@@ -144,6 +141,6 @@ export function formatFull(at: number): string {
 
 /** A timestamp that is valid in a file name: `2026-12-24 18.30.05`. */
 export function formatForName(at: number): string {
-  const localTime = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
+  const localTime = new Date(shiftToLocal(at));
   return localTime.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
 }

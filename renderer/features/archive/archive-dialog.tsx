@@ -1,6 +1,6 @@
 /** Shows the archive that is attached to a message. The importer's name comes from the signed message, never from the file. */
 import { Info } from 'lucide-react';
-import { useCallback, useEffect } from 'react';
+import { useCallback } from 'react';
 import { archiveTitleIn } from '../../../shared/files/archive-name.ts';
 import { readArchiveFile } from '../../../shared/archive/read-export.ts';
 import type { ReaderHost } from '../../../shared/archive/streams.ts';
@@ -13,7 +13,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
-import { useMessage } from '../message-text/quote.tsx';
+import { useTextMessage } from '../message-text/quote.tsx';
 import { ArchiveReader } from './archive-reader.tsx';
 import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
 import { useTask } from './use-task.ts';
@@ -23,14 +23,9 @@ export function ArchiveDialog(props: {
   readonly onClose: () => void;
 }) {
   const { message, onClose } = props;
-  const row = useMessage(message);
-  const file = row?.content.kind === 'text' ? row.content.file : undefined;
+  const row = useTextMessage(message, ({ file }) => file !== undefined, onClose);
+  const file = row?.content.file;
   const bringer = useChat(({ status }) => authorName(status, row?.author ?? ''));
-  // The message was deleted or hidden.
-  const isGone = row !== undefined && file === undefined;
-  useEffect(() => {
-    if (isGone) onClose();
-  }, [isGone, onClose]);
   if (file === undefined) return null;
   return (
     <Dialog
@@ -61,36 +56,31 @@ function Contents(props: {
     ),
   );
   if (task.kind === 'running') return <ProgressLine words={t.archive.opening} />;
-  if (task.kind === 'done' && task.value.ok) {
-    const archive = task.value.value;
-    const attachments = countAttachments(archive);
-    const facts = [t.archive.count(archive.messages.length), describeSpan(archive)];
-    if (attachments > 0) facts.push(t.archive.attachments(attachments));
+  if (task.kind !== 'done' || !task.value.ok) {
+    const refusal = task.kind === 'done' && !task.value.ok ? task.value.error : null;
     return (
       <>
-        <div className="archive-origin">
-          <Info size={16} aria-hidden />
-          <div>
-            <p>{t.archive.broughtBy(bringer, archive.source)}</p>
-            <p className="archive-facts">{facts.join(' · ')}</p>
-          </div>
+        <FieldError message={refusal === null ? t.archive.unreadable : describeRefusal(refusal)} />
+        <div className="dialog-actions">
+          <Button onClick={() => void saveFileOf(message)}>{t.files.save}</Button>
         </div>
-        <ArchiveReader messages={archive.messages} />
       </>
     );
   }
+  const archive = task.value.value;
+  const attachments = countAttachments(archive);
+  const facts = [t.archive.count(archive.messages.length), describeSpan(archive)];
+  if (attachments > 0) facts.push(t.archive.attachments(attachments));
   return (
     <>
-      <FieldError
-        message={
-          task.kind === 'done' && !task.value.ok
-            ? describeRefusal(task.value.error)
-            : t.archive.unreadable
-        }
-      />
-      <div className="dialog-actions">
-        <Button onClick={() => void saveFileOf(message)}>{t.files.save}</Button>
+      <div className="archive-origin">
+        <Info size={16} aria-hidden />
+        <div>
+          <p>{t.archive.broughtBy(bringer, archive.source)}</p>
+          <p className="archive-facts">{facts.join(' · ')}</p>
+        </div>
       </div>
+      <ArchiveReader messages={archive.messages} />
     </>
   );
 }

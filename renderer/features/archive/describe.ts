@@ -7,7 +7,8 @@ import {
 } from '../../../shared/archive/archive.ts';
 import type { LocalTime } from '../../../shared/archive/calendar.ts';
 import { JSON_BYTES_MAX } from '../../../shared/archive/read-export.ts';
-import { locale, t } from '../../../shared/i18n/texts.ts';
+import { t } from '../../../shared/i18n/texts.ts';
+import { formatInUtc } from '../../text/dates.ts';
 
 const FORMATS = {
   month: { month: 'long', year: 'numeric' },
@@ -16,15 +17,9 @@ const FORMATS = {
   time: { timeStyle: 'short' },
 } as const;
 
-const formats = new Map<string, Intl.DateTimeFormat>();
-
 /** The time as it was exported, whatever the reader's time zone. */
 export function formatLocal(time: LocalTime, part: keyof typeof FORMATS): string {
-  const name = `${locale()} ${part}`;
-  const format =
-    formats.get(name) ?? new Intl.DateTimeFormat(locale(), { ...FORMATS[part], timeZone: 'UTC' });
-  formats.set(name, format);
-  return format.format(Date.parse(`${time.replace(' ', 'T')}Z`));
+  return formatInUtc(Date.parse(`${time.replace(' ', 'T')}Z`), FORMATS[part]);
 }
 
 /** “5 March 2024 to 9 April 2024” */

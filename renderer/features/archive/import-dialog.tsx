@@ -94,11 +94,8 @@ function ChosenFile(props: {
         <ProgressLine words={t.importing.reading(sanitizeLine(file.name))} />
       )}
       {found !== null && <ChatChoice chats={found.chats} onChoose={setChat} />}
-      {(task.kind === 'failed' || result?.ok === false) && (
-        <FieldError
-          message={result?.ok === false ? describeRefusal(result.error) : t.archive.unreadable}
-        />
-      )}
+      {task.kind === 'failed' && <FieldError message={t.archive.unreadable} />}
+      {result?.ok === false && <FieldError message={describeRefusal(result.error)} />}
       {result?.ok === false && <ExportSteps />}
       <div className="dialog-actions">{chooser}</div>
     </>

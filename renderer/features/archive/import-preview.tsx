@@ -89,15 +89,12 @@ function ReadingChoice(props: {
       {props.readings.map((chat) => {
         const { archive, reading } = chat;
         const { guess = null, order = 'day-first' } = reading ?? {};
-        const meaning =
-          guess === null
-            ? []
-            : [t.importing.means[guess.isAfternoon ? 'pm' : 'am'](sanitizeLine(guess.word))];
-        const name = [t.importing.orders[order], ...meaning].join('; ');
-        const first =
-          guess === null
-            ? []
-            : [t.importing.startsAt(formatLocal(archive.messages[0]?.time ?? '', 'time'))];
+        let name: string = t.importing.orders[order];
+        let span = describeSpan(archive);
+        if (guess !== null) {
+          name += `; ${t.importing.means[guess.isAfternoon ? 'pm' : 'am'](sanitizeLine(guess.word))}`;
+          span += `, ${t.importing.startsAt(formatLocal(archive.messages[0]?.time ?? '', 'time'))}`;
+        }
         return (
           <label key={name} className="option">
             <input
@@ -107,7 +104,7 @@ function ReadingChoice(props: {
               onChange={() => props.onChoose(chat)}
             />
             <span>
-              {[describeSpan(archive), ...first].join(', ')}
+              {span}
               <span className="field-hint">{name}</span>
             </span>
           </label>

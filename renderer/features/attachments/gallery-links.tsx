@@ -11,7 +11,8 @@ import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatMonth, formatShortDay } from '../../text/dates.ts';
 import { BrowserLink } from '../message-text/message-text.tsx';
-import { useHits } from '../search/use-search.ts';
+import type { AnyHit } from '../search/new-hits.ts';
+import { goToRow, useHits } from '../search/use-search.ts';
 import { thumbnailDataUrl } from '../files/file-parts.tsx';
 import { useToday } from '../../hooks/use-today.ts';
 
@@ -76,14 +77,6 @@ const MessageLinks = memo(function MessageLinks(props: {
   readonly onClose: () => void;
 }) {
   const { month, onClose, row } = props;
-  const { goTo, goToMessage } = useActions();
-  const name = useChat(({ status }) => authorName(status, row.author));
-  const from = `${name} · ${formatShortDay(row.sentAt, useToday())}`;
-  function show(): void {
-    onClose();
-    if ('seq' in row) goTo(row.seq);
-    else goToMessage(row.id);
-  }
   return (
     <div className="gallery-links">
       {month !== null && <h3>{month}</h3>}
@@ -105,9 +98,7 @@ const MessageLinks = memo(function MessageLinks(props: {
               <BrowserLink href={url} className="truncate">
                 {url}
               </BrowserLink>
-              <button type="button" className="gallery-from" title={t.message.show} onClick={show}>
-                {from}
-              </button>
+              <SourceButton row={row} onClose={onClose} />
             </div>
           </div>
         );
@@ -115,3 +106,23 @@ const MessageLinks = memo(function MessageLinks(props: {
     </div>
   );
 });
+
+/** Names an item's message. A click closes the gallery, and shows that message in the conversation. */
+export function SourceButton(props: { readonly row: AnyHit['row']; readonly onClose: () => void }) {
+  const actions = useActions();
+  function show(): void {
+    props.onClose();
+    goToRow(actions, props.row);
+  }
+  return (
+    <button type="button" className="gallery-from" title={t.message.show} onClick={show}>
+      {useByline(props.row)}
+    </button>
+  );
+}
+
+/** “Ann · Yesterday” */
+export function useByline({ author, sentAt }: AnyHit['row']): string {
+  const name = useChat(({ status }) => authorName(status, author));
+  return `${name} · ${formatShortDay(sentAt, useToday())}`;
+}

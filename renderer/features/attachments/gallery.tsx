@@ -8,27 +8,21 @@ import { Film, Image } from 'lucide-react';
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
-import type { Media } from '../../../shared/files/attachment.ts';
 import { isOpaqueWebp } from '../../../shared/files/webp.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { galleryLinesOf, galleryQuery, hasFile, type SentFile } from './gallery-layout.ts';
-import { authorName } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
-import { formatFull, formatMonth, formatShortDay } from '../../text/dates.ts';
+import { galleryLinesOf, hasFile, type SentFile } from './gallery-layout.ts';
+import { useActions } from '../../store/store-context.tsx';
+import { formatFull, formatMonth } from '../../text/dates.ts';
 import { AttachedFile } from './attachment.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { thumbnailDataUrl } from '../files/file-parts.tsx';
-import { useHits } from '../search/use-search.ts';
+import { goToRow, useHits } from '../search/use-search.ts';
 import { Lightbox } from '../media/lightbox.tsx';
-import { GalleryLinks } from './gallery-links.tsx';
+import { GalleryLinks, SourceButton, useByline } from './gallery-links.tsx';
 import './gallery.css';
-import { useToday } from '../../hooks/use-today.ts';
 
-const TABS = {
-  pictures: ['picture', 'video'],
-  files: ['file'],
-  sound: ['sound'],
-} as const satisfies Readonly<Record<string, readonly Media[]>>;
+/** The search query of each tab that lists files. */
+const QUERIES = { pictures: 'has:picture has:video', files: 'has:file', sound: 'has:sound' };
 
 /** Minimum tile width and the gap between tiles, px. */
 const TILE_MIN = 128;
@@ -46,18 +40,18 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={t.gallery.title} isLarge onClose={onClose}>
       <Tabs.Root className="gallery" defaultValue="pictures">
         <Tabs.List className="gallery-tabs" aria-label={t.gallery.title} activateOnFocus>
-          {Object.keys(TABS).map((tab) => (
+          {Object.keys(QUERIES).map((tab) => (
             <Tabs.Tab key={tab} className="tab" value={tab}>
-              {t.gallery[tab as keyof typeof TABS]}
+              {t.gallery[tab as keyof typeof QUERIES]}
             </Tabs.Tab>
           ))}
           <Tabs.Tab className="tab" value="links">
             {t.linkGallery.title}
           </Tabs.Tab>
         </Tabs.List>
-        {Object.entries(TABS).map(([tab, kinds]) => (
+        {Object.entries(QUERIES).map(([tab, query]) => (
           <Tabs.Panel key={tab} className="gallery-panel" value={tab}>
-            <Files kinds={kinds} isGrid={tab === 'pictures'} onClose={onClose} />
+            <Files query={query} isGrid={tab === 'pictures'} onClose={onClose} />
           </Tabs.Panel>
         ))}
         <Tabs.Panel className="gallery-panel" value="links">
@@ -69,20 +63,19 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
 }
 
 interface FilesProps {
-  readonly kinds: readonly Media[];
+  readonly query: string;
   readonly isGrid: boolean;
 }
 
 function Files(props: FilesProps & { readonly onClose: () => void }) {
   const { isGrid, onClose } = props;
-  const { goTo, goToMessage } = useActions();
+  const actions = useActions();
   const { columns, files, lines, month, result, scroller, tile, virtualizer } = useLines(props);
   const [shown, setShown] = useState<MessageId | null>(null);
   const at = files.findIndex(({ id }) => id === shown);
   const goToFile = (sent: SentFile): void => {
     onClose();
-    if ('seq' in sent) goTo(sent.seq);
-    else goToMessage(sent.id);
+    goToRow(actions, sent);
   };
   return (
     <div ref={scroller} className="gallery-scroller">
@@ -118,7 +111,10 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
                     onChoose={setShown}
                   />
                 ) : (
-                  <Line key={sent.id} sent={sent} onChoose={goToFile} />
+                  <div key={sent.id} className="gallery-file">
+                    <AttachedFile message={sent.id} file={sent.file} isTabbable />
+                    <SourceButton row={sent} onClose={onClose} />
+                  </div>
                 ),
               )}
           </div>
@@ -140,8 +136,8 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
 }
 
 /** Splits the files into rows that fill the width, and virtualises them. */
-function useLines({ isGrid, kinds }: FilesProps) {
-  const { findOlder, hits, result } = useHits(galleryQuery(kinds), FILES_AT_ONCE);
+function useLines({ isGrid, query }: FilesProps) {
+  const { findOlder, hits, result } = useHits(query, FILES_AT_ONCE);
   const files = useMemo(() => hits.map(({ row }) => row).filter(hasFile), [hits]);
   const scroller = useRef<HTMLDivElement>(null);
   const width = useWidth(scroller);
@@ -213,7 +209,7 @@ const Tile = memo(function Tile(props: {
 }) {
   const { columns, isFirst, onChoose, sent, size } = props;
   const { file, id } = sent;
-  const words = useWords(sent);
+  const words = useByline(sent);
   const Icon = file.media === 'video' ? Film : Image;
   return (
     <button
@@ -238,26 +234,3 @@ const Tile = memo(function Tile(props: {
     </button>
   );
 });
-
-function Line(props: { readonly sent: SentFile; readonly onChoose: (sent: SentFile) => void }) {
-  const { file, id } = props.sent;
-  return (
-    <div className="gallery-file">
-      <AttachedFile message={id} file={file} isTabbable />
-      <button
-        type="button"
-        className="gallery-from"
-        title={t.message.show}
-        onClick={() => props.onChoose(props.sent)}
-      >
-        {useWords(props.sent)}
-      </button>
-    </div>
-  );
-}
-
-/** The file's sender and time. */
-function useWords({ author, sentAt }: SentFile): string {
-  const name = useChat(({ status }) => authorName(status, author));
-  return `${name} · ${formatShortDay(sentAt, useToday())}`;
-}

@@ -12,6 +12,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { isOwnPerson } from '../../store/selectors.ts';
 import { commandsFor } from '../../store/palette-items.ts';
+import type { NamedEmoji } from '../emoji/best-match.ts';
 
 /** A partly typed mention, emoji or command. */
 export interface CompletionQuery {
@@ -34,13 +35,6 @@ export type Completion =
       readonly isPreselected: boolean;
     }
   | { readonly kind: 'command'; readonly command: UiCommand; readonly label: string };
-
-/** An emoji with all its names, the shortcode first. */
-export interface NamedEmoji {
-  readonly emoji: string;
-  readonly label: string;
-  readonly tags: readonly string[];
-}
 
 /** Queries this short (`:lol`, `:30`) may be meant literally. */
 const SMILEY_MAX = 3;

@@ -168,28 +168,21 @@ function FileCard({ of }: { readonly of: DraftAttachment }) {
 }
 
 function CardBody({ fileMetadata, file, isLost }: DraftAttachment) {
-  if (isLost) return <NamedFile name={file.name} words={t.files.isLost} />;
-  if (fileMetadata?.media === 'sound') return <DraftAudio facts={fileMetadata} file={file} />;
-  if (fileMetadata !== null && fileMetadata.thumbnail.length > 0) {
-    const words = t.files.named(t.files.media[fileMetadata.media], file.name);
+  const metadata = isLost ? null : fileMetadata;
+  if (metadata?.media === 'sound') return <DraftAudio facts={metadata} file={file} />;
+  if (metadata !== null && metadata.thumbnail.length > 0) {
+    const { media, thumbnail } = metadata;
+    const alt = t.files.named(t.files.media[media], file.name);
     return (
-      <img
-        src={thumbnailDataUrl(fileMetadata.thumbnail)}
-        data-opaque={isOpaqueWebp(fileMetadata.thumbnail)}
-        alt={words}
-      />
+      <img src={thumbnailDataUrl(thumbnail)} data-opaque={isOpaqueWebp(thumbnail)} alt={alt} />
     );
   }
-  return <NamedFile name={file.name} words={t.files.size(file.size)} />;
-}
-
-function NamedFile({ name, words }: { readonly name: string; readonly words: string }) {
   return (
     <>
       <FileIcon size={20} aria-hidden />
       <span className="file-words">
-        <FileName name={name} />
-        <span className="file-size">{words}</span>
+        <FileName name={file.name} />
+        <span className="file-size">{isLost ? t.files.isLost : t.files.size(file.size)}</span>
       </span>
     </>
   );

@@ -3,13 +3,11 @@
  */
 import { useEffect, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
-import { completionQueryIn, completionsFor } from './completions.ts';
-import type { Completion, NamedEmoji } from './completions.ts';
+import { type Completion, completionQueryIn, completionsFor } from './completions.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import type { NamedEmoji } from '../emoji/best-match.ts';
 import { loadEmojis } from '../emoji/emoji-data.ts';
 import { replaceInputText } from '../../ui/insert-text.ts';
-
-const NOTHING: readonly Completion[] = [];
 
 /** No suggestion is selected. */
 const NONE = -1;
@@ -27,7 +25,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   const emojis = useEmojis(text.slice(0, cursor).endsWith(':') || query?.kind === 'emoji');
   // Suggestions may depend on any state, so subscribe to all of it, but only while the list is open.
   const state = useChat((now) => (isOpen ? now : null));
-  const suggestions = isOpen && state !== null ? completionsFor(state, query, emojis) : NOTHING;
+  const suggestions = isOpen && state !== null ? completionsFor(state, query, emojis) : [];
   const [first] = suggestions;
   const isMeant = first?.kind !== 'emoji' || first.isPreselected;
   const selectedIndex = Math.min(at ?? (isMeant ? 0 : NONE), suggestions.length - 1);

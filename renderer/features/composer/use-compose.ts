@@ -4,8 +4,7 @@
  * the input.
  */
 import { useEffect, useRef, useState } from 'react';
-import type { MessageId } from '../../../shared/model.ts';
-import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
+import { type MessageId, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -115,18 +114,15 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     const typedSince = latest.current.slice(before.length).replace(/^\n/, '');
     restored.current = joinLines(before, rejected);
     updateText(joinLines(restored.current, typedSince));
+    if (replyTo !== null) setDraftTarget({ kind: 'reply', message: replyTo });
   }
 
   async function submitFiles(text: string): Promise<void> {
-    const rejectedText = await sendFiles({ text: storedText(text), replyTo }).then(
-      withoutSpoilerMarks,
-    );
+    const rejected = withoutSpoilerMarks(await sendFiles({ text: storedText(text), replyTo }));
+    if (rejected === '') return;
+    if (mounted.current) restore(rejected);
     // The user has switched to another group or topic, so the text returns to the stored draft.
-    if (rejectedText !== '' && !mounted.current && group !== null)
-      void returnToDraft({ group, text: rejectedText, topic });
-    if (rejectedText === '' || !mounted.current) return;
-    restore(rejectedText);
-    if (replyTo !== null) setDraftTarget({ kind: 'reply', message: replyTo });
+    else if (group !== null) void returnToDraft({ group, text: rejected, topic });
   }
 
   async function submit(sent: string, preview: LinkPreview | null): Promise<void> {
@@ -143,7 +139,6 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
     if (outcome.ok || !mounted.current) return;
     setError(outcome.error.message);
     restore(sent);
-    if (replyTo !== null) setDraftTarget({ kind: 'reply', message: replyTo });
   }
 
   return {

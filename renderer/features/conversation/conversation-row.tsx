@@ -51,17 +51,8 @@ export interface ConversationRowProps extends RowWithContext {
 }
 
 export const ConversationRow = memo(function ConversationRow(props: ConversationRowProps) {
-  const {
-    above,
-    joinedAbove,
-    joinedBelow,
-    trailingProtocol,
-    hasUnreadDivider,
-    newestAbove,
-    showsProtocol,
-    row,
-    today,
-  } = props;
+  const { above, hasUnreadDivider, joinedAbove, joinedBelow, newestAbove, row, today } = props;
+  const { showsProtocol, trailingProtocol } = props;
   const display = useChat(useShallow((chat) => displayStateOf(chat, row, props.selfPerson)));
   const delivery = useChat(
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
@@ -197,13 +188,8 @@ function PlaceholderLine() {
 }
 
 /** One summary line for any number of consecutive elections and voter set changes. `isFirst`: the row above is a message. */
-function ProtocolLine({
-  isFirst,
-  summary,
-}: {
-  readonly summary: ProtocolSummary;
-  readonly isFirst: boolean;
-}) {
+function ProtocolLine(props: { readonly summary: ProtocolSummary; readonly isFirst: boolean }) {
+  const { isFirst, summary } = props;
   const { from, to } = summary;
   const words = useChat((state) => describeProtocolSummary(state.status, summary));
   const numbers = from === to ? `#${from}` : t.rows.numbers(from, to);

@@ -72,8 +72,7 @@ function hasOtherMembers({ status }: ChatState): boolean {
 
 function isEmpty(conversation: ConversationState): boolean {
   const total = totalRowCount(conversation);
-  const kinds = Array.from({ length: Math.min(total, SYSTEM_ROWS_MAX + 1) }, (_, i) => {
-    return rowAt(conversation, i + 1).kind;
-  });
-  return total <= SYSTEM_ROWS_MAX && kinds.every((kind) => kind === 'system');
+  if (total > SYSTEM_ROWS_MAX) return false;
+  const rows = Array.from({ length: total }, (_, i) => rowAt(conversation, i + 1));
+  return rows.every(({ kind }) => kind === 'system');
 }

@@ -46,6 +46,7 @@ import { type RowVirtualizer, VirtualRows } from './virtual-rows.tsx';
 import './message-list.css';
 import { useFocused } from '../../hooks/use-focused.ts';
 import { useIsTyping } from '../../hooks/use-is-typing.ts';
+import { useListener } from '../../hooks/use-listener.ts';
 
 /** Estimated height of an unmeasured row, px: one line of text with the author's name. */
 const ROW_ESTIMATE = 44;
@@ -159,13 +160,8 @@ function MissingHistory() {
   return isWaiting ? words : t.conversation.earlierLoading(0);
 }
 
-function JumpToLatest({
-  list,
-  unreadCount,
-}: {
-  readonly list: List;
-  readonly unreadCount: number;
-}) {
+function JumpToLatest(props: { readonly list: List; readonly unreadCount: number }) {
+  const { list, unreadCount } = props;
   function jump({ currentTarget }: MouseEvent): void {
     // Move the keyboard focus to the list, because this button unmounts once the list is at its end.
     if (document.activeElement === currentTarget)
@@ -238,10 +234,10 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
   useLoadedRange(virtualizer, { band, setBand, total, rowCount: conversation.rowCount, jumping });
   const { trackScroll, showsEnd } = useScrollEffects(scroller, rows, { ...scroll, missed, total });
 
-  const onScroll = useCallback(() => {
+  function onScroll(): void {
     trackScroll();
     setJumping((now) => (now === 'landing' ? null : now));
-  }, [trackScroll, setJumping]);
+  }
 
   /** Stops following the end before row heights change, until the end's position is known again. */
   const leaveEnd = useCallback(() => {
@@ -435,26 +431,24 @@ function useScrollPin(
   onUnpin: () => void,
 ): Readonly<RefObject<boolean>> {
   const isPinned = useRef(false);
-  const notify = useEffectEvent(onUnpin);
+  function unpin(): void {
+    isPinned.current = false;
+    onUnpin();
+  }
+  const onInteraction = useEffectEvent(unpin);
   useLayoutEffect(() => {
     if (jumping !== null && jumping !== 'landing')
       isPinned.current = jumping === 'missed' || jumping === 'anchor';
   }, [jumping]);
+  useListener(document, 'input', ({ target }) => {
+    if (target instanceof HTMLTextAreaElement) unpin();
+  });
   useEffect(() => {
     const element = scroller.current;
-    const unpin = (): void => {
-      isPinned.current = false;
-      notify();
-    };
-    const onInput = ({ target }: Event): void => {
-      if (target instanceof HTMLTextAreaElement) unpin();
-    };
-    document.addEventListener('input', onInput);
     const events = ['wheel', 'pointerdown', 'keydown'];
-    for (const type of events) element?.addEventListener(type, unpin, { passive: true });
+    for (const type of events) element?.addEventListener(type, onInteraction, { passive: true });
     return () => {
-      document.removeEventListener('input', onInput);
-      for (const type of events) element?.removeEventListener(type, unpin);
+      for (const type of events) element?.removeEventListener(type, onInteraction);
     };
   }, [scroller]);
   return isPinned;
@@ -606,7 +600,7 @@ function useStickToEnd(
     followed.current = height;
   }, [follow, height]);
 
-  return useCallback(() => {
+  return () => {
     const before = top.current;
     const element = scroller.current;
     if (element === null) return;
@@ -620,7 +614,7 @@ function useStickToEnd(
     if (isAtEndRef.current && isEndBand && !isAtEndNow && !isUserScroll) return;
     isAtEndRef.current = isAtEndNow;
     setAtEnd(isAtEndNow);
-  }, [isEndBand, scroller, setAtEnd, virtualizer]);
+  };
 }
 
 /** Also uses the virtualizer's total size, because `scrollHeight` includes newly measured rows only after the next render. */

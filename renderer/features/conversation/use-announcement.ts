@@ -35,18 +35,10 @@ export function useAnnouncement(selfPerson: PersonKey): string {
     const news = byOthers.length > 0 ? byOthers : awaitingNames.current;
     const lacksName = news.some(({ author }) => knownAuthorName(status, author) === null);
     awaitingNames.current = lacksName ? news : [];
-    if (news.length > ANNOUNCED_MAX) {
-      setText(t.conversation.news(news.length));
-    } else if (news.length > 0) {
-      setText(
-        news
-          .map(
-            (one) =>
-              `${authorName(status, one.author)}: ${truncateToLength(concealSpoilers(one.text), ANNOUNCED_LENGTH)}`,
-          )
-          .join('. '),
-      );
-    }
+    const describe = (line: Line): string =>
+      `${authorName(status, line.author)}: ${truncateToLength(concealSpoilers(line.text), ANNOUNCED_LENGTH)}`;
+    if (news.length > ANNOUNCED_MAX) setText(t.conversation.news(news.length));
+    else if (news.length > 0) setText(news.map(describe).join('. '));
   }, [conversation, selfPerson, status]);
   return text;
 }

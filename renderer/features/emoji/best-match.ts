@@ -1,6 +1,7 @@
 /** Picks the best emoji when the user types a query and presses Enter at once. Pure. */
 
-interface NamedEmoji {
+/** An emoji with all its names. The first tag is its shortcode. */
+export interface NamedEmoji {
   readonly emoji: string;
   readonly label: string;
   readonly tags: readonly string[];

@@ -1,7 +1,6 @@
 /** Emoji data: localised names and shortcodes. Bundled with the app, about half a megabyte per language. */
 import type { EmojiData } from 'frimousse';
-import { language } from '../../../shared/i18n/texts.ts';
-import type { Language } from '../../../shared/i18n/texts.ts';
+import { type Language, language } from '../../../shared/i18n/texts.ts';
 
 /** The Unicode group of emoji components, which are not sent alone. */
 const COMPONENTS = 2;
@@ -36,19 +35,11 @@ async function load(wanted: Language): Promise<EmojiData> {
   const { groups, skinTones } = names;
   return {
     locale: wanted,
-    emojis: emojis.flatMap(({ group, hexcode, label, tags = [], unicode }) =>
-      group === undefined || group === COMPONENTS
-        ? []
-        : [
-            {
-              emoji: unicode,
-              category: group,
-              label,
-              tags: [...codesOf(hexcode), ...tags],
-              version: 0,
-            },
-          ],
-    ),
+    emojis: emojis.flatMap(({ group, hexcode, label, tags = [], unicode }) => {
+      if (group === undefined || group === COMPONENTS) return [];
+      const allTags = [...codesOf(hexcode), ...tags];
+      return { emoji: unicode, category: group, label, tags: allTags, version: 0 };
+    }),
     categories: groups
       .filter(({ order }) => order !== COMPONENTS)
       .map(({ message, order }) => ({ index: order, label: message })),

@@ -12,15 +12,15 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { storedText } from '../../../shared/markup/typed-text.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 
-/** State of the preview request; null before the click. */
-type Asked =
-  | { readonly kind: 'asking' }
+/** A request for the preview of `address`. `none`: the web page has no preview or is unreachable. */
+type Asked = { readonly address: string } & (
+  | { readonly kind: 'asking' | 'none' }
   | { readonly kind: 'ready'; readonly preview: LinkPreview }
-  /** The web page has no preview or is unreachable. */
-  | { readonly kind: 'none' };
+);
 
 export interface OfferedPreview {
   readonly address: string;
+  /** Null before the click. */
   readonly asked: Asked | null;
   readonly add: () => void;
   readonly remove: () => void;
@@ -37,9 +37,7 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
   const isOn = useChat(
     ({ app }) => app.capabilities.fetchesLinkPreviews && app.settings.linkPreviews,
   );
-  const [last, setLast] = useState<{ readonly address: string; readonly asked: Asked } | null>(
-    null,
-  );
+  const [last, setLast] = useState<Asked | null>(null);
   const mounted = useMounted();
   const address = useMemo(
     () => (isOn && isPossible ? firstAddressIn(text) : undefined),
@@ -47,26 +45,26 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
   );
   if (address === undefined) return null;
 
-  async function ask(of: string): Promise<void> {
-    setLast({ address: of, asked: { kind: 'asking' } });
-    const fetched = await getLinkPreview({ url: of });
-    const asked: Asked =
-      fetched === null
-        ? { kind: 'none' }
-        : {
-            kind: 'ready',
-            preview: { ...fetched, address: of, picture: await thumbnailOf(fetched.picture) },
-          };
+  async function ask(url: string): Promise<void> {
+    setLast({ kind: 'asking', address: url });
+    const fetched = await getLinkPreview({ url });
+    const preview = fetched && {
+      ...fetched,
+      address: url,
+      picture: await thumbnailOf(fetched.picture),
+    };
     if (!mounted.current) return;
+    const answer: Asked =
+      preview === null ? { kind: 'none', address: url } : { kind: 'ready', address: url, preview };
     // Ignore the result if the user has changed the URL or dismissed the preview meanwhile.
-    setLast((now) =>
-      now?.address === of && now.asked.kind === 'asking' ? { address: of, asked } : now,
+    setLast((current) =>
+      current?.address === url && current.kind === 'asking' ? answer : current,
     );
   }
 
   return {
     address,
-    asked: last?.address === address ? last.asked : null,
+    asked: last?.address === address ? last : null,
     add: () => void ask(address),
     remove: () => setLast(null),
   };

@@ -34,8 +34,7 @@ export function ListCard(props: ListCardProps) {
   /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
   const option = list.options.find(({ number }) => number === clicked);
-  const news =
-    option && summarisePick(selfPerson, option, { list, finalList: message.finalList }).words;
+  const news = option && summarisePick(selfPerson, option, list, message.finalList).words;
 
   async function toggle({ by, number }: ListOption): Promise<void> {
     const picked = await pick({
@@ -78,10 +77,7 @@ function OptionButton(
 ) {
   const { list, message, option, selfPerson } = props;
   const isFixed = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
-  const { isSoFar, words } = summarisePick(selfPerson, option, {
-    list,
-    finalList: message.finalList,
-  });
+  const { isSoFar, words } = summarisePick(selfPerson, option, list, message.finalList);
   const isOn = option.by.includes(selfPerson);
   // The check mark already conveys this.
   const isPlain = !dependsOnOrder(list, option);
@@ -128,13 +124,8 @@ function shareOf({ options }: List, { by, seats }: ListOption): number {
 }
 
 /** Avatars, with names if there are few. `isLine`: the order matters. */
-function Avatars({
-  isLine,
-  people,
-}: {
-  readonly people: readonly PersonKey[];
-  readonly isLine: boolean;
-}) {
+function Avatars(props: { readonly people: readonly PersonKey[]; readonly isLine: boolean }) {
+  const { isLine, people } = props;
   const status = useChat((state) => state.status);
   const isCrowd = !isLine && people.length > NAMED_MAX;
   return (

@@ -1,5 +1,4 @@
 /** Dialogs of a list: add an option, confirm closing, and show all participants. */
-import { useEffect } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { describeCount } from '../../../shared/i18n/row-text.ts';
@@ -9,7 +8,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MemberAvatar } from '../group-info/avatars.tsx';
-import { useMessage } from '../message-text/quote.tsx';
+import { useTextMessage } from '../message-text/quote.tsx';
 import { labelOf } from './list-card.tsx';
 import { OptionForm } from './list-form.tsx';
 
@@ -20,14 +19,11 @@ export function ListDialog(props: {
 }) {
   const { kind, message, onClose } = props;
   const { closeList, showWarning } = useActions();
-  const row = useMessage(message);
-  const list = row?.content.kind === 'text' ? row.content.list : undefined;
-  // The list was deleted, hidden or closed meanwhile.
-  const isOver =
-    row !== undefined && (list === undefined || (list.isClosed && kind !== 'list-result'));
-  useEffect(() => {
-    if (isOver) onClose();
-  }, [isOver, onClose]);
+  const list = useTextMessage(
+    message,
+    (content) => content.list !== undefined && (kind === 'list-result' || !content.list.isClosed),
+    onClose,
+  )?.content.list;
 
   async function close(): Promise<void> {
     const closed = await closeList({ message });

@@ -15,7 +15,8 @@ export interface PickSummary {
 export function summarisePick(
   selfPerson: PersonKey,
   option: ListOption,
-  { list, finalList }: { readonly list: List; readonly finalList: List | undefined },
+  list: List,
+  finalList: List | undefined,
 ): PickSummary {
   const words = describePlace(selfPerson, list, option);
   const final = finalList?.options.find(({ number }) => number === option.number);

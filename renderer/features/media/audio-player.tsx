@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode, RefObject } from 'react';
 import { type Attachment, isVoice } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { measureDuration } from './audio/duration.ts';
+import { type Length, measureDuration } from './audio/duration.ts';
 import {
   changeSpeed,
   stopPlayback,
@@ -87,13 +87,8 @@ function DownloadHint(props: AttachmentStateProps & { readonly isAwaited: boolea
 }
 
 /** Player for an unsent attachment. */
-export function DraftAudio({
-  facts,
-  file,
-}: {
-  readonly facts: AttachmentMetadata;
-  readonly file: File;
-}) {
+export function DraftAudio(props: { readonly facts: AttachmentMetadata; readonly file: File }) {
+  const { facts, file } = props;
   const [address, setAddress] = useState<string | null>(null);
   useEffect(() => {
     const made = URL.createObjectURL(file);
@@ -116,9 +111,6 @@ export function DraftAudio({
     </SoundPlayer>
   );
 }
-
-/** Duration in seconds; null while unknown. */
-type Length = number | 'never' | null;
 
 /** Cache of durations by URL, since rows unmount while scrolling. */
 const lengths = new Map<string, number>();

@@ -1,11 +1,11 @@
 /** Full-window viewer for a picture or video. Arrow keys go to the previous and next one; Escape closes it. */
 import { ArrowDownToLine, ChevronLeft, ChevronRight, Copy, MessageSquare, X } from 'lucide-react';
-import { useEffect, useEffectEvent, useId, useState, type KeyboardEvent } from 'react';
+import { useId, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { useCanCopyPictures } from '../../hooks/use-capabilities.ts';
 import { adjacentPicture } from '../../store/conversation/references.ts';
-import { isText, type MessageRow } from '../../store/conversation/rows.ts';
+import type { TextRow } from '../../store/conversation/rows.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -22,7 +22,7 @@ import {
   MissingPictureHint,
   useFileState,
 } from '../files/transfer.tsx';
-import { useMessage } from '../message-text/quote.tsx';
+import { useTextMessage } from '../message-text/quote.tsx';
 import { useAnimated } from './use-animation.ts';
 import { VideoPlayer } from './video.tsx';
 import { ZoomedPicture } from './zoomed-picture.tsx';
@@ -66,16 +66,9 @@ export function Lightbox(props: ViewerProps) {
   const { after, before, message, onClose, onShow } = props;
   const dialog = useModalDialog(onClose);
   const title = useId();
-  const row = useMessage(message);
+  const row = useTextMessage(message, ({ file }) => file !== undefined, onClose);
   const { copyPictureOf } = useActions();
-  const file = row && isText(row) ? row.content.file : undefined;
-  // A message outside the loaded rows is undefined while it loads.
-  const isGone = row !== undefined && file === undefined;
-  const close = useEffectEvent(onClose);
-  useEffect(() => {
-    // The author has deleted the message.
-    if (isGone) close();
-  }, [isGone]);
+  const file = row?.content.file;
 
   const show = (other: MessageId | null): void => {
     if (other !== null) onShow(other);
@@ -117,13 +110,13 @@ export function Lightbox(props: ViewerProps) {
               key={message}
               message={message}
               file={file}
-              reduced={isText(row) ? row.content.reduced : undefined}
+              reduced={row.content.reduced}
               isTabbable
             />
             {before !== null && stepButton('before')}
             {after !== null && stepButton('after')}
           </div>
-          {row.content.kind === 'text' && row.content.text !== '' && (
+          {row.content.text !== '' && (
             <p className="viewer-words">
               <TextWithSpoilers text={row.content.text} />
             </p>
@@ -198,7 +191,7 @@ function LightboxContent(props: AttachmentProps) {
 /** The header with the sender and the actions. */
 function ViewerHead(
   props: Pick<ViewerProps, 'onClose' | 'onGo'> & {
-    readonly row: MessageRow;
+    readonly row: TextRow;
     readonly title: string;
   },
 ) {
@@ -218,7 +211,7 @@ function ViewerHead(
         </h2>
         <span className="file-size">{sent}</span>
       </div>
-      {canCopy && isText(row) && row.content.file?.media === 'picture' && (
+      {canCopy && row.content.file?.media === 'picture' && (
         <IconButton
           Icon={Copy}
           label={t.files.copyPicture}

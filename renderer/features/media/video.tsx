@@ -3,7 +3,7 @@ import { Maximize2, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { measureDuration } from './audio/duration.ts';
+import { type Length, measureDuration } from './audio/duration.ts';
 import { setActivePlayer } from './audio/player.ts';
 import { releasePlayer } from '../../store/files/player-source.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
@@ -20,9 +20,6 @@ import {
 } from '../files/transfer.tsx';
 import { useDragOut } from '../files/use-drag-out.ts';
 import './video.css';
-
-/** Duration in seconds; null while unknown, `never` if the video cannot be played. */
-type Length = number | 'never' | null;
 
 /** Time of the poster frame, in seconds: many videos start black. */
 const FRAME_AT = 1;

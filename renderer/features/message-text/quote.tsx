@@ -1,11 +1,11 @@
 /** One-line quote of the message being replied to. A click jumps to it. */
 import { CornerUpLeft } from 'lucide-react';
-import { useEffect, useMemo } from 'react';
+import { useEffect, useEffectEvent, useMemo } from 'react';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { messageById } from '../../store/conversation/references.ts';
-import type { MessageRow } from '../../store/conversation/rows.ts';
+import { isText, type MessageRow, type TextRow } from '../../store/conversation/rows.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { PreviewLine } from '../../text/preview-line.tsx';
@@ -55,6 +55,25 @@ export function useMessage(id: MessageId): MessageRow | null | undefined {
   useEffect(() => {
     if (isUnknown) ensureMessageLoaded(id);
   }, [id, isUnknown, ensureMessageLoaded]);
+  return message;
+}
+
+/**
+ * The message that a dialog shows; null while it loads. Calls `onGone` once the message is deleted or hidden, or its content no
+ * longer `fits` the dialog.
+ */
+export function useTextMessage(
+  id: MessageId,
+  fits: (content: TextRow['content']) => boolean,
+  onGone: () => void,
+): TextRow | null {
+  const row = useMessage(id);
+  const message = row && isText(row) ? row : null;
+  const isGone = row !== undefined && (message === null || !fits(message.content));
+  const notify = useEffectEvent(onGone);
+  useEffect(() => {
+    if (isGone) notify();
+  }, [isGone]);
   return message;
 }
 

@@ -1,6 +1,6 @@
 /** Message details: when it was written and became final, which members store it, and its edit history. */
 import { Eye } from 'lucide-react';
-import { useCallback } from 'react';
+import { type ReactNode, useCallback } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { MessageDetails as Details, MessageVersion } from '../../../shared/ipc/contract.ts';
@@ -46,36 +46,21 @@ export function MessageDetails(props: {
   return (
     <Dialog title={t.about.title} onClose={onClose}>
       <dl className="message-facts">
-        {delivery !== null && (
-          <>
-            <dt>{t.about.delivery}</dt>
-            <dd>{describeDelivery(delivery)}</dd>
-          </>
-        )}
-        <dt>{t.about.written}</dt>
-        <dd>
+        {delivery !== null && <Fact label={t.about.delivery}>{describeDelivery(delivery)}</Fact>}
+        <Fact label={t.about.written}>
           <RichSentence
             of={t.about.writtenAt(formatFull(sentAt), <bdi>{authorName(status, author)}</bdi>)}
           />
-        </dd>
-        <dt>{t.about.number}</dt>
-        <dd>{seq === null ? explainMissingNumber(status) : t.about.numberIs(seq)}</dd>
-        {seq !== null && (
-          <>
-            <dt>{t.about.final}</dt>
-            <dd>{describeFinal(details)}</dd>
-          </>
-        )}
+        </Fact>
+        <Fact label={t.about.number}>
+          {seq === null ? explainMissingNumber(status) : t.about.numberIs(seq)}
+        </Fact>
+        {seq !== null && <Fact label={t.about.final}>{describeFinal(details)}</Fact>}
         <MessageHolders message={message} />
         {content.kind === 'text' && content.file !== undefined && (
           <FileHolders digest={content.file.digest} isReduced={content.reduced !== undefined} />
         )}
-        {readers.length > 0 && (
-          <>
-            <dt>{t.about.readBy}</dt>
-            <dd>{t.and(readers)}</dd>
-          </>
-        )}
+        {readers.length > 0 && <Fact label={t.about.readBy}>{t.and(readers)}</Fact>}
       </dl>
       {inspects && (
         <Button onClick={() => void openInspector({ message: id })}>
@@ -88,72 +73,63 @@ export function MessageDetails(props: {
   );
 }
 
+function Fact({ children, label }: { readonly label: string; readonly children: ReactNode }) {
+  return (
+    <>
+      <dt>{label}</dt>
+      <dd>{children}</dd>
+    </>
+  );
+}
+
 /** The members who have the message, those for whom it waits in the mailbox, and those who lack it. */
 function MessageHolders({ message }: { readonly message: MessageRow }) {
   const status = useChat((state) => state.status);
   const presence = useChat((state) => state.presence);
   const deliveries = useChat((state) => state.deliveries);
   const { lacking, leftFor, storedBy } = holdersOf({ deliveries, presence, status }, message);
-  const namesOf = (keys: readonly PeerKey[]): readonly string[] => ownerNamesOf(status, keys);
-  const holders = t.and(namesOf(storedBy));
+  const holders = t.and(ownerNamesOf(status, storedBy));
   const isComplete = status?.members
     .filter((member) => !isFormerMember(member))
     .every(({ key }) => storedBy.includes(key));
   return (
     <>
-      <dt>{t.about.storedBy}</dt>
-      <dd>{isComplete ? holders : <RichSentence of={t.about.asFarAsHeard(holders)} />}</dd>
-      {leftFor.length > 0 && (
-        <>
-          <dt>{t.about.leftFor}</dt>
-          <dd>{deviceNames(status, leftFor)}</dd>
-        </>
-      )}
+      <Fact label={t.about.storedBy}>
+        {isComplete ? holders : <RichSentence of={t.about.asFarAsHeard(holders)} />}
+      </Fact>
+      {leftFor.length > 0 && <Fact label={t.about.leftFor}>{deviceNames(status, leftFor)}</Fact>}
       {lacking.length > 0 && (
-        <>
-          <dt>{t.about.notYetBy}</dt>
-          <dd>
-            <RichSentence of={t.about.asFarAsHeard(deviceNames(status, lacking))} />
-          </dd>
-        </>
+        <Fact label={t.about.notYetBy}>
+          <RichSentence of={t.about.asFarAsHeard(deviceNames(status, lacking))} />
+        </Fact>
       )}
     </>
   );
 }
 
 /** The members who have the file, and those who wait for it. Online members are queried when the dialog opens. */
-function FileHolders({
-  digest,
-  isReduced,
-}: {
-  readonly digest: string;
-  readonly isReduced: boolean;
-}) {
+function FileHolders(props: { readonly digest: string; readonly isReduced: boolean }) {
   const status = useChat((state) => state.status);
-  const file = useChat(({ files }) => files.get(digest));
+  const file = useChat(({ files }) => files.get(props.digest));
   if (file === undefined) return null;
   const { mail } = file;
   const awaitedBy = mail !== undefined && 'awaitedBy' in mail ? mail.awaitedBy : [];
-  const note = explainFile(file, isReduced);
+  const note = explainFile(file, props.isReduced);
   const own = file.here === file.size && status !== null ? [status.key] : [];
   const names = ownerNamesOf(status, [...fileHoldersOf(status, file), ...own]);
   return (
     <>
-      <dt>{t.delivery.holders}</dt>
-      <dd>
+      <Fact label={t.delivery.holders}>
         <RichSentence
           of={t.about.asFarAsHeard(names.length === 0 ? t.delivery.nobody : t.and(names))}
         />
         {note !== null && canSendToGroup(status) && <p>{note}</p>}
         {mail?.kind === 'too-large' && <p>{t.delivery.tooLarge}</p>}
-      </dd>
+      </Fact>
       {awaitedBy.length > 0 && (
-        <>
-          <dt>{t.delivery.awaitedBy}</dt>
-          <dd>
-            <RichSentence of={t.about.asFarAsHeard(deviceNames(status, awaitedBy))} />
-          </dd>
-        </>
+        <Fact label={t.delivery.awaitedBy}>
+          <RichSentence of={t.about.asFarAsHeard(deviceNames(status, awaitedBy))} />
+        </Fact>
       )}
     </>
   );

@@ -146,18 +146,7 @@ function MessageParts(
     readonly words: ReturnType<typeof describeState>;
   },
 ) {
-  const {
-    author,
-    captioned,
-    showsAuthor,
-    isActive,
-    isSelecting,
-    name,
-    selfPerson,
-    time,
-    topic,
-    words,
-  } = props;
+  const { author, captioned, isActive, isSelecting, name, showsAuthor, time, topic, words } = props;
   const written = formatFull(props.sentAt);
   const isTouch = useIsTouch();
   // In touch mode, rows show sequence numbers only if the `protocol` setting is on. A message's details always show its number.
@@ -195,7 +184,7 @@ function MessageParts(
         <SelectionCheckbox message={props} written={`${name}, ${time}`} isLast={props.isLast} />
       ) : (
         showsAuthor &&
-        !(isTouch && author === selfPerson) && <MemberAvatar who={author} size="large" />
+        !(isTouch && author === props.selfPerson) && <MemberAvatar who={author} size="large" />
       )}
       {isTouch ? (
         <Bubble colour={props.colour} head={head}>
@@ -237,37 +226,35 @@ function tileStyleOf({ column, columns }: AlbumTile): CSSProperties {
 
 /** The body's controls enter the tab order once the message is active. */
 function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
-  switch (props.content.kind) {
-    case 'text':
-      return <TextBody {...props} content={props.content} />;
-    case 'hidden':
-      return <HiddenBody message={props.id} by={props.content.by} />;
-    case 'erased':
-    case 'unknown':
-      return (
-        <div className="row-body">
-          <p className="row-flaw">{t.rows[props.content.kind]}</p>
-        </div>
-      );
-  }
+  const { content } = props;
+  if (content.kind === 'text') return <TextBody {...props} content={content} />;
+  return (
+    <div className="row-body">
+      <p className="row-flaw">
+        {content.kind === 'hidden' ? (
+          <HiddenNote message={props.id} by={content.by} />
+        ) : (
+          t.rows[content.kind]
+        )}
+      </p>
+    </div>
+  );
 }
 
 /** A hidden message shows only who hid it. Admins can unhide it. */
-function HiddenBody({ by, message }: { readonly by: PersonKey; readonly message: MessageId }) {
+function HiddenNote({ by, message }: { readonly by: PersonKey; readonly message: MessageId }) {
   const { hideMessage } = useActions();
   const name = useChat(({ status }) => authorName(status, by));
   const mayShow = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
   return (
-    <div className="row-body">
-      <p className="row-flaw">
-        {t.rows.hidden(name)}
-        {mayShow && (
-          <Button look="link" onClick={() => void hideMessage({ message, isHidden: false })}>
-            {t.hiding.showAgain}
-          </Button>
-        )}
-      </p>
-    </div>
+    <>
+      {t.rows.hidden(name)}
+      {mayShow && (
+        <Button look="link" onClick={() => void hideMessage({ message, isHidden: false })}>
+          {t.hiding.showAgain}
+        </Button>
+      )}
+    </>
   );
 }
 

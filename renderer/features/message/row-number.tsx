@@ -2,7 +2,7 @@
 import { Check, CheckCheck, Clock } from 'lucide-react';
 import type { Delivery } from '../../store/conversation/delivery.ts';
 
-export type DeliveryTick = Delivery['kind'];
+type DeliveryTick = Delivery['kind'];
 
 /** Read differs from delivered in weight as well as in colour. */
 const SIGNS = {

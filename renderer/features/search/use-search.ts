@@ -6,6 +6,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { SearchHit, SearchResult } from '../../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
+import type { ChatActions } from '../../store/chat-actions.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { type AnyHit, findNewHits, isGoneSince, withPendingEdits } from './new-hits.ts';
 import { messageById } from '../../store/conversation/references.ts';
@@ -44,8 +45,18 @@ function asOneWord(name: string): string {
   return /\s/.test(plain) ? `"${plain}"` : plain;
 }
 
+/** Scrolls the conversation to a hit's row, whether it is final or pending. */
+export function goToRow(
+  actions: ChatActions,
+  row: AnyHit['row'],
+  keepsReturnPosition = false,
+): void {
+  if ('seq' in row) actions.goTo(row.seq, keepsReturnPosition);
+  else actions.goToMessage(row.id, keepsReturnPosition);
+}
+
 export function useSearch() {
-  const { goTo, goToMessage, highlightMatches } = useActions();
+  const actions = useActions();
   const [query, setQuery] = useState('');
   const { findOlder, hits, result } = useHits(query, HITS_AT_ONCE);
   /** The current hit. */
@@ -55,16 +66,15 @@ export function useSearch() {
   const [isJumpQueued, setJumpQueued] = useState(false);
   const at = hits.findIndex(({ row }) => row.id === shown);
 
-  useEffect(() => highlightMatches(query), [highlightMatches, query]);
+  useEffect(() => actions.highlightMatches(query), [actions, query]);
 
   const show = useCallback(
     ({ row }: AnyHit): void => {
       setShown(row.id);
-      if ('seq' in row) goTo(row.seq, hasJumped.current);
-      else goToMessage(row.id, hasJumped.current);
+      goToRow(actions, row, hasJumped.current);
       hasJumped.current = true;
     },
-    [goTo, goToMessage],
+    [actions],
   );
 
   const isThere = result !== null && result.query === query;

@@ -12,13 +12,8 @@ import { NameDialog } from '../people/name-dialog.tsx';
 import './topic-bar.css';
 
 /** A click filters the conversation to this topic. Hidden while that filter is active. */
-export function TopicLabel({
-  isTabbable,
-  topic,
-}: {
-  readonly topic: TopicId;
-  readonly isTabbable: boolean;
-}) {
+export function TopicLabel(props: { readonly topic: TopicId; readonly isTabbable: boolean }) {
+  const { isTabbable, topic } = props;
   const { showTopic } = useActions();
   const name = useChat((state) =>
     state.conversation.topic === topic ? '' : sanitizeLine(topicById(state, topic)?.name ?? ''),
@@ -38,11 +33,8 @@ export function TopicLabel({
 }
 
 /** Moves a message to another topic. Available to its author and to admins, if the group has topics. */
-export function MoveMenu({
-  message: { author, id: message, topic = '' },
-}: {
-  readonly message: TextRow;
-}) {
+export function MoveMenu(props: { readonly message: TextRow }) {
+  const { author, id: message, topic = '' } = props.message;
   const { moveMessage, showWarning } = useActions();
   const topics = useChat(topicsIn).filter(({ id, isClosed }) => !isClosed || id === topic);
   const mayMove = useChat(({ status }) => mayManage(status, author));
@@ -83,13 +75,11 @@ export function NewTopicDialog({ onClose }: { readonly onClose: () => void }) {
   return <NameDialog {...t.topics.open} name="" onSave={open} onClose={onClose} />;
 }
 
-export function RenameTopicDialog({
-  onClose,
-  topic,
-}: {
+export function RenameTopicDialog(props: {
   readonly topic: TopicId;
   readonly onClose: () => void;
 }) {
+  const { onClose, topic } = props;
   const { renameTopic } = useActions();
   const name = useChat((state) => topicById(state, topic)?.name ?? '');
   return (

@@ -22,9 +22,14 @@ export function TouchMode({ children }: { readonly children: ReactNode }) {
   useLayoutEffect(() => {
     document.documentElement.toggleAttribute('data-touch', isTouch);
   }, [isTouch]);
-  useEffect(() => (isTouch ? followVisualViewport() : undefined), [isTouch]);
-  useEffect(() => (isTouch ? followInputKind() : undefined), [isTouch]);
-  useEffect(() => (isTouch ? followFieldFocus() : undefined), [isTouch]);
+  useEffect(() => {
+    if (!isTouch) return undefined;
+    const end = new AbortController();
+    followVisualViewport(end.signal);
+    followInputKind(end.signal);
+    followFieldFocus(end.signal);
+    return () => end.abort();
+  }, [isTouch]);
   return <TouchContext value={isTouch}>{children}</TouchContext>;
 }
 
@@ -32,32 +37,29 @@ export function TouchMode({ children }: { readonly children: ReactNode }) {
  * Sets `:root[data-tapped]` from a touch to the next key. `:focus-visible` is not enough: focus that a script moves out of a text
  * field, as a long press does, inherits it.
  */
-function followInputKind(): () => void {
-  const end = new AbortController();
+function followInputKind(signal: AbortSignal): void {
   const mark = ({ type }: Event): void =>
     void document.documentElement.toggleAttribute('data-tapped', type === 'pointerdown');
   for (const type of ['pointerdown', 'keydown']) {
-    document.addEventListener(type, mark, { capture: true, signal: end.signal });
+    document.addEventListener(type, mark, { capture: true, signal });
   }
-  return () => end.abort();
 }
 
 /** Sets `:root[data-field-focused]` if the element that was focused last is a field. */
-function followFieldFocus(): () => void {
+function followFieldFocus(signal: AbortSignal): void {
   const mark = (): void => {
     const isField = document.activeElement?.matches('input, textarea') === true;
     document.documentElement.toggleAttribute('data-field-focused', isField);
   };
   mark();
-  document.addEventListener('focusin', mark);
-  return () => document.removeEventListener('focusin', mark);
+  document.addEventListener('focusin', mark, { signal });
 }
 
 /**
  * Safari's keyboard covers the layout viewport instead of shrinking it. This publishes how much is hidden above and
- * below, and sets `:root[data-low]` in place of a media query, until the returned function is called.
+ * below, and sets `:root[data-low]` in place of a media query, until `signal` aborts.
  */
-function followVisualViewport(): () => void {
+function followVisualViewport(signal: AbortSignal): void {
   const viewport = window.visualViewport;
   const root = document.documentElement;
   const publish = (event?: Event): void => {
@@ -72,9 +74,7 @@ function followVisualViewport(): () => void {
     if (event?.type === 'resize' && isFormField(field)) field?.scrollIntoView({ block: 'nearest' });
   };
   publish();
-  const end = new AbortController();
   for (const type of ['resize', 'scroll']) {
-    viewport?.addEventListener(type, publish, { signal: end.signal });
+    viewport?.addEventListener(type, publish, { signal });
   }
-  return () => end.abort();
 }

@@ -1,3 +1,6 @@
+/** A recording's duration in seconds; null while unknown, `never` if it cannot be played. */
+export type Length = number | 'never' | null;
+
 /** A position beyond the end of any recording, in seconds. */
 const PAST_THE_END = 1e9;
 
