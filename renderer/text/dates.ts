@@ -30,7 +30,7 @@ function shiftToLocal(at: number): number {
   return at - new Date(at).getTimezoneOffset() * 60_000;
 }
 
-function inWords(at: number, options: Intl.DateTimeFormatOptions): string {
+function formatLocalTime(at: number, options: Intl.DateTimeFormatOptions): string {
   const localTime = shiftToLocal(at);
   return isTime(localTime) ? formatInUtc(localTime, options) : t.dates.unknown;
 }
@@ -50,7 +50,7 @@ export function dayOf(at: number): number {
 export function formatDay(at: number, now: number): string {
   if (dayOf(at) === dayOf(now)) return t.dates.today;
   if (isDayBefore(at, now)) return t.dates.yesterday;
-  return inWords(at, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' });
+  return formatLocalTime(at, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' });
 }
 
 /** A compact form for lists: the time if today, “Yesterday”, the weekday if this week, else the date. */
@@ -59,7 +59,10 @@ export function formatBrief(at: number, now: number): string {
   if (daysAgo === 0) return formatTime(at);
   if (daysAgo === 1) return t.dates.yesterday;
   const isThisWeek = daysAgo > 0 && daysAgo < 7;
-  return inWords(at, isThisWeek ? { weekday: 'short' } : { day: 'numeric', month: 'short' });
+  return formatLocalTime(
+    at,
+    isThisWeek ? { weekday: 'short' } : { day: 'numeric', month: 'short' },
+  );
 }
 
 /** “Today”, “Yesterday”, “3 Dec”, and with the year if it is another one. */
@@ -71,17 +74,17 @@ export function formatShortDay(at: number, now: number): string {
 
 function formatDayAndMonth(at: number, now: number, month: 'short' | 'long'): string {
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
-  return inWords(at, { day: 'numeric', month, ...(!isThisYear && { year: 'numeric' }) });
+  return formatLocalTime(at, { day: 'numeric', month, ...(!isThisYear && { year: 'numeric' }) });
 }
 
 /** “Thu”. */
 export function formatWeekday(at: number): string {
-  return inWords(at, { weekday: 'short' });
+  return formatLocalTime(at, { weekday: 'short' });
 }
 
 /** “December 2026”. */
 export function formatMonth(at: number): string {
-  return inWords(at, { month: 'long', year: 'numeric' });
+  return formatLocalTime(at, { month: 'long', year: 'numeric' });
 }
 
 /** “written yesterday, 07:20”, “written Thu, 07:20”, “written 12 Dec, 07:20”. */
@@ -111,7 +114,7 @@ export function formatSince(at: number, now: number): string {
 /** The end of a period: “17:20” today, and else “Sat 2 Jan, 17:20”. */
 export function formatUntil(at: number, now: number): string {
   if (dayOf(at) === dayOf(now)) return formatTime(at);
-  return `${inWords(at, { weekday: 'short', day: 'numeric', month: 'short' })}, ${formatTime(at)}`;
+  return `${formatLocalTime(at, { weekday: 'short', day: 'numeric', month: 'short' })}, ${formatTime(at)}`;
 }
 
 function dayInSentence(at: number, now: number): string {
@@ -126,17 +129,17 @@ function isDayBefore(at: number, now: number): boolean {
 
 /** Hours and minutes. */
 export function formatTime(at: number): string {
-  return inWords(at, { timeStyle: 'short' });
+  return formatLocalTime(at, { timeStyle: 'short' });
 }
 
 /** “26 December 2026 at 19:58”. */
 export function formatDated(at: number): string {
-  return inWords(at, { dateStyle: 'long', timeStyle: 'short' });
+  return formatLocalTime(at, { dateStyle: 'long', timeStyle: 'short' });
 }
 
 /** Full date and time, for a tooltip. */
 export function formatFull(at: number): string {
-  return inWords(at, { dateStyle: 'full', timeStyle: 'medium' });
+  return formatLocalTime(at, { dateStyle: 'full', timeStyle: 'medium' });
 }
 
 /** A timestamp that is valid in a file name: `2026-12-24 18.30.05`. */

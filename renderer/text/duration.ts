@@ -2,7 +2,7 @@
 export function formatMediaDuration(seconds: number): string {
   const whole = Math.floor(seconds);
   const [hours, minutes] = [Math.floor(whole / 3600), Math.floor(whole / 60) % 60];
-  const two = (value: number): string => String(value).padStart(2, '0');
-  const end = `${hours > 0 ? two(minutes) : minutes}:${two(whole % 60)}`;
+  const twoDigits = (value: number): string => String(value).padStart(2, '0');
+  const end = `${hours > 0 ? twoDigits(minutes) : minutes}:${twoDigits(whole % 60)}`;
   return hours > 0 ? `${hours}:${end}` : end;
 }

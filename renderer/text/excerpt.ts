@@ -9,7 +9,7 @@ export interface ExcerptSegment {
 }
 
 /** Maximum context before the first match, UTF-16 units. */
-const BEFORE = 40;
+const CONTEXT_BEFORE = 40;
 
 /** Snippet length, more than any list displays, UTF-16 units. */
 const LENGTH = 300;
@@ -19,7 +19,7 @@ export function excerptOf(
   text: string,
   marks: readonly HighlightRange[],
 ): readonly ExcerptSegment[] {
-  const from = beginning(text, marks[0]?.[0] ?? 0);
+  const from = excerptStart(text, marks[0]?.[0] ?? 0);
   const to = from + truncateToLength(text.slice(from), LENGTH).length;
   const pieces: ExcerptSegment[] = from > 0 ? [{ text: '… ', isMarked: false }] : [];
   const add = (start: number, end: number, isMarked: boolean): void => {
@@ -36,8 +36,8 @@ export function excerptOf(
   return pieces;
 }
 
-function beginning(text: string, mark: number): number {
-  if (mark <= BEFORE) return 0;
-  const space = text.slice(mark - BEFORE, mark).search(/\s/u);
-  return space === -1 ? mark : mark - BEFORE + space + 1;
+function excerptStart(text: string, mark: number): number {
+  if (mark <= CONTEXT_BEFORE) return 0;
+  const space = text.slice(mark - CONTEXT_BEFORE, mark).search(/\s/u);
+  return space === -1 ? mark : mark - CONTEXT_BEFORE + space + 1;
 }

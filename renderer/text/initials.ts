@@ -2,16 +2,16 @@
 import { graphemesOf } from '../../shared/markup/truncate.ts';
 
 /** The first grapheme of the first and the last word, ignoring a trailing part in brackets. */
-export function initialsOf(name: string, most: number): string {
+export function initialsOf(name: string, maxLetters: number): string {
   const whole = name.replace(/ \([^()]*\)$/, '');
-  const apart = wordsIn(whole, /[\s\u2068\u2069]+/u);
-  const words = apart.length > 1 ? apart : wordsIn(whole, /[\s_.\u2068\u2069-]+/u);
+  const spaced = wordsIn(whole, /[\s\u2068\u2069]+/u);
+  const words = spaced.length > 1 ? spaced : wordsIn(whole, /[\s_.\u2068\u2069-]+/u);
   const outer = words.filter((_, index) => index === 0 || index === words.length - 1);
-  return outer.slice(0, most).map(firstCharacter).join('').toLocaleUpperCase();
+  return outer.slice(0, maxLetters).map(firstCharacter).join('').toLocaleUpperCase();
 }
 
-function wordsIn(text: string, border: RegExp): readonly string[] {
-  return text.split(border).filter((word) => word !== '');
+function wordsIn(text: string, separator: RegExp): readonly string[] {
+  return text.split(separator).filter((word) => word !== '');
 }
 
 function firstCharacter(word: string): string {

@@ -6,12 +6,12 @@ import { addressScopeOf } from './address-scope.ts';
 
 /** The link's seed addresses, each `ID:HOST:PORT`. */
 export function seedsIn(link: string): readonly string[] {
-  return read(link)?.seeds ?? [];
+  return parseLink(link)?.seeds ?? [];
 }
 
 /** Whether the link names mailbox relays, and so works from anywhere and while no member is online. */
 export function isMailLink(link: string): boolean {
-  return (read(link)?.relays.length ?? 0) > 0;
+  return (parseLink(link)?.relays.length ?? 0) > 0;
 }
 
 /** Whether the link works only on its creator's network. */
@@ -25,10 +25,10 @@ export function invitationWith(
   download: string | null,
   isForPhones = isMailLink(link),
 ): string {
-  const [group, isNear] = [read(link)?.name ?? '', isLanOnlyLink(link)];
+  const [group, isLanOnly] = [parseLink(link)?.name ?? '', isLanOnlyLink(link)];
   const sentence = isSiteLink(link)
-    ? t.invite.toOpen(group, isNear, isForPhones)
-    : t.invite.toPaste(group, isNear, download);
+    ? t.invite.toOpen(group, isLanOnly, isForPhones)
+    : t.invite.toPaste(group, isLanOnly, download);
   // The link comes last, so that no following word can become part of it.
   return `${sentence}\n\n${link}`;
 }
@@ -38,7 +38,7 @@ export function isSiteLink(link: string): boolean {
   return /^https?:/.test(link);
 }
 
-function read(link: string): InviteLink | null {
+function parseLink(link: string): InviteLink | null {
   const found = findInvite(link, ok);
   return found.ok ? found.value : null;
 }

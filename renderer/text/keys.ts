@@ -27,17 +27,21 @@ function nameOf({ code, ctrlKey, key, metaKey, shiftKey }: KeyPress): string {
   if (key === '+' || key === '=') return 'Plus';
   if (key.startsWith('Arrow')) return key.slice('Arrow'.length);
   // Fall back to the physical key: French layouts have symbols on the digit keys, and Greek ones non-Latin letters.
-  const figure = shiftKey ? undefined : /^Digit(\d)$/.exec(code)?.[1];
+  const digit = shiftKey ? undefined : /^Digit(\d)$/.exec(code)?.[1];
   const letter = ctrlKey || metaKey ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
   if (/^[a-z]$/i.test(key)) return key.toUpperCase();
-  return figure ?? letter ?? key;
+  return digit ?? letter ?? key;
 }
 
-const ON_A_MAC: Readonly<Record<string, string>> = { Mod: '⌘', Alt: '⌥', Shift: '⇧' };
-const SIGNS: Readonly<Record<string, string>> = { Plus: '+', Up: '↑', Down: '↓' };
+const MAC_SYMBOLS: Readonly<Record<string, string>> = { Mod: '⌘', Alt: '⌥', Shift: '⇧' };
+const SYMBOLS: Readonly<Record<string, string>> = { Plus: '+', Up: '↑', Down: '↓' };
 
 /** The key cap labels of a chord. */
 export function keyLabelsOf(chord: string, isMac: boolean): readonly string[] {
-  const named: Readonly<Record<string, string>> = { ...SIGNS, ...t.keys, ...(isMac && ON_A_MAC) };
+  const named: Readonly<Record<string, string>> = {
+    ...SYMBOLS,
+    ...t.keys,
+    ...(isMac && MAC_SYMBOLS),
+  };
   return chord.split('+').map((key) => named[key] ?? key);
 }

@@ -4,16 +4,16 @@ import { locale } from '../../shared/i18n/texts.ts';
 /** A fixed number of weeks keeps the calendar's height constant. */
 const WEEKS = 6;
 
-const DAYS = 7;
+const DAYS_PER_WEEK = 7;
 
 /** The weeks of a day's month, padded with days of the adjacent months. */
 export function weeksAround(day: number): readonly (readonly number[])[] {
   const date = new Date(day);
   const first = new Date(date.getFullYear(), date.getMonth(), 1);
-  const before = (first.getDay() - firstWeekday() + DAYS) % DAYS;
+  const before = (first.getDay() - firstWeekday() + DAYS_PER_WEEK) % DAYS_PER_WEEK;
   return Array.from({ length: WEEKS }, (_, week) =>
-    Array.from({ length: DAYS }, (_, column) =>
-      daysAfter(first.getTime(), week * DAYS + column - before),
+    Array.from({ length: DAYS_PER_WEEK }, (_, column) =>
+      daysAfter(first.getTime(), week * DAYS_PER_WEEK + column - before),
     ),
   );
 }
@@ -52,7 +52,7 @@ type WithWeeks = Intl.Locale & {
 
 /** The first day of the week in the user's locale; 0 is Sunday. */
 function firstWeekday(): number {
-  const place: WithWeeks = new Intl.Locale(locale());
-  const { firstDay = 1 } = place.getWeekInfo?.() ?? place.weekInfo ?? {};
-  return firstDay % DAYS;
+  const userLocale: WithWeeks = new Intl.Locale(locale());
+  const { firstDay = 1 } = userLocale.getWeekInfo?.() ?? userLocale.weekInfo ?? {};
+  return firstDay % DAYS_PER_WEEK;
 }

@@ -36,7 +36,7 @@ export function previewParts(text: string): readonly PreviewPart[] {
     who: null,
   }));
   const nodes = withReferences(parseText(truncateToLength(text, LENGTH)), mentions);
-  for (const part of apartIn(nodes)) {
+  for (const part of isolatedPartsIn(nodes)) {
     const found = line.indexOf(part.text, at);
     if (part.text === '' || found === -1) continue;
     parts.push({ text: line.slice(at, found), dir: null }, part);
@@ -45,11 +45,11 @@ export function previewParts(text: string): readonly PreviewPart[] {
   return [...parts, { text: line.slice(at), dir: null }].filter((part) => part.text !== '');
 }
 
-function apartIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
+function isolatedPartsIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
   return nodes.flatMap((node): readonly PreviewPart[] => {
     if (typeof node === 'string') return [];
     const own = withoutIsolates(
-      sanitizeLine(node.children.filter((one) => typeof one === 'string').join('')),
+      sanitizeLine(node.children.filter((child) => typeof child === 'string').join('')),
     );
     switch (node.tag) {
       case 'spoiler':
@@ -62,7 +62,7 @@ function apartIn(nodes: readonly TextNode[]): readonly PreviewPart[] {
       case 'number':
         return [{ text: own, dir: 'auto' }];
       default:
-        return apartIn(node.children);
+        return isolatedPartsIn(node.children);
     }
   });
 }

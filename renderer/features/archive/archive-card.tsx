@@ -22,7 +22,7 @@ export function ArchiveCard(props: AttachmentStateProps & { readonly title: stri
         </bdi>
         <span className="file-size">
           {state?.isWanted === true ? (
-            <DownloadStatus of={state} />
+            <DownloadStatus state={state} />
           ) : (
             `${t.archive.kind} · ${t.files.size(file.size)}`
           )}

@@ -25,7 +25,7 @@ export function ArchiveDialog(props: {
   const { message, onClose } = props;
   const row = useTextMessage(message, ({ file }) => file !== undefined, onClose);
   const file = row?.content.file;
-  const bringer = useChat(({ status }) => authorName(status, row?.author ?? ''));
+  const importer = useChat(({ status }) => authorName(status, row?.author ?? ''));
   if (file === undefined) return null;
   return (
     <Dialog
@@ -33,7 +33,7 @@ export function ArchiveDialog(props: {
       isLarge
       onClose={onClose}
     >
-      <Contents message={message} size={file.size} bringer={bringer} />
+      <Contents message={message} size={file.size} importer={importer} />
     </Dialog>
   );
 }
@@ -41,9 +41,9 @@ export function ArchiveDialog(props: {
 function Contents(props: {
   readonly message: MessageId;
   readonly size: number;
-  readonly bringer: string;
+  readonly importer: string;
 }) {
-  const { bringer, message, size } = props;
+  const { importer, message, size } = props;
   const { readFilePart, saveFileOf } = useActions();
   const task = useTask(
     useCallback(
@@ -76,7 +76,7 @@ function Contents(props: {
       <div className="archive-origin">
         <Info size={16} aria-hidden />
         <div>
-          <p>{t.archive.broughtBy(bringer, archive.source)}</p>
+          <p>{t.archive.broughtBy(importer, archive.source)}</p>
           <p className="archive-facts">{facts.join(' · ')}</p>
         </div>
       </div>

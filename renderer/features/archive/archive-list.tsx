@@ -29,8 +29,12 @@ export function ArchiveList(props: {
   const { destination, messages, onGo, search } = props;
   const list = useRef<HTMLDivElement>(null);
   // Scroll anchoring: when the rendered range changes, message `index` stays `offset` pixels below the viewport's top.
-  const [slid, setSlid] = useState<{ of: Destination; index: number; offset: number } | null>(null);
-  const anchor = slid?.of === destination ? slid : null;
+  const [scrollAnchor, setScrollAnchor] = useState<{
+    destination: Destination;
+    index: number;
+    offset: number;
+  } | null>(null);
+  const anchor = scrollAnchor?.destination === destination ? scrollAnchor : null;
   const startFor = (index: number): number =>
     Math.max(0, Math.min(index - WINDOW / 2, messages.length - WINDOW));
   const from = startFor((anchor ?? destination).index);
@@ -52,7 +56,7 @@ export function ArchiveList(props: {
     const start = startFor(index);
     const reachesEnd = start !== from && (start === 0 || start + WINDOW >= messages.length);
     if (reachesEnd || Math.abs(start - from) > SLACK)
-      setSlid({ of: destination, index, offset: top.offsetTop - scrollTop });
+      setScrollAnchor({ destination, index, offset: top.offsetTop - scrollTop });
   }
 
   function onKeyDown(event: KeyboardEvent): void {

@@ -34,7 +34,7 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
   }, [hits]);
   const at = destination.isHit ? (hits?.indexOf(destination.index) ?? -1) : -1;
   const count = hits?.length ?? 0;
-  const counted = count === 0 ? t.archive.noHit : t.archive.hit(Math.max(at, 0) + 1, count);
+  const hitText = count === 0 ? t.archive.noHit : t.archive.hit(Math.max(at, 0) + 1, count);
   function step(by: 1 | -1): void {
     const index = hits?.at(at === -1 ? 0 : (at + by) % hits.length);
     if (index !== undefined) setDestination({ index, isHit: true });
@@ -56,13 +56,13 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
         {isSearching && (
           <>
             <span className="archive-hits" role="status">
-              {hits === null ? t.archive.searching : counted}
+              {hits === null ? t.archive.searching : hitText}
             </span>
             <IconButton Icon={ChevronUp} label={t.archive.previousHit} onClick={() => step(-1)} />
             <IconButton Icon={ChevronDown} label={t.archive.nextHit} onClick={() => step(1)} />
           </>
         )}
-        {!isSearching && <Months messages={messages} month={month} onGo={setDestination} />}
+        {!isSearching && <MonthPicker messages={messages} month={month} onGo={setDestination} />}
       </div>
       <ArchiveList
         messages={messages}
@@ -75,7 +75,7 @@ export function ArchiveReader({ messages }: { readonly messages: readonly Archiv
   );
 }
 
-function Months(props: {
+function MonthPicker(props: {
   readonly messages: readonly ArchivedMessage[];
   readonly month: string;
   readonly onGo: (destination: Destination) => void;

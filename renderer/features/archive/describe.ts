@@ -25,7 +25,7 @@ export function formatLocal(time: LocalTime, part: keyof typeof FORMATS): string
 /** “5 March 2024 to 9 April 2024” */
 export function describeSpan({ messages }: Archive): string {
   const [first = '', last = ''] = [messages[0], messages.at(-1)].map(
-    (one) => one && formatLocal(one.time, 'day'),
+    (message) => message && formatLocal(message.time, 'day'),
   );
   return first === last ? first : t.archive.span(first, last);
 }

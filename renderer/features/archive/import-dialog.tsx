@@ -26,7 +26,7 @@ export function ImportDialog(props: {
   readonly onClose: () => void;
 }) {
   const { onClose } = props;
-  const [chosen, setChosen] = useState(props.file ? { file: props.file, turn: 0 } : null);
+  const [chosen, setChosen] = useState(props.file ? { file: props.file, key: 0 } : null);
   const input = useRef<HTMLInputElement>(null);
   const chooser = (
     <Button look={chosen === null ? 'primary' : 'plain'} onClick={() => input.current?.click()}>
@@ -38,7 +38,7 @@ export function ImportDialog(props: {
       <FileInput
         ref={input}
         aria-label={t.importing.choose}
-        onFiles={([file]) => file && setChosen({ file, turn: (chosen?.turn ?? 0) + 1 })}
+        onFiles={([file]) => file && setChosen({ file, key: (chosen?.key ?? 0) + 1 })}
       />
       {chosen === null ? (
         <>
@@ -48,7 +48,7 @@ export function ImportDialog(props: {
           <div className="dialog-actions">{chooser}</div>
         </>
       ) : (
-        <ChosenFile key={chosen.turn} file={chosen.file} chooser={chooser} onClose={onClose} />
+        <ChosenFile key={chosen.key} file={chosen.file} chooser={chooser} onClose={onClose} />
       )}
     </Dialog>
   );

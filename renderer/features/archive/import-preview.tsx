@@ -20,7 +20,7 @@ import { countAttachments, describeRefusal, describeSpan, formatLocal } from './
 import { createReaderHost } from './reader-host.ts';
 
 const SAMPLES = 3;
-const LINES_NAMED = 3;
+const LISTED_LINES_MAX = 3;
 
 export function ImportPreview(props: {
   readonly readings: readonly ImportedChat[];
@@ -41,7 +41,7 @@ export function ImportPreview(props: {
 
   async function share({ archive }: ImportedChat): Promise<void> {
     setState('packing');
-    const file = await fileOf({ ...archive, title: archivedName(title) || archive.source });
+    const file = await packArchive({ ...archive, title: archivedName(title) || archive.source });
     if (!mounted.current) return;
     if (file.size > ARCHIVE_BYTES_MAX) return setState('too-large');
     void sendAlone(file);
@@ -54,7 +54,7 @@ export function ImportPreview(props: {
         {readings.length > 1 && (
           <ReadingChoice readings={readings} chosen={chosen} onChoose={setChosen} />
         )}
-        {chosen !== undefined && <Findings chat={chosen} />}
+        {chosen !== undefined && <ChatSummary chat={chosen} />}
       </div>
       <Field
         label={t.importing.name}
@@ -114,7 +114,7 @@ function ReadingChoice(props: {
   );
 }
 
-function Findings({ chat }: { readonly chat: ImportedChat }) {
+function ChatSummary({ chat }: { readonly chat: ImportedChat }) {
   const { archive, doubts } = chat;
   const { messages } = archive;
   const { attachments, garbled, people } = useMemo(
@@ -128,7 +128,10 @@ function Findings({ chat }: { readonly chat: ImportedChat }) {
   const warnings = (['skipped', 'keptAsText', 'outOfOrder', 'unclearName', 'partial'] as const)
     .filter((kind) => doubts[kind].length > 0)
     .map((kind) =>
-      t.importing.doubts[kind](doubts[kind].length, doubts[kind].slice(0, LINES_NAMED).join(', ')),
+      t.importing.doubts[kind](
+        doubts[kind].length,
+        doubts[kind].slice(0, LISTED_LINES_MAX).join(', '),
+      ),
     );
   if (garbled > 0) warnings.push(t.importing.garbled(garbled));
   const first = Math.max(
@@ -164,7 +167,7 @@ function Findings({ chat }: { readonly chat: ImportedChat }) {
   );
 }
 
-async function fileOf(archive: Archive): Promise<File> {
+async function packArchive(archive: Archive): Promise<File> {
   const { pause } = createReaderHost(new AbortController().signal);
   const parts: Blob[] = [];
   let text = '';

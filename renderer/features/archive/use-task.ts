@@ -11,17 +11,20 @@ const RUNNING = { kind: 'running' } as const;
 
 /** `work` must be memoised. It fails if a file cannot be read any more. */
 export function useTask<Value>(work: (host: ReaderHost) => Promise<Value>): TaskState<Value> {
-  const [ended, setEnded] = useState<{ readonly of: unknown; readonly state: TaskState<Value> }>();
+  const [ended, setEnded] = useState<{
+    readonly work: unknown;
+    readonly state: TaskState<Value>;
+  }>();
   useEffect(() => {
-    const running = new AbortController();
+    const controller = new AbortController();
     const end = (state: TaskState<Value>): void => {
-      if (!running.signal.aborted) setEnded({ of: work, state });
+      if (!controller.signal.aborted) setEnded({ work, state });
     };
-    work(createReaderHost(running.signal)).then(
+    work(createReaderHost(controller.signal)).then(
       (value) => end({ kind: 'done', value }),
       () => end({ kind: 'failed' }),
     );
-    return () => running.abort();
+    return () => controller.abort();
   }, [work]);
-  return ended?.of === work ? ended.state : RUNNING;
+  return ended?.work === work ? ended.state : RUNNING;
 }

@@ -34,17 +34,17 @@ export function AttachedFile(props: AttachmentProps) {
   const state = useFileState(message, file);
   const title = file.media === 'file' ? archiveTitleIn(file.name) : null;
   if (title !== null) return <ArchiveCard {...props} state={state} title={title} />;
-  const Player = PLAYERS[file.media];
-  return <Player {...props} state={state} />;
+  const View = VIEWS[file.media];
+  return <View {...props} state={state} />;
 }
 
-const PLAYERS = { picture: Picture, file: FileLine, sound: AudioAttachment, video: Video };
+const VIEWS = { picture: Picture, file: FileLine, sound: AudioAttachment, video: Video };
 
 function Picture(props: AttachmentStateProps) {
   const { file, isTabbable, message, state } = props;
   const { openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const words = t.files.named(t.files.media.picture, file.name);
+  const label = t.files.named(t.files.media.picture, file.name);
   const { isAnimated, isMoving, ...handlers } = useHoverPlayback(props);
   const dragOut = useDragOut(props);
   // Too large to show inline; the lightbox still shows it.
@@ -54,8 +54,8 @@ function Picture(props: AttachmentStateProps) {
   const address = attachmentUrl(group, message, isMoving ? ['moving'] : []);
   const url = useLoadableUrl(isDownloaded(state) && !isLarge ? address : null);
   // The browser may discard the decoded pixels at any time, so the placeholder stays behind an opaque picture, which hides it.
-  const isBacked = isOpaqueWebp(file.thumbnail);
-  const { drawn, onError, onLoad } = useDrawn(url, isBacked);
+  const keepsPlaceholder = isOpaqueWebp(file.thumbnail);
+  const { drawn, onError, onLoad } = useDrawn(url, keepsPlaceholder);
   const reducedUrl = useReducedUrl(props.reduced);
   const isMissing = state !== undefined && !isDownloaded(state);
   if (isUnsized && (drawn === 'never' || isMissing)) return <FileLine {...props} />;
@@ -66,7 +66,7 @@ function Picture(props: AttachmentStateProps) {
       style={props.isTile === true ? undefined : mediaFrameStyle(file)}
       {...dragOut}
     >
-      {(drawn !== 'yes' || isBacked) && <StandIn file={file} reducedUrl={reducedUrl} />}
+      {(drawn !== 'yes' || keepsPlaceholder) && <Placeholder file={file} reducedUrl={reducedUrl} />}
       {file.thumbnail.length === 0 && isMissing && reducedUrl === null && (
         <ImageIcon className="picture-placeholder" size={32} aria-hidden />
       )}
@@ -80,13 +80,13 @@ function Picture(props: AttachmentStateProps) {
           {...handlers}
         >
           {url === undefined ? (
-            <span className="sr-only">{words}</span>
+            <span className="sr-only">{label}</span>
           ) : (
             <img
               data-drawn={drawn === 'yes'}
-              data-opaque={isBacked}
+              data-opaque={keepsPlaceholder}
               src={url}
-              alt={words}
+              alt={label}
               decoding="async"
               draggable={false}
               onLoad={onLoad}
@@ -111,7 +111,7 @@ function Picture(props: AttachmentStateProps) {
   );
 }
 
-function StandIn({
+function Placeholder({
   file,
   reducedUrl,
 }: Pick<AttachmentProps, 'file'> & { readonly reducedUrl: string | null }) {

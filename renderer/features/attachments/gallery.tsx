@@ -33,7 +33,7 @@ const FILE_HEIGHT = 96;
 /** Older files are loaded when this few rows remain below the viewport. */
 const LINES_LEFT = 10;
 /** Files per request. */
-const FILES_AT_ONCE = 200;
+const PAGE_SIZE = 200;
 
 export function Gallery({ onClose }: { readonly onClose: () => void }) {
   return (
@@ -51,7 +51,7 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
         </Tabs.List>
         {Object.entries(QUERIES).map(([tab, query]) => (
           <Tabs.Panel key={tab} className="gallery-panel" value={tab}>
-            <Files query={query} isGrid={tab === 'pictures'} onClose={onClose} />
+            <FilesTab query={query} isGrid={tab === 'pictures'} onClose={onClose} />
           </Tabs.Panel>
         ))}
         <Tabs.Panel className="gallery-panel" value="links">
@@ -62,15 +62,16 @@ export function Gallery({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-interface FilesProps {
+interface FilesTabProps {
   readonly query: string;
   readonly isGrid: boolean;
 }
 
-function Files(props: FilesProps & { readonly onClose: () => void }) {
+function FilesTab(props: FilesTabProps & { readonly onClose: () => void }) {
   const { isGrid, onClose } = props;
   const actions = useActions();
-  const { columns, files, lines, month, result, scroller, tile, virtualizer } = useLines(props);
+  const { columns, files, lines, month, result, scroller, tile, virtualizer } =
+    useVirtualLines(props);
   const [shown, setShown] = useState<MessageId | null>(null);
   const at = files.findIndex(({ id }) => id === shown);
   const goToFile = (sent: SentFile): void => {
@@ -136,8 +137,8 @@ function Files(props: FilesProps & { readonly onClose: () => void }) {
 }
 
 /** Splits the files into rows that fill the width, and virtualises them. */
-function useLines({ isGrid, query }: FilesProps) {
-  const { findOlder, hits, result } = useHits(query, FILES_AT_ONCE);
+function useVirtualLines({ isGrid, query }: FilesTabProps) {
+  const { findOlder, hits, result } = useHits(query, PAGE_SIZE);
   const files = useMemo(() => hits.map(({ row }) => row).filter(hasFile), [hits]);
   const scroller = useRef<HTMLDivElement>(null);
   const width = useWidth(scroller);
@@ -166,21 +167,21 @@ function useLines({ isGrid, query }: FilesProps) {
 }
 
 /** An element's inner width, px; 0 before mount. */
-function useWidth(of: RefObject<HTMLElement | null>): number {
+function useWidth(ref: RefObject<HTMLElement | null>): number {
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => {
-    const element = of.current;
+    const element = ref.current;
     if (element === null) return undefined;
     const observer = new ResizeObserver(() => setWidth(element.clientWidth));
     observer.observe(element);
     setWidth(element.clientWidth);
     return () => observer.disconnect();
-  }, [of]);
+  }, [ref]);
   return width;
 }
 
 /** Arrow key navigation between tiles. */
-function move(event: KeyboardEvent<HTMLElement>, columns: number): void {
+function moveFocus(event: KeyboardEvent<HTMLElement>, columns: number): void {
   const { currentTarget, key } = event;
   const steps: Readonly<Record<string, number>> = {
     ArrowLeft: -1,
@@ -191,8 +192,8 @@ function move(event: KeyboardEvent<HTMLElement>, columns: number): void {
   const step = steps[key];
   if (step === undefined) return;
   event.preventDefault();
-  const all = currentTarget.closest('.gallery-lines');
-  const tiles = [...(all?.querySelectorAll<HTMLElement>('.gallery-tile') ?? [])];
+  const grid = currentTarget.closest('.gallery-lines');
+  const tiles = [...(grid?.querySelectorAll<HTMLElement>('.gallery-tile') ?? [])];
   const at = tiles.indexOf(currentTarget);
   tiles[Math.min(tiles.length - 1, Math.max(0, at + step))]?.focus();
 }
@@ -209,7 +210,7 @@ const Tile = memo(function Tile(props: {
 }) {
   const { columns, isFirst, onChoose, sent, size } = props;
   const { file, id } = sent;
-  const words = useByline(sent);
+  const byline = useByline(sent);
   const Icon = file.media === 'video' ? Film : Image;
   return (
     <button
@@ -217,10 +218,10 @@ const Tile = memo(function Tile(props: {
       className="gallery-tile"
       style={{ width: `${size}px`, height: `${size}px` }}
       tabIndex={isFirst ? 0 : -1}
-      aria-label={`${t.files.named(t.files.media[file.media], file.name)}, ${words}`}
-      title={`${words}\n${formatFull(sent.sentAt)}`}
+      aria-label={`${t.files.named(t.files.media[file.media], file.name)}, ${byline}`}
+      title={`${byline}\n${formatFull(sent.sentAt)}`}
       onClick={() => onChoose(id)}
-      onKeyDown={(event) => move(event, columns)}
+      onKeyDown={(event) => moveFocus(event, columns)}
     >
       {file.thumbnail.length > 0 && (
         <img

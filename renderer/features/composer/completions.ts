@@ -40,7 +40,7 @@ export type Completion =
 const SMILEY_MAX = 3;
 
 /** Maximum number of suggestions. */
-const OFFERED_MAX = 30;
+const SUGGESTIONS_MAX = 30;
 
 /** Trigger patterns. Names may have several words. An emoji needs two letters, or every `:P` would open the list. */
 const TRIGGERS = [
@@ -64,8 +64,8 @@ export function completionsFor(
   { kind, typed }: CompletionQuery,
   emojis: readonly NamedEmoji[],
 ): readonly Completion[] {
-  if (kind === 'name') return namesFor(state, typed).slice(0, OFFERED_MAX);
-  if (kind === 'emoji') return emojisFor(typed, emojis).slice(0, OFFERED_MAX);
+  if (kind === 'name') return namesFor(state, typed).slice(0, SUGGESTIONS_MAX);
+  if (kind === 'emoji') return emojisFor(typed, emojis).slice(0, SUGGESTIONS_MAX);
   return commandsFor(state, typed);
 }
 
@@ -96,7 +96,7 @@ function emojisFor(typed: string, emojis: readonly NamedEmoji[]): readonly Compl
     return others.some((other) => other.startsWith(typed)) ? 3 : 4;
   };
   return emojis
-    .map((one) => ({ ...one, rank: rankOf(one) }))
+    .map((emoji) => ({ ...emoji, rank: rankOf(emoji) }))
     .filter(({ rank }) => rank < 4)
     .toSorted((a, b) => a.rank - b.rank)
     .map(({ emoji, label, rank }) => ({

@@ -103,7 +103,7 @@ export function Composer({ hint }: { readonly hint: string }) {
       {draftTarget !== null && <DraftTargetLine draftTarget={draftTarget} />}
       <DiscardedRecording refocus={() => field.current?.focus()} />
       <FileCards files={files} />
-      <OfferedLinkPreview of={compose.link} refocus={() => field.current?.focus()} />
+      <OfferedLinkPreview offer={compose.link} refocus={() => field.current?.focus()} />
       {isRecording && (
         <VoiceRecorder
           isHeld={recording === 'held'}
@@ -120,7 +120,7 @@ export function Composer({ hint }: { readonly hint: string }) {
             <CreateMenu />
           </>
         )}
-        <Field field={field} id={id} compose={compose} completion={completion} />
+        <ComposerField field={field} id={id} compose={compose} completion={completion} />
         {/* No emoji button in touch mode, because the on-screen keyboard has its own emoji. */}
         {!isTouch && (
           <PopoverButton
@@ -149,13 +149,13 @@ export function Composer({ hint }: { readonly hint: string }) {
       </div>
       <FormatBar field={field} text={text} />
       <div className="composer-line" id={`${id}-line`}>
-        <ComposerLine error={compose.error} hint={hint} bytes={compose.bytes} text={text} />
+        <StatusLine error={compose.error} hint={hint} bytes={compose.bytes} text={text} />
       </div>
     </form>
   );
 }
 
-function Field(props: {
+function ComposerField(props: {
   readonly field: RefObject<HTMLTextAreaElement | null>;
   /** Prefix for the DOM ids of the suggestions and of the status line. */
   readonly id: string;
@@ -208,7 +208,7 @@ function Field(props: {
       aria-autocomplete="list"
       aria-controls={`${id}-offers`}
       aria-activedescendant={
-        completion.chosen < 0 ? undefined : `${id}-offers-${completion.chosen}`
+        completion.selectedIndex < 0 ? undefined : `${id}-offers-${completion.selectedIndex}`
       }
       placeholder={isTouch ? t.composer.field : placeholderIn(group)}
       value={text}
@@ -275,8 +275,8 @@ function DraftTargetLine({ draftTarget }: { readonly draftTarget: DraftTarget })
 
 /** The suggestion list. The focus stays in the input. */
 function Completions(props: ReturnType<typeof useCompletion> & { readonly id: string }) {
-  const { choose, chosen, id, offered } = props;
-  const [first] = offered;
+  const { choose, id, selectedIndex, suggestions } = props;
+  const [first] = suggestions;
   return (
     <div
       className="composer-offers menu"
@@ -285,15 +285,15 @@ function Completions(props: ReturnType<typeof useCompletion> & { readonly id: st
       aria-label={first === undefined ? t.palette.offers : COMPLETION_TITLES[first.kind]()}
       hidden={first === undefined}
     >
-      {offered.map((completion, index) => (
+      {suggestions.map((completion, index) => (
         <ComboboxOption
           key={keyOf(completion)}
           id={`${id}-${index}`}
           className="menu-item"
-          isChosen={index === chosen}
+          isChosen={index === selectedIndex}
           onChoose={() => choose(completion)}
         >
-          <CompletionLabel of={completion} />
+          <CompletionLabel completion={completion} />
         </ComboboxOption>
       ))}
     </div>
@@ -312,29 +312,29 @@ function keyOf(completion: Completion): string {
   return completion.kind === 'name' ? (completion.who ?? '') : completion.emoji;
 }
 
-function CompletionLabel({ of }: { readonly of: Completion }) {
-  switch (of.kind) {
+function CompletionLabel({ completion }: { readonly completion: Completion }) {
+  switch (completion.kind) {
     case 'name':
-      return of.who === null ? (
+      return completion.who === null ? (
         <>
-          <bdi>@{of.name}</bdi>
+          <bdi>@{completion.name}</bdi>
           <span className="composer-quiet">{t.composer.everybody}</span>
         </>
       ) : (
-        <MemberLabel name={of.name} who={of.who} />
+        <MemberLabel name={completion.name} who={completion.who} />
       );
     case 'emoji':
       return (
         <>
-          <span className="composer-sign">{of.emoji}</span>
-          <bdi>{of.name}</bdi>
+          <span className="composer-sign">{completion.emoji}</span>
+          <bdi>{completion.name}</bdi>
         </>
       );
     case 'command': {
-      const [chord] = shortcutsOf(of.command);
+      const [chord] = shortcutsOf(completion.command);
       return (
         <>
-          <bdi>{of.label}</bdi>
+          <bdi>{completion.label}</bdi>
           {chord !== undefined && <Keys chord={chord} />}
         </>
       );
@@ -379,7 +379,7 @@ function NotSentYet({ texts }: { readonly texts: readonly SubmittedText[] }) {
  * Fixed-height status line, usually empty. In order of priority, it shows: an error, the text's size near the limit, a spoiler
  * warning, the typing indicator, why messages are pending, or formatting help.
  */
-function ComposerLine(props: {
+function StatusLine(props: {
   readonly error: string | null;
   readonly hint: string;
   readonly bytes: number;

@@ -16,14 +16,14 @@ import { insertAtCursor } from '../../ui/insert-text.ts';
 import './drop-zone.css';
 
 /** Position of a drag over the window. */
-interface Over {
+interface DragPosition {
   /** The group list entry under the pointer; null elsewhere. */
-  readonly listed: GroupRef | null;
+  readonly listedGroup: GroupRef | null;
 }
 
 export function DropZone() {
-  const [over, setOver] = useState<Over | null>(null);
-  const group = useChat(({ app }) => over?.listed ?? app.selected);
+  const [drag, setDrag] = useState<DragPosition | null>(null);
+  const group = useChat(({ app }) => drag?.listedGroup ?? app.selected);
   const rejection = useChat((state) => rejectionIn(state, group));
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
   const acceptsFiles = rejection === null;
@@ -36,19 +36,19 @@ export function DropZone() {
     if (!hasFiles && isField(event.target)) return;
     event.preventDefault();
     transfer.dropEffect = acceptsFiles ? 'copy' : 'none';
-    if (hasFiles) setOver({ listed: groupBelow(event.target) });
+    if (hasFiles) setDrag({ listedGroup: groupAt(event.target) });
   });
   // `relatedTarget` is null once the pointer has left the window.
   useListener(window, 'dragleave', (event) => {
-    if (event.relatedTarget === null) setOver(null);
+    if (event.relatedTarget === null) setDrag(null);
   });
   useListener(window, 'drop', (event) => {
     const transfer = event.dataTransfer;
-    setOver(null);
+    setDrag(null);
     if (transfer === null || isOwn.current) return;
     if (isImageUrlOnly(transfer)) showWarning(t.files.onlyAddress);
     if (!transfer.types.includes('Files')) {
-      if (!isField(event.target)) write(event, transfer.getData('text/plain'));
+      if (!isField(event.target)) insertDroppedText(event, transfer.getData('text/plain'));
       return;
     }
     event.preventDefault();
@@ -59,7 +59,7 @@ export function DropZone() {
     // Attachments appear above the composer, which is hidden in selection mode.
     endSelection();
     attachFiles(files, group);
-    if (groupBelow(event.target) !== null) void selectGroup({ group });
+    if (groupAt(event.target) !== null) void selectGroup({ group });
   });
   // Files are attached to the draft even if they are pasted into the search or a dialog.
   useListener(window, 'paste', (event) => {
@@ -72,11 +72,11 @@ export function DropZone() {
     attachFiles(files);
   });
 
-  if (over === null) return null;
-  const Sign = acceptsFiles ? Upload : Ban;
+  if (drag === null) return null;
+  const Icon = acceptsFiles ? Upload : Ban;
   return (
     <div className="drop-zone" data-refused={!acceptsFiles}>
-      <Sign size={32} aria-hidden />
+      <Icon size={32} aria-hidden />
       <p>{rejection ?? t.files.dropFor(sanitizeLine(title))}</p>
     </div>
   );
@@ -84,7 +84,7 @@ export function DropZone() {
 
 /** Why a group cannot accept files now; null if it can. */
 function rejectionIn({ app, phase, status }: ChatState, ref: GroupRef | null): string | null {
-  const group = app.groups.find((one) => one.ref === ref);
+  const group = app.groups.find((card) => card.ref === ref);
   if (group === undefined) return t.files.noGroup;
   const isShown = ref === app.selected;
   if (isShown && removerName(status) !== null) return t.files.closed;
@@ -109,7 +109,7 @@ function useOwnDrag(): RefObject<boolean> {
 }
 
 /** Inserts dropped text into the composer, wherever it was dropped. */
-function write(event: DragEvent, text: string): void {
+function insertDroppedText(event: DragEvent, text: string): void {
   event.preventDefault();
   const field = document.querySelector<HTMLTextAreaElement>('.composer-field');
   if (text !== '') insertAtCursor(field, text);
@@ -119,7 +119,7 @@ function isField(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches('input, textarea');
 }
 
-function groupBelow(target: EventTarget | null): GroupRef | null {
+function groupAt(target: EventTarget | null): GroupRef | null {
   const line = target instanceof Element ? target.closest<HTMLElement>('[data-ref]') : null;
   return line?.dataset['ref'] ?? null;
 }

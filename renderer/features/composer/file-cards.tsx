@@ -27,7 +27,7 @@ export function FileCards({ files }: { readonly files: readonly DraftAttachment[
   const sending = files.filter(({ uploadedBytes }) => uploadedBytes !== null);
   return (
     <>
-      {sending.length > 0 && <Sending files={sending} />}
+      {sending.length > 0 && <SendingFiles files={sending} />}
       {waiting.length > 0 && (
         <>
           <CardList files={waiting} />
@@ -45,14 +45,14 @@ function CardList({ files }: { readonly files: readonly DraftAttachment[] }) {
       {files.length > MANY_ATTACHMENTS ? (
         <SummaryCard files={files} />
       ) : (
-        files.map((file) => <FileCard key={file.id} of={file} />)
+        files.map((file) => <FileCard key={file.id} attachment={file} />)
       )}
     </ul>
   );
 }
 
 /** The files that are being uploaded, with their caption, so that they look neither like a draft nor lost. */
-function Sending({ files }: { readonly files: readonly DraftAttachment[] }) {
+function SendingFiles({ files }: { readonly files: readonly DraftAttachment[] }) {
   const captions = new Set(files.flatMap(({ sending }) => sending?.text || []));
   return (
     <section className="file-sending" aria-label={t.delivery.sending}>
@@ -137,8 +137,8 @@ function SummaryCard({ files }: { readonly files: readonly DraftAttachment[] }) 
   );
 }
 
-function FileCard({ of }: { readonly of: DraftAttachment }) {
-  const { fileMetadata, file, id, isLost, uploadedBytes } = of;
+function FileCard({ attachment }: { readonly attachment: DraftAttachment }) {
+  const { fileMetadata, file, id, isLost, uploadedBytes } = attachment;
   const { detachFile } = useActions();
   return (
     <li
@@ -147,7 +147,7 @@ function FileCard({ of }: { readonly of: DraftAttachment }) {
       data-lost={isLost}
       title={isLost ? t.files.unreadable(sanitizeLine(file.name)) : file.name}
     >
-      <CardBody {...of} />
+      <CardBody {...attachment} />
       {uploadedBytes !== null && (
         <progress
           aria-label={t.files.sending(file.name)}
@@ -169,7 +169,7 @@ function FileCard({ of }: { readonly of: DraftAttachment }) {
 
 function CardBody({ fileMetadata, file, isLost }: DraftAttachment) {
   const metadata = isLost ? null : fileMetadata;
-  if (metadata?.media === 'sound') return <DraftAudio facts={metadata} file={file} />;
+  if (metadata?.media === 'sound') return <DraftAudio metadata={metadata} file={file} />;
   if (metadata !== null && metadata.thumbnail.length > 0) {
     const { media, thumbnail } = metadata;
     const alt = t.files.named(t.files.media[media], file.name);

@@ -16,19 +16,19 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
   const { run } = useActions();
   const [cursor, setCursor] = useState(0);
   /** Index selected with the arrow keys; null until one is pressed. */
-  const [at, setAt] = useState<number | null>(null);
+  const [arrowIndex, setArrowIndex] = useState<number | null>(null);
   /** Position of the trigger character whose suggestions were dismissed or accepted. */
-  const [done, setDone] = useState<number | null>(null);
+  const [closedAt, setClosedAt] = useState<number | null>(null);
   const query = completionQueryIn(text.slice(0, cursor));
-  const isOpen = query !== null && query.from !== done;
+  const isOpen = query !== null && query.from !== closedAt;
   // Start loading the emoji data at the colon: a fast typist would otherwise press Enter before it arrives.
   const emojis = useEmojis(text.slice(0, cursor).endsWith(':') || query?.kind === 'emoji');
   // Suggestions may depend on any state, so subscribe to all of it, but only while the list is open.
-  const state = useChat((now) => (isOpen ? now : null));
+  const state = useChat((chat) => (isOpen ? chat : null));
   const suggestions = isOpen && state !== null ? completionsFor(state, query, emojis) : [];
   const [first] = suggestions;
-  const isMeant = first?.kind !== 'emoji' || first.isPreselected;
-  const selectedIndex = Math.min(at ?? (isMeant ? 0 : NONE), suggestions.length - 1);
+  const isPreselected = first?.kind !== 'emoji' || first.isPreselected;
+  const selectedIndex = Math.min(arrowIndex ?? (isPreselected ? 0 : NONE), suggestions.length - 1);
 
   function choose(completion: Completion): void {
     if (query === null) return;
@@ -46,7 +46,7 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
       to,
       text: isName ? `@${completion.name} ` : completion.emoji,
     });
-    setDone(from);
+    setClosedAt(from);
   }
 
   /** Returns true if the suggestion list consumed the key. */
@@ -54,29 +54,29 @@ export function useCompletion(field: RefObject<HTMLTextAreaElement | null>, text
     const option = suggestions[Math.max(selectedIndex, 0)];
     if (option === undefined) return false;
     // As in other chat apps, a closing colon completes an emoji shortcode.
-    const isEnd = event.key === ':' && option.kind === 'emoji';
-    if (event.shiftKey && !isEnd) return false;
+    const isClosingColon = event.key === ':' && option.kind === 'emoji';
+    if (event.shiftKey && !isClosingColon) return false;
     if (event.key === 'Enter' && selectedIndex === NONE) return false;
-    if (event.key === 'ArrowDown') setAt((selectedIndex + 1) % suggestions.length);
+    if (event.key === 'ArrowDown') setArrowIndex((selectedIndex + 1) % suggestions.length);
     else if (event.key === 'ArrowUp')
-      setAt((selectedIndex > 0 ? selectedIndex : suggestions.length) - 1);
-    else if (event.key === 'Enter' || event.key === 'Tab' || isEnd) choose(option);
-    else if (event.key === 'Escape') setDone(query?.from ?? null);
+      setArrowIndex((selectedIndex > 0 ? selectedIndex : suggestions.length) - 1);
+    else if (event.key === 'Enter' || event.key === 'Tab' || isClosingColon) choose(option);
+    else if (event.key === 'Escape') setClosedAt(query?.from ?? null);
     else return false;
     event.preventDefault();
     return true;
   }
 
   return {
-    offered: suggestions,
-    chosen: selectedIndex,
+    suggestions,
+    selectedIndex,
     choose,
     handleKey,
     /** Call when the cursor or the text changes. */
-    onCursorChange: (now: number): void => {
-      setCursor(now);
-      setAt(null);
-      if (now <= (done ?? -1)) setDone(null);
+    onCursorChange: (position: number): void => {
+      setCursor(position);
+      setArrowIndex(null);
+      if (position <= (closedAt ?? -1)) setClosedAt(null);
     },
   };
 }

@@ -24,6 +24,7 @@ export interface SubmittedText {
   readonly text: string;
 }
 
+/** The state of the input, for a new message or for an edit. `hasFiles`: the draft has attachments that are not sent yet. */
 export function useCompose(hasFiles: boolean) {
   const draftTarget = useChat((state) => state.draftTarget);
   const { setDiscardedRecording, openDialog } = useActions();
@@ -134,7 +135,7 @@ function useDraft(replyTo: MessageId | null, hasFiles: boolean) {
       // The text is already sent. If this fails, the link just has no preview.
       void addLinkPreview({ group, message: outcome.value, preview });
     }
-    setSubmitted((all) => all.filter((one) => one.key !== key));
+    setSubmitted((texts) => texts.filter((other) => other.key !== key));
     // Another group or topic may be selected by now; the original draft still holds the text.
     if (outcome.ok || !mounted.current) return;
     setError(outcome.error.message);

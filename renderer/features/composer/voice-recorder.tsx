@@ -6,7 +6,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { setActivePlayer } from '../media/audio/player.ts';
-import { LEVELS_A_SECOND, Recording } from '../media/audio/recording.ts';
+import { LEVELS_PER_SECOND, Recording } from '../media/audio/recording.ts';
 import { onBeforeUnload } from '../../store/before-unload.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isDraftShown } from '../../store/topics.ts';
@@ -64,7 +64,7 @@ export function VoiceRecorder(props: VoiceRecorderProps) {
         onClick={cancel}
       />
       <span className="voice-time" role="timer">
-        {formatMediaDuration(levels.length / LEVELS_A_SECOND)}
+        {formatMediaDuration(levels.length / LEVELS_PER_SECOND)}
       </span>
       <div className="voice-levels" aria-hidden>
         {levels.slice(-SHOWN_LEVELS).map((level, index) => (
@@ -100,31 +100,31 @@ function useRecording({ isHeld, onEnd, replyTo }: VoiceRecorderProps) {
   useEffect(() => {
     // Pause playback, which the microphone would pick up.
     setActivePlayer(null);
-    const now = new Recording(setLevels);
-    recording.current = now;
-    const handled = now.ended.then((ended) => {
+    const started = new Recording(setLevels);
+    recording.current = started;
+    const handled = started.ended.then((ended) => {
       end.current();
       if (!ended.ok) actions.showWarning(t.voice[ended.error]);
       if (!ended.ok || ended.value === null) return;
       const recorded = { group, topic, ...ended.value };
-      const chosen = outcome.current;
-      if (chosen.kind === 'sent')
-        void actions.sendRecording({ ...recorded, replyTo: chosen.replyTo });
-      else if (chosen.kind === 'kept') actions.keepRecording(recorded);
+      const decision = outcome.current;
+      if (decision.kind === 'sent')
+        void actions.sendRecording({ ...recorded, replyTo: decision.replyTo });
+      else if (decision.kind === 'kept') actions.keepRecording(recorded);
       else actions.setDiscardedRecording(recorded);
     });
     const stopBeforeUnload = onBeforeUnload(() => {
-      now.stop();
+      started.stop();
       return handled.then(actions.untilFilesStored);
     });
     return () => {
       stopBeforeUnload();
-      now.stop();
+      started.stop();
     };
   }, [actions, group, topic]);
-  const finish = (chosen: Outcome): void => {
+  const finish = (decision: Outcome): void => {
     // The first decision wins: the mouse may be released after Escape.
-    if (outcome.current.kind === 'kept') outcome.current = chosen;
+    if (outcome.current.kind === 'kept') outcome.current = decision;
     recording.current?.stop();
   };
   const send = (): void => {

@@ -58,16 +58,16 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
     useShallow((chat) => (row.kind === 'message' ? deliveryOf(chat, row) : null)),
   );
   if (row.kind === 'placeholder') return <PlaceholderLine />;
-  const { beginsDay, isOfOtherDay } = inCalendar(props.calendarTime, newestAbove, today);
+  const { beginsDay, isOfOtherDay } = dayDividerFor(props.calendarTime, newestAbove, today);
   // For `isOutOfOrder`, ignore a system row above: a message sent with a join request is always older than its author's “joined” row.
   const messageAboveAt = above?.kind === 'message' ? Math.min(above.sentAt, newestAbove) : 0;
-  const day = above?.kind !== 'placeholder' && beginsDay;
+  const hasDayDivider = above?.kind !== 'placeholder' && beginsDay;
   const hasProtocolLine = showsProtocol && row.protocol !== null;
   const seqAbove = above === null || above.kind === 'placeholder' ? null : above.seq;
   const isBelowProtocol = hasProtocolLine || (showsProtocol && props.isBelowTrailingProtocol);
   const isSetApart =
     props.isBelowHistoryGap ||
-    day ||
+    hasDayDivider ||
     hasUnreadDivider ||
     isBelowProtocol ||
     joinedAbove !== undefined;
@@ -77,7 +77,7 @@ export const ConversationRow = memo(function ConversationRow(props: Conversation
       {hasProtocolLine && (
         <ProtocolLine summary={row.protocol} isFirst={above?.kind === 'message'} />
       )}
-      {day && <DayDivider day={formatDay(props.calendarTime, today)} />}
+      {hasDayDivider && <DayDivider day={formatDay(props.calendarTime, today)} />}
       {hasUnreadDivider && <UnreadDivider />}
       {joinedAbove && <PendingJoinLine people={joinedAbove} isFirst={above?.kind === 'message'} />}
       {row.kind === 'system' && (
@@ -141,11 +141,11 @@ function displayStateOf(chat: ChatState, row: ShownRow, selfPerson: PersonKey) {
  * Decides on the day divider. Rows are in sequence order, and a message may become final days after it was written, so
  * a day gets its divider only once. A future timestamp starts no day.
  */
-function inCalendar(sentAt: number, newestAbove: number, today: number) {
-  const [written, begun] = [dayOf(sentAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
+function dayDividerFor(sentAt: number, newestAbove: number, today: number) {
+  const [writtenDay, newestDay] = [dayOf(sentAt), newestAbove === 0 ? 0 : dayOf(newestAbove)];
   return {
-    beginsDay: written > begun && written <= today,
-    isOfOtherDay: written < begun || written > today,
+    beginsDay: writtenDay > newestDay && writtenDay <= today,
+    isOfOtherDay: writtenDay < newestDay || writtenDay > today,
   };
 }
 

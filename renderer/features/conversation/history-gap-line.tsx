@@ -15,7 +15,7 @@ import './history-gap-line.css';
 const STILL_OPEN_MS = 10 * 60_000;
 
 /** How much of the history is loaded, from 0 to 1; null if it is not on its way. */
-function loadedShare({ status }: ChatState): number | null {
+function loadedFraction({ status }: ChatState): number | null {
   if (status === null) return 0;
   const { commit, mailbox, peers, progress } = status;
   if (progress !== null) return Math.min(1, progress.at / Math.max(1, progress.target));
@@ -33,8 +33,8 @@ function othersOpenUntil(state: ChatState): number {
 }
 
 /** Says that earlier messages are loading, or why they are missing. Empty if they are not loading although another member may be online. */
-export function useHistoryWords(): string {
-  const share = useChat(loadedShare);
+export function useHistoryGapText(): string {
+  const fraction = useChat(loadedFraction);
   const openUntil = useChat(othersOpenUntil);
   const [now, setNow] = useState(Date.now);
   useEffect(() => {
@@ -45,12 +45,12 @@ export function useHistoryWords(): string {
     );
     return () => clearTimeout(timer);
   }, [now, openUntil]);
-  if (share !== null) return t.conversation.earlierLoading(Math.floor(100 * share));
+  if (fraction !== null) return t.conversation.earlierLoading(Math.floor(100 * fraction));
   return now < openUntil ? '' : t.conversation.earlierMissing;
 }
 
 export function HistoryGapLine() {
-  const words = useHistoryWords();
+  const words = useHistoryGapText();
   if (words === '') return null;
   return (
     <div className="divider divider-history-gap" role="note" aria-label={words}>

@@ -38,7 +38,7 @@ import { MessagePopups } from '../message/message-popups.tsx';
 import { useSearchHighlights } from '../search/use-highlights.ts';
 import { useAnnouncement } from './use-announcement.ts';
 import { EmptyConversation, InviteBar } from './empty-conversation.tsx';
-import { useHistoryWords } from './history-gap-line.tsx';
+import { useHistoryGapText } from './history-gap-line.tsx';
 import { endsOfSelection } from './text-selection.ts';
 import { useCopying } from './use-copying.ts';
 import { useReadProgress } from './use-read-progress.ts';
@@ -55,7 +55,7 @@ const ROW_ESTIMATE = 44;
 const END_THRESHOLD = 48;
 
 /** Margin above the row that the list scrolls to, px. It shows that there are earlier rows. */
-const ROOM_ABOVE = 32;
+const MARGIN_ABOVE = 32;
 
 /** A threshold that no distance can meet, which disables auto-scrolling. */
 const NEVER = -1;
@@ -80,10 +80,10 @@ interface MessageListProps {
 export function MessageList(props: MessageListProps) {
   const rowGeneration = useChat((state) => state.conversation.rowGeneration);
   const isEmpty = useChat((state) => totalRowCount(state.conversation) === 0);
-  return <NumberedList key={`${rowGeneration} ${isEmpty}`} {...props} />;
+  return <VirtualMessageList key={`${rowGeneration} ${isEmpty}`} {...props} />;
 }
 
-function NumberedList(props: MessageListProps) {
+function VirtualMessageList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
   const { dividerIndex, hasMissedMessages, unreadCount } = useChat((state) => state.attention);
   const { setViewingEnd, setPresent } = useActions();
@@ -155,7 +155,7 @@ function NumberedList(props: MessageListProps) {
 }
 
 function MissingHistory() {
-  const words = useHistoryWords();
+  const words = useHistoryGapText();
   const isWaiting = useChat(({ status }) => status !== null && isAlone(status));
   return isWaiting ? words : t.conversation.earlierLoading(0);
 }
@@ -229,14 +229,14 @@ function useList(conversation: ConversationState, missed: RowIndex | null) {
   const { atEnd, band, jump, jumping, setAtEnd, setBand, setJumping, jumpToAnchor, jumpTarget } =
     scroll;
   const followsEnd = atEnd && missed === null && jumpTarget === null;
-  const rows = useRows({ scroller, conversation, band, followsEnd });
+  const rows = useRowVirtualizer({ scroller, conversation, band, followsEnd });
   const { virtualizer } = rows;
   useLoadedRange(virtualizer, { band, setBand, total, rowCount: conversation.rowCount, jumping });
   const { trackScroll, showsEnd } = useScrollEffects(scroller, rows, { ...scroll, missed, total });
 
   function onScroll(): void {
     trackScroll();
-    setJumping((now) => (now === 'landing' ? null : now));
+    setJumping((current) => (current === 'landing' ? null : current));
   }
 
   /** Stops following the end before row heights change, until the end's position is known again. */
@@ -327,7 +327,7 @@ function useScrollState(total: number, missed: RowIndex | null) {
 /** Performs the pending jump and holds the position while row heights change. */
 function useScrollEffects(
   scroller: RefObject<HTMLDivElement | null>,
-  { count: length, virtualizer }: ReturnType<typeof useRows>,
+  { count: length, virtualizer }: ReturnType<typeof useRowVirtualizer>,
   scroll: ScrollState & { readonly missed: RowIndex | null; readonly total: number },
 ) {
   const { atEnd, band, jumping, missed, setAtEnd, setJumping, setJumpTarget, total, jumpTarget } =
@@ -346,7 +346,7 @@ function useScrollEffects(
       const index = rowIndex - band.from;
       const [top = 0] = virtualizer.getOffsetForIndex(index, 'start') ?? [];
       if (offsetTop === null) virtualizer.scrollToIndex(index, { align: 'center' });
-      else virtualizer.scrollToOffset(top + ROOM_ABOVE - offsetTop);
+      else virtualizer.scrollToOffset(top + MARGIN_ABOVE - offsetTop);
     },
     [band.from, virtualizer],
   );
@@ -362,7 +362,7 @@ function useScrollEffects(
     const target = missed === null ? null : virtualizer.getOffsetForIndex(missedIndex, 'start');
     const [offset] = target ?? [];
     const isPast =
-      !isPinned.current && (offset ?? 0) + ROOM_ABOVE < (scroller.current?.scrollTop ?? 0);
+      !isPinned.current && (offset ?? 0) + MARGIN_ABOVE < (scroller.current?.scrollTop ?? 0);
     if (offset === undefined || isPast) {
       virtualizer.scrollToEnd();
       return;
@@ -454,13 +454,13 @@ function useScrollPin(
   return isPinned;
 }
 
-function useRows(at: {
+function useRowVirtualizer(options: {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly conversation: ConversationState;
   readonly band: Band;
   readonly followsEnd: boolean;
 }) {
-  const { band, conversation, followsEnd, scroller } = at;
+  const { band, conversation, followsEnd, scroller } = options;
   const { foldedPending, rowCount } = conversation;
   const { from } = band;
   const total = totalRowCount(conversation);
@@ -506,7 +506,7 @@ function useRows(at: {
     overscan: useDeferredValue(OVERSCAN, 0),
     paddingStart: 16,
     paddingEnd: 8,
-    scrollPaddingStart: ROOM_ABOVE,
+    scrollPaddingStart: MARGIN_ABOVE,
     anchorTo: 'end',
     followOnAppend: followsEnd,
     // Disable auto-scrolling unless `followsEnd`: a user who has scrolled up may still be within `END_THRESHOLD` of the end.
@@ -520,7 +520,7 @@ function useRows(at: {
 /** Loads rows near the viewport, and moves the band before the viewport reaches its edge. */
 function useLoadedRange(
   virtualizer: RowVirtualizer,
-  at: {
+  options: {
     readonly band: Band;
     readonly setBand: ScrollState['setBand'];
     readonly total: number;
@@ -529,7 +529,7 @@ function useLoadedRange(
   },
 ): void {
   const { showRange } = useActions();
-  const { band, jumping, rowCount, setBand, total } = at;
+  const { band, jumping, rowCount, setBand, total } = options;
   const first = band.from + (virtualizer.range?.startIndex ?? 0);
   const last = band.from + (virtualizer.range?.endIndex ?? 0);
   // The range is stale until a jump has landed.
@@ -538,7 +538,7 @@ function useLoadedRange(
     if (!isRangeCurrent || rowCount === 0) return;
     const moved = awaitsScrollEvent(virtualizer) ? band : moveBand(band, { first, last }, total);
     // A jump may have replaced the band between the render and this effect.
-    if (moved !== band) setBand((now) => (now === band ? moved : now));
+    if (moved !== band) setBand((current) => (current === band ? moved : current));
     if (first > rowCount) return;
     showRange(Math.max(1, first - LOAD_AHEAD), Math.min(rowCount, last + LOAD_AHEAD));
   }, [band, first, isRangeCurrent, last, rowCount, setBand, showRange, total, virtualizer]);
@@ -557,7 +557,7 @@ function awaitsScrollEvent({ scrollElement, scrollOffset }: RowVirtualizer): boo
 function useStickToEnd(
   scroller: RefObject<HTMLDivElement | null>,
   virtualizer: RowVirtualizer,
-  at: {
+  options: {
     readonly atEnd: boolean;
     readonly isPinned: RefObject<boolean>;
     readonly setAtEnd: (atEnd: boolean) => void;
@@ -565,7 +565,7 @@ function useStickToEnd(
     readonly restoreScroll: () => void;
   },
 ): () => void {
-  const { atEnd, restoreScroll, isPinned, isEndBand, setAtEnd } = at;
+  const { atEnd, restoreScroll, isPinned, isEndBand, setAtEnd } = options;
   const isAtEndRef = useRef(atEnd);
   const top = useRef(0);
   const zoom = useRef(devicePixelRatio);

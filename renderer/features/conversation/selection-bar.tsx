@@ -19,23 +19,23 @@ export function SelectionBar() {
   const { copyText, endSelection, openDialog } = useActions();
   useBackGesture(true, endSelection);
   const [isDeleting, setDeleting] = useState(false);
-  const state = useChat((now) => now);
+  const state = useChat((chat) => chat);
   const { status } = state;
   const today = useToday();
   const chosen = selectedMessages(state);
-  const isNone = chosen.length === 0;
+  const isEmpty = chosen.length === 0;
   const canDelete = chosen.some((message) => isChangeable(status, message));
 
   async function copy(): Promise<void> {
-    if (isNone) return;
+    if (isEmpty) return;
     if (await copyText({ text: transcriptOf(chosen, status, today) })) endSelection();
   }
 
-  useFirstBox();
+  useInitialCheckboxFocus();
   // Escape leaves selection mode and the copy shortcut copies the selection, unless another element handles the key.
   useListener(window, 'keydown', (event) => {
     const { ctrlKey, key, metaKey, target } = event;
-    if (event.defaultPrevented || !belongsHere(target)) return;
+    if (event.defaultPrevented || !isInConversation(target)) return;
     const isCopy = (ctrlKey || metaKey) && key.toLowerCase() === 'c';
     if (key !== 'Escape' && !isCopy) return;
     event.preventDefault();
@@ -53,20 +53,25 @@ export function SelectionBar() {
           onClick={endSelection}
         />
         <p role="status">{t.choice.chosen(chosen.length)}</p>
-        <Act Icon={Copy} label={t.common.copy} isPossible={!isNone} onClick={() => void copy()} />
+        <ActionButton
+          Icon={Copy}
+          label={t.common.copy}
+          isEnabled={!isEmpty}
+          onClick={() => void copy()}
+        />
         {otherGroups(state).length > 0 && (
-          <Act
+          <ActionButton
             Icon={Forward}
             label={t.message.forward}
-            isPossible={!isNone}
+            isEnabled={!isEmpty}
             onClick={() => openDialog(forwardDialogFor(chosen, status))}
           />
         )}
-        <Act
+        <ActionButton
           Icon={Trash2}
           label={t.message.delete}
-          isPossible={canDelete}
-          hint={isNone || canDelete ? undefined : t.choice.onlyOwn}
+          isEnabled={canDelete}
+          hint={isEmpty || canDelete ? undefined : t.choice.onlyOwn}
           onClick={() => setDeleting(true)}
         />
       </div>
@@ -81,18 +86,18 @@ export function SelectionBar() {
   );
 }
 
-function Act(props: {
+function ActionButton(props: {
   readonly label: string;
   /** Why the action is disabled, if that is not obvious. */
   readonly hint?: string | undefined;
-  readonly isPossible: boolean;
+  readonly isEnabled: boolean;
   readonly onClick: () => void;
   /** The icon, shown without the label in a narrow window. */
   readonly Icon: LucideIcon;
 }) {
-  const { hint, Icon, isPossible, onClick, label } = props;
+  const { hint, Icon, isEnabled, onClick, label } = props;
   return (
-    <Button title={hint ?? label} disabled={!isPossible} onClick={onClick}>
+    <Button title={hint ?? label} disabled={!isEnabled} onClick={onClick}>
       <Icon size={16} aria-hidden />
       <span>{label}</span>
     </Button>
@@ -100,7 +105,7 @@ function Act(props: {
 }
 
 /** Focuses the checkbox of the selected message, or else of the last visible one. */
-function useFirstBox(): void {
+function useInitialCheckboxFocus(): void {
   useEffect(() => {
     const boxes = [...document.querySelectorAll<HTMLInputElement>('.choice-box')];
     const bottom = document.querySelector('.list')?.getBoundingClientRect().bottom ?? 0;
@@ -111,7 +116,7 @@ function useFirstBox(): void {
 }
 
 /** Overlays and the search panel handle their own keys. */
-function belongsHere(target: EventTarget | null): boolean {
+function isInConversation(target: EventTarget | null): boolean {
   if (!(target instanceof Element)) return false;
   if (target.closest('dialog, [role="menu"], [role="dialog"]') !== null) return false;
   return target === document.body || target.closest('main') !== null;

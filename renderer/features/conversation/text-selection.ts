@@ -15,7 +15,7 @@ export function endsOfSelection(list: HTMLElement | null): readonly RowIndex[] {
 }
 
 /** The selected rows, if there are several. `last` is the position of the conversation's last row. */
-export function selectedIn(list: HTMLElement | null, last: RowIndex): RowRange | null {
+export function selectedRowRange(list: HTMLElement | null, last: RowIndex): RowRange | null {
   const range = selectedRange();
   if (list === null || range === null || range.collapsed) return null;
   const [rows] = list.children;
@@ -26,8 +26,8 @@ export function selectedIn(list: HTMLElement | null, last: RowIndex): RowRange |
   );
   const [top, bottom] = [slots[0], slots.at(-1)];
   if (top === undefined || bottom === undefined) return null;
-  const from = rowIndexOf(top) + (hasWords(range, top) ? 0 : 1);
-  const to = rowIndexOf(bottom) - (hasWords(range, bottom) ? 0 : 1);
+  const from = rowIndexOf(top) + (selectsTextIn(range, top) ? 0 : 1);
+  const to = rowIndexOf(bottom) - (selectsTextIn(range, bottom) ? 0 : 1);
   return from < to ? { from, to } : null;
 }
 
@@ -46,7 +46,7 @@ function rowIndexOf(slot: HTMLElement): RowIndex {
 }
 
 /** Whether the selection covers any text of this row. It may end before the row's first word, or start after the last word. */
-function hasWords(range: Range, slot: HTMLElement): boolean {
+function selectsTextIn(range: Range, slot: HTMLElement): boolean {
   const part = range.cloneRange();
   if (!slot.contains(range.startContainer)) part.setStart(slot, 0);
   if (!slot.contains(range.endContainer)) part.setEnd(slot, slot.childNodes.length);

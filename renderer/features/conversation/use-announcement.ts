@@ -24,39 +24,42 @@ export function useAnnouncement(selfPerson: PersonKey): string {
   const status = useChat((state) => state.status);
   const [text, setText] = useState('');
   const announced = useRef(conversation);
-  const awaitingNames = useRef<readonly Line[]>([]);
+  const awaitingNames = useRef<readonly AnnouncedMessage[]>([]);
   useEffect(() => {
     const before = announced.current;
     announced.current = conversation;
     // Don't announce the initial load.
     if (totalRowCount(before) === 0) return;
-    const added = before === conversation ? [] : newsOf(before, conversation);
+    const added = before === conversation ? [] : messagesAddedSince(before, conversation);
     const byOthers = added.filter(({ author }) => author !== selfPerson);
-    const news = byOthers.length > 0 ? byOthers : awaitingNames.current;
-    const lacksName = news.some(({ author }) => knownAuthorName(status, author) === null);
-    awaitingNames.current = lacksName ? news : [];
-    const describe = (line: Line): string =>
-      `${authorName(status, line.author)}: ${truncateToLength(concealSpoilers(line.text), ANNOUNCED_LENGTH)}`;
-    if (news.length > ANNOUNCED_MAX) setText(t.conversation.news(news.length));
-    else if (news.length > 0) setText(news.map(describe).join('. '));
+    const messages = byOthers.length > 0 ? byOthers : awaitingNames.current;
+    const lacksName = messages.some(({ author }) => knownAuthorName(status, author) === null);
+    awaitingNames.current = lacksName ? messages : [];
+    const describe = (message: AnnouncedMessage): string =>
+      `${authorName(status, message.author)}: ${truncateToLength(concealSpoilers(message.text), ANNOUNCED_LENGTH)}`;
+    if (messages.length > ANNOUNCED_MAX) setText(t.conversation.news(messages.length));
+    else if (messages.length > 0) setText(messages.map(describe).join('. '));
   }, [conversation, selfPerson, status]);
   return text;
 }
 
-/** Messages that are in `now` but not in `before`. */
-function newsOf(before: ConversationState, now: ConversationState): readonly Line[] {
+/** Messages that are in `after` but not in `before`. */
+function messagesAddedSince(
+  before: ConversationState,
+  after: ConversationState,
+): readonly AnnouncedMessage[] {
   const wasPending = new Set(before.pending.map(({ id }) => id));
-  const news: Line[] = now.foldedPending.rows.flatMap((row) =>
+  const messages: AnnouncedMessage[] = after.foldedPending.rows.flatMap((row) =>
     row.kind === 'text' && !wasPending.has(row.id) ? [row] : [],
   );
-  for (let rowIndex = now.rowCount; rowIndex > before.rowCount; rowIndex -= 1) {
-    const row = finalRowAt(now, rowIndex);
-    if (row?.kind === 'text' && !wasPending.has(row.id)) news.unshift(row);
+  for (let rowIndex = after.rowCount; rowIndex > before.rowCount; rowIndex -= 1) {
+    const row = finalRowAt(after, rowIndex);
+    if (row?.kind === 'text' && !wasPending.has(row.id)) messages.unshift(row);
   }
-  return news;
+  return messages;
 }
 
-interface Line {
+interface AnnouncedMessage {
   readonly author: PersonKey;
   readonly text: string;
 }

@@ -12,10 +12,10 @@ import { totalRowCount, rowsBetween, withPendingChanges } from '../../store/conv
 import type { ShownRow, RowRange } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { transcriptOf } from '../../store/conversation/transcript.ts';
-import { selectedIn } from './text-selection.ts';
+import { selectedRowRange } from './text-selection.ts';
 
 /** Rows per request. */
-const LOADED_AT_ONCE = 500;
+const PAGE_SIZE = 500;
 
 export function useCopying(
   list: RefObject<HTMLElement | null>,
@@ -24,21 +24,24 @@ export function useCopying(
   const { copyText, loadRows, showWarning } = useActions();
   const status = useChat((state) => state.status);
 
-  const inWords = (rows: readonly ShownRow[]): string => transcriptOf(rows, status, Date.now());
+  const toTranscript = (rows: readonly ShownRow[]): string =>
+    transcriptOf(rows, status, Date.now());
 
-  async function copyLater(span: RowRange): Promise<void> {
-    const rows = await load(conversation, span, loadRows);
-    const isCopied = rows !== null && (await copyText({ text: inWords(rows) }));
+  async function loadAndCopy(span: RowRange): Promise<void> {
+    const rows = await loadSpan(conversation, span, loadRows);
+    const isCopied = rows !== null && (await copyText({ text: toTranscript(rows) }));
     if (!isCopied) showWarning(t.conversation.notCopied);
   }
 
   useListener(document, 'copy', (event) => {
-    const span = isInField(event) ? null : selectedIn(list.current, totalRowCount(conversation));
+    const span = isInField(event)
+      ? null
+      : selectedRowRange(list.current, totalRowCount(conversation));
     if (span === null) return;
     event.preventDefault();
     const rows = rowsBetween(conversation, span);
-    if (rows === null) void copyLater(span);
-    else event.clipboardData?.setData('text/plain', inWords(rows));
+    if (rows === null) void loadAndCopy(span);
+    else event.clipboardData?.setData('text/plain', toTranscript(rows));
   });
 
   // Limits Select All to the conversation.
@@ -54,7 +57,7 @@ function isInField({ target }: ClipboardEvent): boolean {
 }
 
 /** Loads all rows of a span. Returns null if some are unavailable or their text exceeds the copy limit. */
-async function load(
+async function loadSpan(
   conversation: ConversationState,
   { from, to }: RowRange,
   loadRows: IpcRequests['loadRows'],
@@ -64,7 +67,7 @@ async function load(
   let length = 0;
   while (from + rows.length <= final) {
     const next = from + rows.length;
-    const limit = Math.min(LOADED_AT_ONCE, final - next + 1);
+    const limit = Math.min(PAGE_SIZE, final - next + 1);
     const loaded = await loadRows({ from: next, limit, ...topicFilterOf(conversation) });
     for (const row of loaded) if (row.kind === 'text') length += row.text.length;
     if (loaded.length === 0 || length > COPIED_LENGTH_MAX) return null;

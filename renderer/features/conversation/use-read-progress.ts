@@ -17,13 +17,13 @@ export function useReadProgress(
   isReading: boolean,
 ): void {
   const { readUpTo } = useActions();
-  const unseen = useChat((state) => (state.isCached ? 0 : state.attention.unreadCount));
+  const unreadCount = useChat((state) => (state.isCached ? 0 : state.attention.unreadCount));
   const bottom = (virtualizer.scrollOffset ?? 0) + (virtualizer.scrollRect?.height ?? 0);
   const last = virtualizer.getVirtualItems().findLast(({ end }) => end <= bottom);
   const rowIndex = isReading && last !== undefined ? first + last.index : null;
   useEffect(() => {
-    if (rowIndex === null || unseen === 0) return undefined;
+    if (rowIndex === null || unreadCount === 0) return undefined;
     const timer = setTimeout(() => void readUpTo(rowIndex), DWELL_MS);
     return () => clearTimeout(timer);
-  }, [rowIndex, readUpTo, unseen]);
+  }, [rowIndex, readUpTo, unreadCount]);
 }

@@ -14,9 +14,9 @@ export function useRowOffset(
 ): number {
   const anchor = useRef({ key: items[0]?.key, top: 0 });
   const kept = items.find(({ key }) => key === anchor.current.key);
-  const keeping = kept === undefined ? Infinity : kept.start - anchor.current.top;
+  const anchoredShift = kept === undefined ? Infinity : kept.start - anchor.current.top;
   // Re-anchor at the first row if the anchor row is gone, or if the container would pass the list's end and add empty scrollable space.
-  const shift = keeping <= height ? keeping : (items[0]?.start ?? 0);
+  const shift = anchoredShift <= height ? anchoredShift : (items[0]?.start ?? 0);
   const middle = items[items.length >> 1];
   anchor.current = { key: middle?.key, top: (middle?.start ?? shift) - shift };
   return shift;

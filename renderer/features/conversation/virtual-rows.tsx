@@ -28,7 +28,7 @@ import { useToday } from '../../hooks/use-today.ts';
 export type RowVirtualizer = ReactVirtualizer<HTMLDivElement, HTMLDivElement>;
 
 /** Number of rows at the end of the conversation that animate on arrival. */
-const MOVING_ROWS = 3;
+const ANIMATED_ROWS = 3;
 
 export function VirtualRows(props: {
   readonly list: {
@@ -43,7 +43,7 @@ export function VirtualRows(props: {
   const { conversation, list } = props;
   const { items, band, virtualizer } = list;
   const dividerIndex = useChat((state) => state.attention.dividerIndex);
-  const protocol = useElectionRows();
+  const showsProtocol = useElectionRows();
   const { toggle, unfolded } = useUnfolded(list.leaveEnd);
   const today = useToday();
   const { fade, highlighted } = useJumpHighlight();
@@ -58,14 +58,15 @@ export function VirtualRows(props: {
     to,
     // A divider above a row ends the preceding album.
     isApart: (row, rowIndex) =>
-      rowIndex === dividerIndex || (protocol && row.kind === 'message' && row.protocol !== null),
+      rowIndex === dividerIndex ||
+      (showsProtocol && row.kind === 'message' && row.protocol !== null),
   });
   const lastMessage = newestMessageIndex(conversation);
   const ids = new Set<string>();
   const slots = items.map(({ index, start }) => {
     const rowIndex = band.from + index;
-    const inPlace = rowWithContext(conversation, rowIndex);
-    const id = inPlace.row.kind === 'placeholder' ? null : inPlace.row.id;
+    const context = rowWithContext(conversation, rowIndex);
+    const id = context.row.kind === 'placeholder' ? null : context.row.id;
     // Key a repeated id by its position. A malicious leader may reuse an id, and React never removes the first of two elements with one
     // key.
     const isRepeated = id !== null && ids.has(id);
@@ -76,17 +77,17 @@ export function VirtualRows(props: {
         key={id === null || isRepeated ? rowIndex : id}
         index={index}
         rowIndex={rowIndex}
-        isNearEnd={rowIndex > totalRowCount(conversation) - MOVING_ROWS}
+        isNearEnd={rowIndex > totalRowCount(conversation) - ANIMATED_ROWS}
         top={start - shift}
         measure={measure}
         onHighlightEnd={rowIndex === highlighted ? fade : null}
-        {...inPlace}
+        {...context}
         newestAbove={newest[rowIndex - from] ?? 0}
         tile={tiles[rowIndex - from] ?? SINGLE_TILE}
         today={today}
         selfPerson={props.selfPerson}
         hasUnreadDivider={rowIndex === dividerIndex}
-        showsProtocol={protocol}
+        showsProtocol={showsProtocol}
         unfolded={id !== null && unfolded.has(id)}
         onToggle={toggle}
         isLast={rowIndex === lastMessage}
@@ -169,24 +170,24 @@ function useUnfolded(leaveEnd: () => void) {
 }
 
 /** Maximum number of measurement passes per frame, because React throws after fifty nested updates. */
-const ROUNDS_MAX = 16;
+const PASSES_MAX = 16;
 
 /**
  * Measures rows as they mount. When hundreds arrive at once, each pass may bring more rows into the viewport, so passes
- * beyond {@link ROUNDS_MAX} are deferred to the next frame.
+ * beyond {@link PASSES_MAX} are deferred to the next frame.
  */
 function useMeasure(virtualizer: RowVirtualizer): (row: HTMLDivElement | null) => void {
-  const rounds = useRef(0);
+  const passes = useRef(0);
   useLayoutEffect(() => {
-    rounds.current += 1;
-    if (rounds.current > 1) return;
+    passes.current += 1;
+    if (passes.current > 1) return;
     requestAnimationFrame(() => {
-      rounds.current = 0;
+      passes.current = 0;
     });
   });
   return useCallback(
     (row) => {
-      if (row === null || rounds.current < ROUNDS_MAX) virtualizer.measureElement(row);
+      if (row === null || passes.current < PASSES_MAX) virtualizer.measureElement(row);
       else requestAnimationFrame(() => row.isConnected && virtualizer.measureElement(row));
     },
     [virtualizer],

@@ -15,25 +15,27 @@ export interface NamedEmoji {
  */
 export function bestEmojiMatch(
   query: string,
-  chosen: string,
-  all: readonly NamedEmoji[],
+  highlighted: string,
+  emojis: readonly NamedEmoji[],
 ): string | null {
-  if (query.trim() === '') return chosen;
-  const fitting = fittingEmojis(query, all);
-  return fitting.some(({ emoji }) => emoji === chosen) ? chosen : (fitting[0]?.emoji ?? null);
+  if (query.trim() === '') return highlighted;
+  const matching = matchingEmojis(query, emojis);
+  return matching.some(({ emoji }) => emoji === highlighted)
+    ? highlighted
+    : (matching[0]?.emoji ?? null);
 }
 
 /** The emoji that the picker will list first; null if the query is empty or nothing matches. */
-export function firstEmoji(query: string, all: readonly NamedEmoji[]): string | null {
-  return query.trim() === '' ? null : (fittingEmojis(query, all)[0]?.emoji ?? null);
+export function firstEmoji(query: string, emojis: readonly NamedEmoji[]): string | null {
+  return query.trim() === '' ? null : (matchingEmojis(query, emojis)[0]?.emoji ?? null);
 }
 
-function fittingEmojis(query: string, all: readonly NamedEmoji[]): readonly NamedEmoji[] {
-  const words = query.trim().toLowerCase();
-  const isCalled = (name: string): boolean => name.toLowerCase().includes(words);
-  return all
-    .filter(({ label, tags }) => isCalled(label) || tags.some(isCalled))
+function matchingEmojis(query: string, emojis: readonly NamedEmoji[]): readonly NamedEmoji[] {
+  const needle = query.trim().toLowerCase();
+  const matches = (name: string): boolean => name.toLowerCase().includes(needle);
+  return emojis
+    .filter(({ label, tags }) => matches(label) || tags.some(matches))
     .toSorted(
-      (a, b) => a.category - b.category || Number(isCalled(b.label)) - Number(isCalled(a.label)),
+      (a, b) => a.category - b.category || Number(matches(b.label)) - Number(matches(a.label)),
     );
 }

@@ -32,8 +32,8 @@ export function EmojiPicker(props: {
       columns={COLUMNS}
       resolveEmojiData={() => data}
       onEmojiSelect={({ emoji }) => {
-        const meant = bestEmojiMatch(search.current?.value ?? '', emoji, data.emojis);
-        if (meant !== null) onChoose(meant);
+        const best = bestEmojiMatch(search.current?.value ?? '', emoji, data.emojis);
+        if (best !== null) onChoose(best);
       }}
     >
       <Picker.Search
@@ -58,7 +58,7 @@ export function EmojiPicker(props: {
               <div
                 {...props}
                 className="emoji-row"
-                aria-rowindex={fromOne(props['aria-rowindex'])}
+                aria-rowindex={toOneBased(props['aria-rowindex'])}
               />
             ),
             Emoji: ({ emoji, ...props }) => (
@@ -66,7 +66,7 @@ export function EmojiPicker(props: {
                 {...props}
                 type="button"
                 role="gridcell"
-                aria-colindex={fromOne(props['aria-colindex'])}
+                aria-colindex={toOneBased(props['aria-colindex'])}
                 data-active={emoji.isActive || undefined}
               >
                 {emoji.emoji}
@@ -96,6 +96,6 @@ function useEarlyEnter(
 }
 
 /** The picker counts rows and columns from 0, and screen readers from 1. */
-function fromOne(index = 0): number {
+function toOneBased(index = 0): number {
   return index + 1;
 }

@@ -24,13 +24,13 @@ export function QuickReactions(props: {
   readonly onChoose: (emoji: string) => void;
 }) {
   const { onChoose, startsOpen = false } = props;
-  const [hasAll, setHasAll] = useState(startsOpen);
+  const [showsPicker, setShowsPicker] = useState(startsOpen);
   const [query, setQuery] = useState('');
   const mounted = useMounted();
 
   async function chooseTyped(): Promise<void> {
     setQuery('');
-    setHasAll(false);
+    setShowsPicker(false);
     const first = firstEmoji(query, (await loadEmojis()).emojis);
     if (first !== null && mounted.current) onChoose(first);
   }
@@ -51,7 +51,7 @@ export function QuickReactions(props: {
     }
     event.preventDefault();
     if (event.key.length === 1 && !event.ctrlKey) setQuery(query + event.key);
-    setHasAll(true);
+    setShowsPicker(true);
   }
 
   return (
@@ -65,14 +65,14 @@ export function QuickReactions(props: {
         <IconButton
           Icon={Plus}
           label={t.emoji.all}
-          aria-expanded={hasAll}
+          aria-expanded={showsPicker}
           onClick={() => {
             setQuery('');
-            setHasAll(!hasAll);
+            setShowsPicker(!showsPicker);
           }}
         />
       </div>
-      {hasAll && (
+      {showsPicker && (
         <OnDemand loading={<span className="emoji-note">{t.emoji.loading}</span>}>
           <EmojiPicker query={query} onChoose={onChoose} />
         </OnDemand>

@@ -13,7 +13,7 @@ export function DiskUsageSection() {
   const files = useChat((state) => state.files);
   // oxlint-disable-next-line react/exhaustive-deps -- Reloads when files are added or removed, and when the quota changes.
   const load = useCallback(() => getDiskUsage(), [files, getDiskUsage, settings.fileRoom]);
-  const room = useAsyncValue(load);
+  const usage = useAsyncValue(load);
   const texts = t.settings.files;
   return (
     <fieldset className="settings-part">
@@ -27,9 +27,9 @@ export function DiskUsageSection() {
           onChoose={(fileRoom) => choose({ fileRoom })}
         />
       </div>
-      {room !== null && (
+      {usage !== null && (
         <p className="field-hint" role="status">
-          {room.isFull ? texts.full(room.bytes) : texts.taken(room.bytes)}
+          {usage.isFull ? texts.full(usage.bytes) : texts.taken(usage.bytes)}
         </p>
       )}
     </fieldset>

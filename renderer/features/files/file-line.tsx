@@ -44,7 +44,7 @@ export function FileLine(props: AttachmentStateProps & { readonly note?: string 
       <div className="file-words">
         <FileName name={file.name} />
         <span className="file-size">
-          {state?.isWanted === true ? <DownloadStatus of={state} /> : t.files.size(file.size)}
+          {state?.isWanted === true ? <DownloadStatus state={state} /> : t.files.size(file.size)}
         </span>
       </div>
       {isDownloaded(state) && <SaveButton {...props} />}

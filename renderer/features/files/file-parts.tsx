@@ -17,9 +17,9 @@ export function mediaFrameStyle({
 }: Pick<Attachment, 'height' | 'width'>): CSSProperties {
   const isKnown = width > 0 && height > 0;
   const ratio = isKnown ? Math.min(RATIO_MAX, Math.max(1 / RATIO_MAX, width / height)) : 16 / 9;
-  const most = isKnown ? Math.max(width, WIDTH_MIN) : WIDTH_MAX;
+  const widthLimit = isKnown ? Math.max(width, WIDTH_MIN) : WIDTH_MAX;
   return {
-    width: `${Math.round(Math.min(WIDTH_MAX, HEIGHT_MAX * ratio, most))}px`,
+    width: `${Math.round(Math.min(WIDTH_MAX, HEIGHT_MAX * ratio, widthLimit))}px`,
     aspectRatio: ratio,
   };
 }
@@ -35,12 +35,12 @@ export function useReducedUrl(reduced: Uint8Array | undefined): string | null {
 }
 
 /** Longest extension that is never truncated, including the dot. */
-const ENDING_MAX = 12;
+const EXTENSION_MAX = 12;
 
 /** Truncates a long name in the middle, so that the extension stays visible. */
 export function FileName({ name }: { readonly name: string }) {
   const dot = name.lastIndexOf('.');
-  const end = dot > 0 && name.length - dot <= ENDING_MAX ? dot : name.length;
+  const end = dot > 0 && name.length - dot <= EXTENSION_MAX ? dot : name.length;
   return (
     <span className="file-title" title={name}>
       <bdi className="file-name">{name.slice(0, end)}</bdi>

@@ -14,14 +14,14 @@ import { MenuItem } from '../../ui/menu-item.tsx';
 export function RemoveLocalCopyItem(props: {
   readonly message: MessageId;
   readonly digest: string;
-  readonly onLast: () => void;
+  readonly onLastCopy: () => void;
 }) {
-  const { digest, message, onLast } = props;
+  const { digest, message, onLastCopy } = props;
   const { evictFile } = useActions();
   const isHere = useChat(({ files }) => (files.get(digest)?.here ?? 0) > 0);
   if (!isHere) return null;
   const free = async (): Promise<void> => {
-    if (!(await evictFile({ message, evenLast: false }))) onLast();
+    if (!(await evictFile({ message, evenLast: false }))) onLastCopy();
   };
   return <MenuItem Icon={HardDrive} label={t.files.free} onClick={() => void free()} />;
 }

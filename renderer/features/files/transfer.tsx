@@ -90,7 +90,7 @@ type TransferProps = AttachmentProps & { readonly state: FileState };
 export function DownloadProgress(props: TransferProps) {
   return (
     <div className="transfer">
-      {props.state.isWanted && <DownloadStatus of={props.state} />}
+      {props.state.isWanted && <DownloadStatus state={props.state} />}
       <DownloadButton {...props} />
     </div>
   );
@@ -152,9 +152,9 @@ export function MissingPictureHint(props: TransferProps) {
   return <span className="transfer transfer-nobody">{note}</span>;
 }
 
-export function DownloadStatus({ of }: { readonly of: FileState }) {
-  const { here, size, sources } = of;
-  const note = useWaitNote(of);
+export function DownloadStatus({ state }: { readonly state: FileState }) {
+  const { here, size, sources } = state;
+  const note = useWaitNote(state);
   if (sources > 0) return <span>{t.files.coming(here, size)}</span>;
   return <span className="transfer-nobody">{note}</span>;
 }

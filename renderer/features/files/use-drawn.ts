@@ -3,16 +3,16 @@ import { type SyntheticEvent, useState } from 'react';
 
 /**
  * `load` fires before the pixels are decoded, and the element is blank until they are, so this waits for `decode()`. With
- * `isBacked` the placeholder stays behind the picture anyway, and that full-size decoding is skipped.
+ * `keepsPlaceholder` the placeholder stays behind the picture anyway, and that full-size decoding is skipped.
  */
-export function useDrawn(url: string | undefined, isBacked = false) {
+export function useDrawn(url: string | undefined, keepsPlaceholder = false) {
   const [drawn, setDrawn] = useState<'yes' | 'no' | 'never'>('no');
   if (url === undefined && drawn === 'yes') setDrawn('no');
   return {
     drawn,
     onLoad: ({ currentTarget: image }: SyntheticEvent<HTMLImageElement>): void => {
       const show = (): void => setDrawn('yes');
-      if (isBacked) show();
+      if (keepsPlaceholder) show();
       // `decode` also rejects a valid picture that is too large for the browser's cache.
       else image.decode().then(show, show);
     },

@@ -31,14 +31,14 @@ export function toggleStyle(text: string, selection: Range, style: TextStyle): S
   if (style === 'list') return toggleList(text, selection);
   const delimiter = DELIMITERS[style];
   const ranges = lineRanges(text, selection);
-  if (ranges.length === 0) return atCaret(text, selection.to, style);
+  if (ranges.length === 0) return toggleAtCaret(text, selection.to, style);
   const spans = ranges.map((range) => spanFor(text, range, delimiter));
   const isOn = spans.every(({ delimiters }) => delimiters.includes(delimiter));
   const from = spans[0]?.from ?? 0;
   let [result, at, start, end] = ['', from, -1, -1];
   for (const span of spans) {
-    const wanted = NESTING.filter((one) =>
-      one === delimiter ? !isOn : span.delimiters.includes(one),
+    const wanted = NESTING.filter((candidate) =>
+      candidate === delimiter ? !isOn : span.delimiters.includes(candidate),
     );
     result += text.slice(at, span.from) + wanted.join('');
     if (start === -1) start = from + result.length;
@@ -79,46 +79,48 @@ function wholeLines(text: string, { from, to }: Range): Range {
 function spanFor(text: string, range: Range, delimiter: string): Span {
   const exact = spanAt(text, range);
   if (delimiter === '||' || delimiter === '`' || exact.delimiters.includes(delimiter)) return exact;
-  const fitting = [exact, spanAt(text, grown(text, range, /[\p{L}\p{N}\p{M}]/u))].find(
+  const fitting = [exact, spanAt(text, extendOver(text, range, /[\p{L}\p{N}\p{M}]/u))].find(
     ({ from, to }) => {
-      const [before, after] = [text[from - 1] ?? '', text[to] ?? ''].map((one) =>
-        one.replace(/[\n|]/, ' '),
+      const [before, after] = [text[from - 1] ?? '', text[to] ?? ''].map((character) =>
+        character.replace(/[\n|]/, ' '),
       );
       return parseText(`x${before || ' '}${delimiter}x${delimiter}${after}`).some(isStyled);
     },
   );
-  return fitting ?? spanAt(text, grown(text, range, /\S/));
+  return fitting ?? spanAt(text, extendOver(text, range, /\S/));
 }
 
 function isStyled(node: TextNode): boolean {
   return typeof node !== 'string' && node.children.some((child) => typeof child !== 'string');
 }
 
-function grown(text: string, range: Range, over: RegExp): Range {
+function extendOver(text: string, range: Range, pattern: RegExp): Range {
   let { from, to } = range;
-  while (over.test(text[from - 1] ?? '')) from -= 1;
-  while (over.test(text[to] ?? '')) to += 1;
+  while (pattern.test(text[from - 1] ?? '')) from -= 1;
+  while (pattern.test(text[to] ?? '')) to += 1;
   return { from, to };
 }
 
 /** Finds the delimiters around a range, whether they are selected too or not. */
 function spanAt(text: string, range: Range): Span {
-  const wide = peeled(text, grown(text, range, /[|~*_`]/));
+  const wide = stripDelimiters(text, extendOver(text, range, /[|~*_`]/));
   if (wide.delimiters.length > 0) return wide;
   let { from, to } = range;
   for (;;) {
-    const outer = NESTING.find((one) => text.endsWith(one, from) && text.startsWith(one, to));
+    const outer = NESTING.find(
+      (candidate) => text.endsWith(candidate, from) && text.startsWith(candidate, to),
+    );
     if (outer === undefined) break;
     [from, to] = [from - outer.length, to + outer.length];
   }
-  return peeled(text, { from, to });
+  return stripDelimiters(text, { from, to });
 }
 
-function peeled(text: string, { from, to }: Range): Span {
+function stripDelimiters(text: string, { from, to }: Range): Span {
   let words = text.slice(from, to);
   const delimiters: string[] = [];
   for (;;) {
-    const inner = NESTING.find((one) => isEnclosed(words, one));
+    const inner = NESTING.find((candidate) => isEnclosed(words, candidate));
     if (inner === undefined) return { from, to, words, delimiters };
     delimiters.push(inner);
     words = words.slice(inner.length, -inner.length);
@@ -132,7 +134,7 @@ function isEnclosed(words: string, delimiter: string): boolean {
 }
 
 /** Without a selection: begins a style for what is typed next, ends it, or styles the word around the caret. */
-function atCaret(text: string, at: number, style: keyof typeof DELIMITERS): StyleEdit {
+function toggleAtCaret(text: string, at: number, style: keyof typeof DELIMITERS): StyleEdit {
   const delimiter = DELIMITERS[style];
   const { length } = delimiter;
   const edit = (from: number, to: number, words: string, caret: number): StyleEdit => ({
@@ -149,7 +151,7 @@ function atCaret(text: string, at: number, style: keyof typeof DELIMITERS): Styl
     if (runs.length % 2 === 0)
       return edit(end, at + length, delimiter + text.slice(end, at), at + length);
   }
-  const word = grown(text, { from: at, to: at }, /[\p{L}\p{N}\p{M}]/u);
+  const word = extendOver(text, { from: at, to: at }, /[\p{L}\p{N}\p{M}]/u);
   if (word.from === word.to) return edit(at, at, delimiter + delimiter, at + length);
   const styled = toggleStyle(text, word, style);
   // The caret stays a caret, so that the next key does not replace the word.

@@ -19,28 +19,28 @@ export function LinkCard(props: { readonly preview: LinkPreview; readonly isTabb
   const { isTabbable, preview } = props;
   return (
     <BrowserLink href={preview.address} className="link-card" tabIndex={isTabbable ? 0 : -1}>
-      <PreviewBody of={preview} />
+      <PreviewBody preview={preview} />
     </BrowserLink>
   );
 }
 
-function PreviewBody({ of }: { readonly of: LinkPreview }) {
-  const site = siteOf(of.address);
+function PreviewBody({ preview }: { readonly preview: LinkPreview }) {
+  const site = hostOf(preview.address);
   return (
     <>
-      {of.picture.length > 0 && (
+      {preview.picture.length > 0 && (
         <img
           className="link-picture"
-          style={{ width: `${widthOf(of.picture)}px` }}
-          src={thumbnailDataUrl(of.picture)}
+          style={{ width: `${widthOf(preview.picture)}px` }}
+          src={thumbnailDataUrl(preview.picture)}
           alt=""
           draggable={false}
         />
       )}
       <span className="link-words">
-        <bdi className="link-title">{of.title}</bdi>
+        <bdi className="link-title">{preview.title}</bdi>
         <span className="link-site truncate">
-          {of.site !== '' && of.site.toLowerCase() !== site && <bdi>{of.site}</bdi>}
+          {preview.site !== '' && preview.site.toLowerCase() !== site && <bdi>{preview.site}</bdi>}
           {/* Always show the host: a page can spoof its title, but not its URL. */}
           <bdi>{site}</bdi>
         </span>
@@ -56,23 +56,23 @@ function widthOf(picture: Uint8Array): number {
 }
 
 /** A URL's host, for display. */
-function siteOf(address: string): string {
+function hostOf(address: string): string {
   return URL.canParse(address) ? new URL(address).hostname.replace(/^www\./, '') : address;
 }
 
 /** Offers a preview above the composer and shows the one to be sent. Each click returns the focus to the input. */
 export function OfferedLinkPreview(props: {
-  readonly of: OfferedPreview | null;
+  readonly offer: OfferedPreview | null;
   readonly refocus: () => void;
 }) {
-  if (props.of === null) return null;
-  const { add, address, asked, remove } = props.of;
+  if (props.offer === null) return null;
+  const { add, address, request, remove } = props.offer;
   const withRefocus = (work: () => void) => (): void => {
     work();
     props.refocus();
   };
-  const site = siteOf(address);
-  if (asked === null) {
+  const site = hostOf(address);
+  if (request === null) {
     return (
       <div className="link-offer">
         <Button look="link" title={t.links.addHint(site)} onClick={withRefocus(add)}>
@@ -83,17 +83,17 @@ export function OfferedLinkPreview(props: {
       </div>
     );
   }
-  if (asked.kind !== 'ready') {
+  if (request.kind !== 'ready') {
     return (
       <div className="link-offer" role="status">
         <Globe size={14} aria-hidden />
-        <span>{asked.kind === 'asking' ? t.links.loading(site) : t.links.none(site)}</span>
+        <span>{request.kind === 'loading' ? t.links.loading(site) : t.links.none(site)}</span>
       </div>
     );
   }
   return (
     <div className="link-card link-to-send" role="group" aria-label={t.links.toSend}>
-      <PreviewBody of={asked.preview} />
+      <PreviewBody preview={request.preview} />
       <IconButton Icon={X} size={14} label={t.links.remove} onClick={withRefocus(remove)} />
     </div>
   );

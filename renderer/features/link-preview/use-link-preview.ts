@@ -13,22 +13,22 @@ import { storedText } from '../../../shared/markup/typed-text.ts';
 import { concealSpoilers } from '../../../shared/markup/spoilers.ts';
 
 /** A request for the preview of `address`. `none`: the web page has no preview or is unreachable. */
-type Asked = { readonly address: string } & (
-  | { readonly kind: 'asking' | 'none' }
+type PreviewRequest = { readonly address: string } & (
+  | { readonly kind: 'loading' | 'none' }
   | { readonly kind: 'ready'; readonly preview: LinkPreview }
 );
 
 export interface OfferedPreview {
   readonly address: string;
   /** Null before the click. */
-  readonly asked: Asked | null;
+  readonly request: PreviewRequest | null;
   readonly add: () => void;
   readonly remove: () => void;
 }
 
 /** The preview to attach if the text is sent now. */
 export function previewIn(offered: OfferedPreview | null): LinkPreview | null {
-  return offered?.asked?.kind === 'ready' ? offered.asked.preview : null;
+  return offered?.request?.kind === 'ready' ? offered.request.preview : null;
 }
 
 /** Returns null if the text has no link that can have a preview. */
@@ -37,7 +37,7 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
   const isOn = useChat(
     ({ app }) => app.capabilities.fetchesLinkPreviews && app.settings.linkPreviews,
   );
-  const [last, setLast] = useState<Asked | null>(null);
+  const [last, setLast] = useState<PreviewRequest | null>(null);
   const mounted = useMounted();
   const address = useMemo(
     () => (isOn && isPossible ? firstAddressIn(text) : undefined),
@@ -45,8 +45,8 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
   );
   if (address === undefined) return null;
 
-  async function ask(url: string): Promise<void> {
-    setLast({ kind: 'asking', address: url });
+  async function fetchPreview(url: string): Promise<void> {
+    setLast({ kind: 'loading', address: url });
     const fetched = await getLinkPreview({ url });
     const preview = fetched && {
       ...fetched,
@@ -54,18 +54,18 @@ export function useLinkPreview(text: string, isPossible: boolean): OfferedPrevie
       picture: await thumbnailOf(fetched.picture),
     };
     if (!mounted.current) return;
-    const answer: Asked =
+    const answer: PreviewRequest =
       preview === null ? { kind: 'none', address: url } : { kind: 'ready', address: url, preview };
     // Ignore the result if the user has changed the URL or dismissed the preview meanwhile.
     setLast((current) =>
-      current?.address === url && current.kind === 'asking' ? answer : current,
+      current?.address === url && current.kind === 'loading' ? answer : current,
     );
   }
 
   return {
     address,
-    asked: last?.address === address ? last : null,
-    add: () => void ask(address),
+    request: last?.address === address ? last : null,
+    add: () => void fetchPreview(address),
     remove: () => setLast(null),
   };
 }

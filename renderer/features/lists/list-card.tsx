@@ -33,8 +33,9 @@ export function ListCard(props: ListCardProps) {
   const { pick, showWarning } = useActions();
   /** The last clicked option, whose result is announced to screen readers. */
   const [clicked, setClicked] = useState<number | null>(null);
-  const option = list.options.find(({ number }) => number === clicked);
-  const news = option && summarisePick(selfPerson, option, list, message.finalList).words;
+  const clickedOption = list.options.find(({ number }) => number === clicked);
+  const announcement =
+    clickedOption && summarisePick(selfPerson, clickedOption, list, message.finalList).words;
 
   async function toggle({ by, number }: ListOption): Promise<void> {
     const picked = await pick({
@@ -54,20 +55,21 @@ export function ListCard(props: ListCardProps) {
       data-style={list.style}
     >
       <ul>
-        {list.options.map((one) => (
-          <li key={one.number}>
-            <OptionButton {...props} option={one} onClick={() => void toggle(one)} />
+        {list.options.map((option) => (
+          <li key={option.number}>
+            <OptionButton {...props} option={option} onClick={() => void toggle(option)} />
           </li>
         ))}
       </ul>
-      <Foot {...props} />
+      <Footer {...props} />
       <span className="sr-only" role="status">
-        {news === '' ? t.lists.off : news}
+        {announcement === '' ? t.lists.off : announcement}
       </span>
     </div>
   );
 }
 
+/** An option without a label, as in a task or a queue, is named after its action. */
 export function labelOf({ style }: List, { label }: ListOption): string {
   return label === '' ? t.lists.take[style] : sanitizeLine(label);
 }
@@ -76,21 +78,21 @@ function OptionButton(
   props: ListCardProps & { readonly option: ListOption; readonly onClick: () => void },
 ) {
   const { list, message, option, selfPerson } = props;
-  const isFixed = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
-  const { isSoFar, words } = summarisePick(selfPerson, option, list, message.finalList);
+  const isDisabled = useChat(({ status }) => !canSendToGroup(status)) || list.isClosed;
+  const { isProvisional, words } = summarisePick(selfPerson, option, list, message.finalList);
   const isOn = option.by.includes(selfPerson);
   // The check mark already conveys this.
   const isPlain = !dependsOnOrder(list, option);
-  const line = waitingListOf(option);
+  const waitingList = waitingListOf(option);
   return (
     <button
       type="button"
       className="seat"
-      style={{ '--share': shareOf(list, option) } as CSSProperties}
+      style={{ '--share': fillRatioOf(list, option) } as CSSProperties}
       aria-pressed={isOn}
       data-single={list.isSingle}
-      data-waits={line.includes(selfPerson)}
-      disabled={isFixed}
+      data-waits={waitingList.includes(selfPerson)}
+      disabled={isDisabled}
       tabIndex={props.isTabbable ? 0 : -1}
       onClick={props.onClick}
     >
@@ -99,16 +101,16 @@ function OptionButton(
       <span className="seat-count">{describeCount(list, option)}</span>{' '}
       {option.by.length > 0 && (
         <span className="seat-people">
-          <Avatars people={seatedIn(option)} isLine={list.style === 'queue'} />
-          {line.length > 0 && <span className="seat-line"> {t.lists.inLine} </span>}
-          <Avatars people={line} isLine />
+          <Avatars people={seatedIn(option)} isOrdered={list.style === 'queue'} />
+          {waitingList.length > 0 && <span className="seat-line"> {t.lists.inLine} </span>}
+          <Avatars people={waitingList} isOrdered />
         </span>
       )}{' '}
       {words !== '' && !isPlain && (
         <span
           className="seat-standing"
-          data-so-far={isSoFar}
-          title={isSoFar ? t.lists.soFarHint : undefined}
+          data-so-far={isProvisional}
+          title={isProvisional ? t.lists.soFarHint : undefined}
         >
           {words}
         </span>
@@ -118,23 +120,25 @@ function OptionButton(
 }
 
 /** Fill ratio of an option's bar, 0 to 1: relative to its seats, or else to the most picked option. */
-function shareOf({ options }: List, { by, seats }: ListOption): number {
+function fillRatioOf({ options }: List, { by, seats }: ListOption): number {
   if (seats > 0) return Math.min(1, by.length / seats);
-  return options.length === 1 ? 0 : by.length / Math.max(1, ...options.map((one) => one.by.length));
+  return options.length === 1
+    ? 0
+    : by.length / Math.max(1, ...options.map((option) => option.by.length));
 }
 
-/** Avatars, with names if there are few. `isLine`: the order matters. */
-function Avatars(props: { readonly people: readonly PersonKey[]; readonly isLine: boolean }) {
-  const { isLine, people } = props;
+/** Avatars, with names if there are few. `isOrdered`: the order matters. */
+function Avatars(props: { readonly people: readonly PersonKey[]; readonly isOrdered: boolean }) {
+  const { isOrdered, people } = props;
   const status = useChat((state) => state.status);
-  const isCrowd = !isLine && people.length > NAMED_MAX;
+  const isCrowd = !isOrdered && people.length > NAMED_MAX;
   return (
     <>
       {people.slice(0, AVATARS_MAX).map((who, index) => {
         const name = authorName(status, who);
         return (
           <span key={who} className="seat-person" data-crowd={isCrowd} title={name}>
-            {isLine && <span className="seat-place">{t.lists.place(index + 1)}</span>}
+            {isOrdered && <span className="seat-place">{t.lists.place(index + 1)}</span>}
             <MemberAvatar who={who} size="small" />
             <bdi className={isCrowd ? 'sr-only' : 'truncate'}>{name} </bdi>
           </span>
@@ -148,7 +152,7 @@ function Avatars(props: { readonly people: readonly PersonKey[]; readonly isLine
 }
 
 /** The card's footer: the list's kind and further actions. */
-function Foot({ isTabbable, list, message: { author, id, content, finalList } }: ListCardProps) {
+function Footer({ isTabbable, list, message: { author, id, content, finalList } }: ListCardProps) {
   const { openDialog } = useActions();
   const isOpen = !list.isClosed;
   const mayClose = useChat(({ status }) => mayManage(status, author)) && isOpen;
@@ -156,7 +160,7 @@ function Foot({ isTabbable, list, message: { author, id, content, finalList } }:
   const hasLabels = list.options.every(({ label }) => label !== '');
   const mayAdd = mayClose && isOwn && hasLabels && list.options.length < OPTIONS_MAX;
   // An open poll's count is obviously preliminary, so it needs no such label.
-  const isAtStake = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
+  const mayChangeOutcome = !isOpen || list.options.some((option) => dependsOnOrder(list, option));
   const button = (kind: 'add-option' | 'close-list' | 'list-result') =>
     ({
       type: 'button',
@@ -171,7 +175,7 @@ function Foot({ isTabbable, list, message: { author, id, content, finalList } }:
         {!isOpen && ` · ${t.lists.closed}`}
         {isOpen && list.options.length > 1 && ` · ${list.isSingle ? t.lists.one : t.lists.any}`}
       </span>
-      {list !== finalList && isAtStake && (
+      {list !== finalList && mayChangeOutcome && (
         <span className="seats-so-far" title={t.lists.soFarHint}>
           {t.lists.resultSoFar}
         </span>

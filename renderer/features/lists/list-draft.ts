@@ -42,7 +42,7 @@ export function validateOptions(
   if (filled.some(({ seats }) => seats !== '' && !isNumber(seats)))
     return err(t.lists.form.wrongSeats(SEATS_MAX));
   const options = filled.map(({ label, seats }) => ({ label, seats: Number(seats) }));
-  return options.every((one) => listOptionProblem(one) === null)
+  return options.every((option) => listOptionProblem(option) === null)
     ? ok(options)
     : err(t.lists.form.tooLong);
 }

@@ -38,10 +38,11 @@ export function ListForm(props: {
   const { isSingle, options: typed, question: text } = draft.typed;
 
   function change(next: OptionDraft, index: number): void {
-    const all = typed.with(index, next);
+    const options = typed.with(index, next);
     // Always keep an empty option at the end.
-    const isLastUsed = index === all.length - 1 && next.label !== '' && all.length < OPTIONS_MAX;
-    draft.change({ options: isLastUsed ? [...all, { ...next, label: '' }] : all });
+    const isLastUsed =
+      index === options.length - 1 && next.label !== '' && options.length < OPTIONS_MAX;
+    draft.change({ options: isLastUsed ? [...options, { ...next, label: '' }] : options });
   }
 
   function send(): Promise<SendOutcome> | string {
@@ -83,7 +84,7 @@ export function ListForm(props: {
           onChange={(next) => draft.change({ isSingle: next })}
         />
       )}
-      <OlderApps />
+      <OlderAppsHint />
     </Form>
   );
 }
@@ -180,7 +181,7 @@ function Options(props: {
 }
 
 /** Names the members whose app is too old to display lists. */
-function OlderApps() {
+function OlderAppsHint() {
   const status = useChat((state) => state.status);
   const older = membersWithout(FEATURE.lists, personsOf(status?.members ?? []));
   if (older.length === 0) return null;

@@ -8,7 +8,7 @@ export interface PickSummary {
   /** Empty if there is nothing to report. */
   readonly words: string;
   /** The text depends on pending picks, so it may still change. */
-  readonly isSoFar: boolean;
+  readonly isProvisional: boolean;
 }
 
 /** `finalList` is the list computed from final entries only; undefined while the list itself is pending. */
@@ -20,11 +20,11 @@ export function summarisePick(
 ): PickSummary {
   const words = describePlace(selfPerson, list, option);
   const final = finalList?.options.find(({ number }) => number === option.number);
-  const isSoFar =
+  const isProvisional =
     words !== '' &&
     dependsOnOrder(list, option) &&
     (final === undefined || words !== describePlace(selfPerson, list, final));
-  return { words: isSoFar ? t.lists.soFar(words) : words, isSoFar };
+  return { words: isProvisional ? t.lists.soFar(words) : words, isProvisional };
 }
 
 /** Whether the order of picks matters: the option has limited seats, or the list is a queue. */
@@ -44,7 +44,7 @@ function describePlace(selfPerson: PersonKey, { style }: List, { by, seats }: Li
 export function describeList({ isClosed, style, options }: List): string {
   const isLimited = options.every(({ seats }) => seats > 0);
   const sum = (count: (option: ListOption) => number): number =>
-    options.reduce((all, option) => all + count(option), 0);
+    options.reduce((total, option) => total + count(option), 0);
   const result = isLimited
     ? t.lists.seats(
         sum((option) => seatedIn(option).length),

@@ -13,7 +13,7 @@ import './open-lists.css';
 const LISTS_MAX = 100;
 
 /** Throttle interval for reloading while messages arrive. */
-const AGAIN_MS = 500;
+const RELOAD_INTERVAL_MS = 500;
 
 export function OpenLists() {
   const { goTo, goToMessage, run } = useActions();
@@ -54,13 +54,16 @@ function useFinalLists(): readonly Row[] | null {
   const { getLists } = useActions();
   const seq = useChat(({ conversation }) => conversation.seq);
   const [lists, setLists] = useState<readonly Row[] | null>(null);
-  const askedAt = useRef(-Infinity);
+  const loadedAt = useRef(-Infinity);
   useEffect(() => {
-    const ask = (): void => {
-      askedAt.current = performance.now();
+    const load = (): void => {
+      loadedAt.current = performance.now();
       void getLists({ limit: LISTS_MAX }).then(setLists);
     };
-    const timer = setTimeout(ask, Math.max(0, askedAt.current + AGAIN_MS - performance.now()));
+    const timer = setTimeout(
+      load,
+      Math.max(0, loadedAt.current + RELOAD_INTERVAL_MS - performance.now()),
+    );
     return () => clearTimeout(timer);
   }, [getLists, seq]);
   return lists;

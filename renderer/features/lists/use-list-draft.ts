@@ -6,16 +6,16 @@ import { useChat } from '../../store/store-context.tsx';
 /** By group, topic and form. */
 const drafts = new Map<string, ListFormDraft>();
 
-/** `form` identifies the form within the visible topic. `begin` maps the saved draft to the form's initial values. */
+/** `form` identifies the form within the visible topic. `initialise` maps the saved draft to the form's initial values. */
 export function useListDraft(
   form: string,
-  begin: (kept: ListFormDraft | undefined) => ListFormDraft,
+  initialise: (saved: ListFormDraft | undefined) => ListFormDraft,
 ) {
   const shownKey = useChat(({ app, conversation }) =>
     [app.selected, conversation.topic, form].join('/'),
   );
   const [key] = useState(shownKey);
-  const [typed, setTyped] = useState(() => begin(drafts.get(key)));
+  const [typed, setTyped] = useState(() => initialise(drafts.get(key)));
   return {
     typed,
     change: (part: Partial<ListFormDraft>): void => {

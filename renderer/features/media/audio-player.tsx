@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode, RefObject } from 'react';
 import { type Attachment, isVoice } from '../../../shared/files/attachment.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { type Length, measureDuration } from './audio/duration.ts';
+import { type Duration, measureDuration } from './audio/duration.ts';
 import {
   changeSpeed,
   stopPlayback,
@@ -27,7 +27,7 @@ import { useDragOut } from '../files/use-drag-out.ts';
 import './audio-player.css';
 
 /** Seek step of an arrow key, seconds. */
-const KEY_SECONDS = 5;
+const SEEK_STEP_SECONDS = 5;
 
 /** Player for an audio attachment. Falls back to a file line if it cannot be played. */
 export function AudioAttachment(props: AttachmentStateProps) {
@@ -35,17 +35,17 @@ export function AudioAttachment(props: AttachmentStateProps) {
   const { fetchFile, markPlayed } = useActions();
   const group = useChat(({ app }) => app.selected);
   const address = isDownloaded(state) ? attachmentUrl(group, message) : null;
-  const length = useLength(address);
+  const duration = useDuration(address);
   const title = titleOf(file);
-  const [isAwaited, setAwaited] = useState(false);
+  const [isPlayQueued, setPlayQueued] = useState(false);
   useEffect(() => {
-    if (address === null || !isAwaited) return;
-    setAwaited(false);
+    if (address === null || !isPlayQueued) return;
+    setPlayQueued(false);
     play(address, title);
-  }, [address, isAwaited, title]);
+  }, [address, isPlayQueued, title]);
   // A voice message is new until the user first plays it.
   const isNew = isVoice(file) && state?.isPlayedOrOwn === false;
-  const isPlaying = usePlayer((now) => now.isOn && now.address === address);
+  const isPlaying = usePlayer((player) => player.isOn && player.address === address);
   useEffect(() => {
     if (isNew && isPlaying) void markPlayed({ message });
   }, [markPlayed, isNew, isPlaying, message]);
@@ -57,55 +57,55 @@ export function AudioAttachment(props: AttachmentStateProps) {
     });
   }, [above, address, group, title]);
   const dragOut = useDragOut(props);
-  if (length === 'never') return <FileLine {...props} />;
-  const get = (): void => {
-    setAwaited(true);
+  if (duration === 'never') return <FileLine {...props} />;
+  const downloadAndPlay = (): void => {
+    setPlayQueued(true);
     void fetchFile({ message, isOn: true });
   };
   return (
     <SoundPlayer
       address={address}
       file={file}
-      length={length}
+      duration={duration}
       isNew={isNew}
       dragOut={dragOut}
       isTabbable={isTabbable}
-      onPlay={address === null ? get : () => play(address, title)}
+      onPlay={address === null ? downloadAndPlay : () => play(address, title)}
     >
-      <DownloadHint {...props} isAwaited={isAwaited} />
+      <DownloadHint {...props} isPlayQueued={isPlayQueued} />
     </SoundPlayer>
   );
 }
 
 /** Size or download state. The long explanation for a file without a source appears only after the user presses play. */
-function DownloadHint(props: AttachmentStateProps & { readonly isAwaited: boolean }) {
-  const { file, isAwaited, state } = props;
+function DownloadHint(props: AttachmentStateProps & { readonly isPlayQueued: boolean }) {
+  const { file, isPlayQueued, state } = props;
   if (state?.isWanted !== true)
     return isVoice(file) && isDownloaded(state) ? null : t.files.size(file.size);
-  if (state.sources > 0 || isAwaited) return <DownloadProgress {...props} state={state} />;
+  if (state.sources > 0 || isPlayQueued) return <DownloadProgress {...props} state={state} />;
   return t.files.size(file.size);
 }
 
 /** Player for an unsent attachment. */
-export function DraftAudio(props: { readonly facts: AttachmentMetadata; readonly file: File }) {
-  const { facts, file } = props;
+export function DraftAudio(props: { readonly metadata: AttachmentMetadata; readonly file: File }) {
+  const { metadata, file } = props;
   const [address, setAddress] = useState<string | null>(null);
   useEffect(() => {
-    const made = URL.createObjectURL(file);
-    setAddress(made);
+    const url = URL.createObjectURL(file);
+    setAddress(url);
     return () => {
-      if (usePlayer.getState().address === made) stopPlayback();
-      URL.revokeObjectURL(made);
+      if (usePlayer.getState().address === url) stopPlayback();
+      URL.revokeObjectURL(url);
     };
   }, [file]);
-  const length = useLength(address);
+  const duration = useDuration(address);
   return (
     <SoundPlayer
       address={address}
-      file={facts}
-      length={length === 'never' ? null : length}
+      file={metadata}
+      duration={duration === 'never' ? null : duration}
       isTabbable
-      onPlay={() => address !== null && play(address, titleOf(facts))}
+      onPlay={() => address !== null && play(address, titleOf(metadata))}
     >
       {t.files.size(file.size)}
     </SoundPlayer>
@@ -113,38 +113,38 @@ export function DraftAudio(props: { readonly facts: AttachmentMetadata; readonly
 }
 
 /** Cache of durations by URL, since rows unmount while scrolling. */
-const lengths = new Map<string, number>();
+const durations = new Map<string, number>();
 
 /** The audio's duration; `never` if it cannot be played. */
-function useLength(address: string | null): Length {
-  const [length, setLength] = useState<Length>(() => lengths.get(address ?? '') ?? null);
+function useDuration(address: string | null): Duration {
+  const [duration, setDuration] = useState<Duration>(() => durations.get(address ?? '') ?? null);
   useEffect(() => {
     if (address === null) return undefined;
-    const known = lengths.get(address);
+    const known = durations.get(address);
     if (known !== undefined) {
-      setLength(known);
+      setDuration(known);
       return undefined;
     }
     const sound = new Audio();
     sound.preload = 'metadata';
     sound.addEventListener('loadedmetadata', () => {
       measureDuration(sound, (seconds) => {
-        lengths.set(address, seconds);
-        setLength(seconds);
+        durations.set(address, seconds);
+        setDuration(seconds);
       });
     });
-    sound.addEventListener('error', () => setLength('never'));
+    sound.addEventListener('error', () => setDuration('never'));
     setSource(sound, address);
     return () => releasePlayer(sound);
   }, [address]);
-  return length;
+  return duration;
 }
 
 interface SoundPlayerProps {
   /** Null until the file is downloaded. */
   readonly address: string | null;
   readonly file: Pick<Attachment, 'media' | 'name' | 'thumbnail'>;
-  readonly length: number | null;
+  readonly duration: number | null;
   /** Not played on this computer yet. */
   readonly isNew?: boolean;
   readonly dragOut?: ReturnType<typeof useDragOut>;
@@ -155,8 +155,10 @@ interface SoundPlayerProps {
 }
 
 function SoundPlayer(props: SoundPlayerProps) {
-  const { address, children, file, isNew = false, isTabbable, length, onPlay } = props;
-  const playing = usePlayer((now) => (address !== null && now.address === address ? now : null));
+  const { address, children, file, isNew = false, isTabbable, duration, onPlay } = props;
+  const playing = usePlayer((player) =>
+    address !== null && player.address === address ? player : null,
+  );
   const row = useRef<HTMLDivElement>(null);
   useRowVisibility(row, playing !== null);
   const isOn = playing?.isOn === true;
@@ -186,7 +188,7 @@ function SoundPlayer(props: SoundPlayerProps) {
         <SeekBar {...props} at={playing?.at ?? 0} />
         <div className="sound-time">
           <span>
-            {length === null ? children : timeOf(playing?.at ?? 0, length)}
+            {duration === null ? children : timeOf(playing?.at ?? 0, duration)}
             {isNew && (
               <span
                 className="sound-new"
@@ -218,8 +220,8 @@ function SoundPlayer(props: SoundPlayerProps) {
 function useRowVisibility(row: RefObject<HTMLElement | null>, isCurrent: boolean): void {
   useEffect(() => {
     if (!isCurrent || row.current === null) return undefined;
-    const observer = new IntersectionObserver((seen) => {
-      usePlayer.setState({ isRowVisible: seen.at(-1)?.isIntersecting === true });
+    const observer = new IntersectionObserver((entries) => {
+      usePlayer.setState({ isRowVisible: entries.at(-1)?.isIntersecting === true });
     });
     observer.observe(row.current);
     return () => {
@@ -234,25 +236,25 @@ function titleOf(file: SoundPlayerProps['file']): string {
 }
 
 /** The duration, which is never 0:00, and the position once playback has started. */
-function timeOf(at: number, length: number): string {
-  const total = formatMediaDuration(Math.max(1, length));
+function timeOf(at: number, duration: number): string {
+  const total = formatMediaDuration(Math.max(1, duration));
   return at === 0 ? total : `${formatMediaDuration(at)} / ${total}`;
 }
 
 function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
-  const { address, at, file, isTabbable, length, onPlay } = props;
+  const { address, at, file, isTabbable, duration, onPlay } = props;
   const style = {
-    '--played': `${length === null ? 0 : (100 * at) / length}%`,
+    '--played': `${duration === null ? 0 : (100 * at) / duration}%`,
     ...(isVoice(file) && { '--wave': `url("${thumbnailDataUrl(file.thumbnail)}")` }),
   } as CSSProperties;
-  const go = (to: number): void => {
+  const seekTo = (to: number): void => {
     if (usePlayer.getState().address !== address) onPlay();
-    seek(Math.min(length ?? 0, Math.max(0, to)));
+    seek(Math.min(duration ?? 0, Math.max(0, to)));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
     event.preventDefault();
-    go(at + (event.key === 'ArrowLeft' ? -KEY_SECONDS : KEY_SECONDS));
+    seekTo(at + (event.key === 'ArrowLeft' ? -SEEK_STEP_SECONDS : SEEK_STEP_SECONDS));
   };
   return (
     <div className="sound-seek" style={style}>
@@ -260,14 +262,14 @@ function SeekBar(props: SoundPlayerProps & { readonly at: number }) {
       <input
         type="range"
         min={0}
-        max={length ?? 0}
+        max={duration ?? 0}
         step="any"
         value={at}
-        disabled={length === null}
+        disabled={duration === null}
         aria-label={t.sound.place}
         aria-valuetext={formatMediaDuration(at)}
         tabIndex={isTabbable ? 0 : -1}
-        onChange={({ target }) => go(target.valueAsNumber)}
+        onChange={({ target }) => seekTo(target.valueAsNumber)}
         onKeyDown={onKeyDown}
         // Dragging here seeks, and must not drag the file out.
         draggable

@@ -52,7 +52,7 @@ export function ConversationLightbox({ message }: { readonly message: MessageId 
   );
 }
 
-interface ViewerProps {
+interface LightboxProps {
   readonly message: MessageId;
   readonly before: MessageId | null;
   readonly after: MessageId | null;
@@ -62,7 +62,7 @@ interface ViewerProps {
   readonly onClose: () => void;
 }
 
-export function Lightbox(props: ViewerProps) {
+export function Lightbox(props: LightboxProps) {
   const { after, before, message, onClose, onShow } = props;
   const dialog = useModalDialog(onClose);
   const title = useId();
@@ -104,7 +104,7 @@ export function Lightbox(props: ViewerProps) {
     >
       {row && file !== undefined && (
         <>
-          <ViewerHead title={title} row={row} onGo={props.onGo} onClose={onClose} />
+          <LightboxHeader title={title} row={row} onGo={props.onGo} onClose={onClose} />
           <div className="viewer-picture">
             <LightboxContent
               key={message}
@@ -132,41 +132,41 @@ function LightboxContent(props: AttachmentProps) {
   const { file, message } = props;
   const group = useChat(({ app }) => app.selected);
   const state = useFileState(message, file);
-  const [isRefused, setRefused] = useState(false);
-  const words = t.files.named(t.files.media[file.media], file.name);
+  const [hasFailed, setFailed] = useState(false);
+  const alt = t.files.named(t.files.media[file.media], file.name);
   const isAnimated = useAnimated({ file, message, state });
   const isMoving = useFocused() && isAnimated;
   const reducedUrl = useReducedUrl(props.reduced);
   const thumbnail = file.thumbnail.length > 0 ? thumbnailDataUrl(file.thumbnail) : null;
   const Progress = file.media === 'picture' ? MissingPictureHint : DownloadProgress;
-  const picture = { file, message, state, words };
+  const picture = { file, message, state, alt };
   if (reducedUrl !== null && state !== undefined && !isDownloaded(state)) {
     return (
       <>
-        <ZoomedPicture {...picture} address={reducedUrl} standIn={thumbnail} />
+        <ZoomedPicture {...picture} address={reducedUrl} placeholder={thumbnail} />
         <div className="picture-state viewer-note">
           <MissingPictureHint {...props} state={state} />
         </div>
       </>
     );
   }
-  if (isDownloaded(state) && !isRefused && file.media === 'video') {
+  if (isDownloaded(state) && !hasFailed && file.media === 'video') {
     return (
       <VideoPlayer
         address={attachmentUrl(group, message)}
         isOn
         isTabbable
-        onLength={(length) => setRefused(length === 'never')}
+        onDuration={(duration) => setFailed(duration === 'never')}
       />
     );
   }
-  if (isDownloaded(state) && !isRefused) {
+  if (isDownloaded(state) && !hasFailed) {
     return (
       <ZoomedPicture
         {...picture}
-        standIn={reducedUrl ?? thumbnail}
+        placeholder={reducedUrl ?? thumbnail}
         address={attachmentUrl(group, message, isMoving ? ['large', 'moving'] : ['large'])}
-        onError={() => setRefused(true)}
+        onError={() => setFailed(true)}
       />
     );
   }
@@ -176,12 +176,12 @@ function LightboxContent(props: AttachmentProps) {
         <img
           className="viewer-thumbnail"
           src={reducedUrl ?? thumbnail}
-          alt={words}
+          alt={alt}
           draggable={false}
         />
       )}
       <div className="picture-state">
-        {isRefused && <span className="transfer">{t.files.onlySavedHere}</span>}
+        {hasFailed && <span className="transfer">{t.files.onlySavedHere}</span>}
         {state !== undefined && !isDownloaded(state) && <Progress {...props} state={state} />}
       </div>
     </>
@@ -189,8 +189,8 @@ function LightboxContent(props: AttachmentProps) {
 }
 
 /** The header with the sender and the actions. */
-function ViewerHead(
-  props: Pick<ViewerProps, 'onClose' | 'onGo'> & {
+function LightboxHeader(
+  props: Pick<LightboxProps, 'onClose' | 'onGo'> & {
     readonly row: TextRow;
     readonly title: string;
   },

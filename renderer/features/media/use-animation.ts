@@ -10,10 +10,10 @@ type Shown = Pick<AttachmentStateProps, 'file' | 'message' | 'state'>;
 export function useAnimated({ file, message, state }: Shown): boolean {
   const { isAnimated } = useActions();
   const [animated, setAnimated] = useState<string | null>(null);
-  const isAsked = file.media === 'picture' && isDownloaded(state);
+  const canBeChecked = file.media === 'picture' && isDownloaded(state);
   useEffect(() => {
-    if (isAsked) void isAnimated({ message }).then((is) => is && setAnimated(message));
-  }, [isAnimated, isAsked, message]);
+    if (canBeChecked) void isAnimated({ message }).then((answer) => answer && setAnimated(message));
+  }, [isAnimated, canBeChecked, message]);
   return animated === message;
 }
 

@@ -3,7 +3,7 @@ import { Maximize2, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
-import { type Length, measureDuration } from './audio/duration.ts';
+import { type Duration, measureDuration } from './audio/duration.ts';
 import { setActivePlayer } from './audio/player.ts';
 import { releasePlayer } from '../../store/files/player-source.ts';
 import { attachmentUrl } from '../../store/files/file-url.ts';
@@ -22,18 +22,18 @@ import { useDragOut } from '../files/use-drag-out.ts';
 import './video.css';
 
 /** Time of the poster frame, in seconds: many videos start black. */
-const FRAME_AT = 1;
+const POSTER_SECONDS = 1;
 
 /** Player for a video attachment. Falls back to a file line if it cannot be played. */
 export function Video(props: AttachmentStateProps) {
   const { file, isTabbable, message, state } = props;
   const { fetchFile, openDialog } = useActions();
   const group = useChat(({ app }) => app.selected);
-  const [length, setLength] = useState<Length>(null);
+  const [duration, setDuration] = useState<Duration>(null);
   /** The user has pressed play; playback starts once the file is downloaded. */
   const [isOn, setOn] = useState(false);
   const dragOut = useDragOut(props);
-  if (length === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
+  if (duration === 'never') return <FileLine {...props} note={t.files.notPlayed} />;
   const isHere = isDownloaded(state);
   const start = (): void => {
     setOn(true);
@@ -55,7 +55,7 @@ export function Video(props: AttachmentStateProps) {
           address={attachmentUrl(group, message)}
           isOn={isOn}
           isTabbable={isTabbable}
-          onLength={setLength}
+          onDuration={setDuration}
         />
       )}
       {state?.isWanted === true ? (
@@ -63,7 +63,7 @@ export function Video(props: AttachmentStateProps) {
           <DownloadRing {...props} state={state} />
           <div className="picture-state">
             <div className="transfer">
-              <DownloadStatus of={state} />
+              <DownloadStatus state={state} />
             </div>
           </div>
         </>
@@ -81,7 +81,7 @@ export function Video(props: AttachmentStateProps) {
               <Play size={20} aria-hidden />
             </span>
             <span className="video-words">
-              {length === null ? t.files.size(file.size) : formatMediaDuration(length)}
+              {duration === null ? t.files.size(file.size) : formatMediaDuration(duration)}
             </span>
           </button>
         )
@@ -105,10 +105,10 @@ interface VideoPlayerProps {
   /** Play the video and show its controls. */
   readonly isOn: boolean;
   readonly isTabbable: boolean;
-  readonly onLength: (length: Length) => void;
+  readonly onDuration: (duration: Duration) => void;
 }
 
-export function VideoPlayer({ address, isOn, isTabbable, onLength }: VideoPlayerProps) {
+export function VideoPlayer({ address, isOn, isTabbable, onDuration }: VideoPlayerProps) {
   const player = useRef<HTMLVideoElement>(null);
   const url = useLoadableUrl(address);
   useEffect(() => {
@@ -139,16 +139,16 @@ export function VideoPlayer({ address, isOn, isTabbable, onLength }: VideoPlayer
       onLoadedMetadata={({ currentTarget: video }) => {
         // Chromium skips a video track that it can't decode, and would play the sound under a black box.
         if (video.videoWidth === 0) {
-          onLength('never');
+          onDuration('never');
           return;
         }
         measureDuration(video, (seconds) => {
-          onLength(seconds);
-          if (!video.controls) video.currentTime = Math.min(FRAME_AT, seconds / 2);
+          onDuration(seconds);
+          if (!video.controls) video.currentTime = Math.min(POSTER_SECONDS, seconds / 2);
         });
       }}
       onPlay={({ currentTarget }) => setActivePlayer(currentTarget)}
-      onError={() => onLength('never')}
+      onError={() => onDuration('never')}
     />
   );
 }

@@ -55,10 +55,10 @@ export function toggleZoom(zoom: Zoom, anchor: Point, sizes: ZoomSizes): Zoom {
 export function applyGesture(
   zoom: Zoom,
   before: readonly Point[],
-  now: readonly Point[],
+  after: readonly Point[],
   sizes: ZoomSizes,
 ): Zoom {
-  const [from, to] = [spanOf(before), spanOf(now)];
+  const [from, to] = [spanOf(before), spanOf(after)];
   const times = from.length > 0 && to.length > 0 ? to.length / from.length : 1;
   return panned(zoomed(zoom, times, from, sizes), { x: to.x - from.x, y: to.y - from.y }, sizes);
 }

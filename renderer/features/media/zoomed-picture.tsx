@@ -16,8 +16,8 @@ export function ZoomedPicture(
   props: Pick<AttachmentStateProps, 'file' | 'message' | 'state'> & {
     readonly address: string;
     /** The smaller copy that shows until the picture is decoded; null if there is none. */
-    readonly standIn: string | null;
-    readonly words: string;
+    readonly placeholder: string | null;
+    readonly alt: string;
     readonly onError?: () => void;
   },
 ) {
@@ -27,17 +27,17 @@ export function ZoomedPicture(
   const dragOut = useDragOut(props);
   const url = useLoadableUrl(props.address);
   const { drawn, onLoad } = useDrawn(url);
-  const { file, standIn } = props;
+  const { file, placeholder } = props;
   const isZoomed = zoom.factor > 1;
   // Touch mode hides the zoom percentage: a photo that fills a phone's screen is at about 10%, which looks like a stalled download.
   const isTouch = useIsTouch();
   return (
     <>
       <div ref={frame} className="zoom-frame" data-zoomed={isZoomed} {...pointers}>
-        {drawn !== 'yes' && standIn !== null && (
+        {drawn !== 'yes' && placeholder !== null && (
           <img
             className="zoom-stand-in"
-            src={standIn}
+            src={placeholder}
             alt=""
             width={file.width}
             height={file.height}
@@ -50,7 +50,7 @@ export function ZoomedPicture(
             data-drawn={drawn === 'yes'}
             data-opaque={isOpaqueWebp(file.thumbnail)}
             src={url}
-            alt={props.words}
+            alt={props.alt}
             style={{ transform: `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.factor})` }}
             {...dragOut}
             draggable={!isZoomed}

@@ -25,7 +25,7 @@ const FOLDED_ABOVE = { length: 1_600, lines: 20 } as const;
 /**
  * Size of a collapsed text. It is well below the threshold, so collapsing always saves more room than the button takes.
  */
-const LEFT = { length: 1_000, lines: 12 } as const;
+const FOLDED_SIZE = { length: 1_000, lines: 12 } as const;
 
 /** Matches the partial word at the cut; a longer word is cut in the middle. */
 const CUT_WORD = /\s\S{0,40}$/;
@@ -56,10 +56,10 @@ export function foldText(text: string): string {
     text.length > FOLDED_ABOVE.length ||
     text.split('\n', FOLDED_ABOVE.lines + 1).length > FOLDED_ABOVE.lines;
   if (!isLong) return text;
-  const lines = text.split('\n', LEFT.lines).join('\n');
-  return lines.length <= LEFT.length
+  const lines = text.split('\n', FOLDED_SIZE.lines).join('\n');
+  return lines.length <= FOLDED_SIZE.length
     ? lines
-    : truncateToLength(lines, LEFT.length).replace(CUT_WORD, '');
+    : truncateToLength(lines, FOLDED_SIZE.length).replace(CUT_WORD, '');
 }
 
 /** The rendered text. `unfolded` expands a long one, and `onToggle` requests the opposite state. */
@@ -72,11 +72,12 @@ export const MessageText = memo(function MessageText(props: {
   const folded = foldText(props.text);
   const isLong = folded.length < props.text.length;
   const button = useRef<HTMLButtonElement>(null);
-  const was = useRef(props.unfolded);
+  const wasUnfolded = useRef(props.unfolded);
   useLayoutEffect(() => {
     // Collapsing a text much taller than the viewport could leave it out of view.
-    if (was.current && !props.unfolded) button.current?.scrollIntoView({ block: 'nearest' });
-    was.current = props.unfolded;
+    if (wasUnfolded.current && !props.unfolded)
+      button.current?.scrollIntoView({ block: 'nearest' });
+    wasUnfolded.current = props.unfolded;
   }, [props.unfolded]);
   return (
     <div className="text" data-emoji={isFewEmoji(props.text)}>
@@ -116,7 +117,7 @@ function render(node: TextNode, key: number): ReactNode {
       );
     case 'spoiler': {
       // An edit may put another spoiler in this place, which starts covered.
-      const words = lettersIn(node);
+      const words = plainTextOf(node);
       return (
         <Spoiler key={`${key} ${words}`} length={words.length}>
           {children}
@@ -125,7 +126,7 @@ function render(node: TextNode, key: number): ReactNode {
     }
     case 'item':
       return (
-        <div key={key} dir="auto" style={hangingBy(node.indent ?? 0)}>
+        <div key={key} dir="auto" style={hangingIndent(node.indent ?? 0)}>
           {children}
         </div>
       );
@@ -150,12 +151,12 @@ function render(node: TextNode, key: number): ReactNode {
   }
 }
 
-function lettersIn(node: TextNode): string {
-  return typeof node === 'string' ? node : node.children.map(lettersIn).join('');
+function plainTextOf(node: TextNode): string {
+  return typeof node === 'string' ? node : node.children.map(plainTextOf).join('');
 }
 
 /** A hanging indent that roughly aligns with the item's first word. */
-function hangingBy(characters: number): CSSProperties {
+function hangingIndent(characters: number): CSSProperties {
   // Punctuation and spaces are narrower than the digit that defines `ch`.
   const indent = Math.min(characters, INDENT_MAX) * 0.75;
   return { paddingInlineStart: `${indent}ch`, textIndent: `-${indent}ch` };
@@ -181,8 +182,8 @@ function MentionedName(props: { readonly who: PersonKey | null; readonly childre
  */
 function NumberLink(props: { readonly seq: Seq; readonly children: ReactNode }) {
   const { goTo } = useActions();
-  const isThere = useChat(({ conversation }) => props.seq <= conversation.seq);
-  if (!isThere) return props.children;
+  const exists = useChat(({ conversation }) => props.seq <= conversation.seq);
+  if (!exists) return props.children;
   return (
     <span
       className="number-link"

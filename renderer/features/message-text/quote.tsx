@@ -21,23 +21,23 @@ export function Quote(props: {
   const { goToMessage } = useActions();
   const message = useMessage(id);
   const name = useChat(({ status }) => authorName(status, message?.author ?? ''));
-  const isThere = message !== null && message !== undefined;
+  const isLoaded = message !== null && message !== undefined;
   return (
     <button
       type="button"
       className="quote"
       tabIndex={isTabbable ? 0 : -1}
-      title={isThere ? t.message.show : undefined}
+      title={isLoaded ? t.message.show : undefined}
       onClick={() => goToMessage(id)}
     >
       <CornerUpLeft size={12} aria-hidden />
-      {isThere && (
+      {isLoaded && (
         <>
           <span className="sr-only">{t.message.answersAloud} </span>
           <bdi className="quote-author truncate">{name}</bdi>
         </>
       )}
-      <Words message={message} />
+      <QuotedText message={message} />
     </button>
   );
 }
@@ -77,7 +77,7 @@ export function useTextMessage(
   return message;
 }
 
-function Words({ message }: { readonly message: MessageRow | null | undefined }) {
+function QuotedText({ message }: { readonly message: MessageRow | null | undefined }) {
   const status = useChat((state) => state.status);
   const className = 'quote-text truncate';
   if (message?.content.kind === 'text') {

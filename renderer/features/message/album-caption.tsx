@@ -7,13 +7,13 @@ import { useMessageTouch } from './message-touch.tsx';
 
 /** Gestures on the caption act on the captioned message, not on the row in which it is rendered. */
 export function AlbumCaption(props: {
-  readonly of: TextRow;
+  readonly message: TextRow;
   readonly isSelecting: boolean;
   readonly unfolded: boolean;
   readonly onToggle: () => void;
 }) {
-  const { isEdited, mentions, text } = props.of.content;
-  const { gestures, openSheet } = useMessageTouch(props.isSelecting ? null : props.of);
+  const { isEdited, mentions, text } = props.message.content;
+  const { gestures, openSheet } = useMessageTouch(props.isSelecting ? null : props.message);
   const handlers: DOMAttributes<HTMLElement> = gestures;
   return (
     <div

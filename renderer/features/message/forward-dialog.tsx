@@ -17,15 +17,15 @@ export function ForwardDialog(props: {
   const [error, setError] = useState<string | null>(null);
   const isBusy = useRef(false);
   /** Number of messages forwarded to each group, so that a retry resumes at the refused one. */
-  const arrived = useRef(new Map<GroupRef, number>());
-  const state = useChat((now) => now);
+  const forwardedCounts = useRef(new Map<GroupRef, number>());
+  const state = useChat((chat) => chat);
   const from = state.app.selected;
 
   async function forwardTo(item: PaletteItem): Promise<void> {
     if (item.kind !== 'group' || isBusy.current) return;
     isBusy.current = true;
     const { group } = item;
-    const before = arrived.current.get(group) ?? 0;
+    const before = forwardedCounts.current.get(group) ?? 0;
     const refusal = await forwardAll(messages.slice(before), group);
     isBusy.current = false;
     setError(refusal);
@@ -54,7 +54,7 @@ export function ForwardDialog(props: {
         // Reuse the existing preview without contacting the site again.
         void addLinkPreview({ group, message: outcome.value, preview: linkPreview });
       }
-      arrived.current.set(group, (arrived.current.get(group) ?? 0) + 1);
+      forwardedCounts.current.set(group, (forwardedCounts.current.get(group) ?? 0) + 1);
     }
     return null;
   }

@@ -12,15 +12,15 @@ import './message-actions.css';
 
 export function MessageActions({ message }: { readonly message: TextRow }) {
   const { setDraftTarget } = useActions();
-  const { closeBeside, open } = useMessagePopups();
-  const isAnswerable = useChat(({ status }) => canSendToGroup(status));
+  const { closeAnchoredTo, open } = useMessagePopups();
+  const canRespond = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
   const { id } = message;
   // A popup anchored to a button would jump to the window's corner when the row unmounts, so close it before paint.
-  useLayoutEffect(() => () => closeBeside(id), [closeBeside, id]);
+  useLayoutEffect(() => () => closeAnchoredTo(id), [closeAnchoredTo, id]);
   return (
     <div className="row-actions" role="group" aria-label={t.message.actions}>
-      {isAnswerable && (
+      {canRespond && (
         <>
           <IconButton
             Icon={SmilePlus}

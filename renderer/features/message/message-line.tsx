@@ -105,12 +105,12 @@ export const MessageLine = memo(function MessageLine(props: MessageLineProps) {
       tabIndex={props.isLast ? 0 : -1}
       onKeyDown={moveToNeighbour}
       onClickCapture={(event) => {
-        if (!isSelecting || isBox(event.target)) return;
+        if (!isSelecting || isCheckbox(event.target)) return;
         // In selection mode, clicks open neither links nor pictures.
         event.preventDefault();
         event.stopPropagation();
         if (isText(props)) toggleSelected(id, event.shiftKey);
-        boxIn(event.currentTarget)?.focus({ preventScroll: true });
+        checkboxIn(event.currentTarget)?.focus({ preventScroll: true });
       }}
       onContextMenu={(event) => {
         if (!isText(props) || (!isTouch && wantsNativeMenu(event))) return;
@@ -191,7 +191,7 @@ function MessageParts(
           {body}
           {captioned !== null && (
             <AlbumCaption
-              of={captioned}
+              message={captioned}
               isSelecting={isSelecting}
               unfolded={props.unfolded}
               onToggle={() => props.onToggle(props.id)}
@@ -369,18 +369,21 @@ function useHoverOrFocus(id: string) {
 }
 
 /** In selection mode, the checkbox takes the focus instead of the message. */
-function boxIn(message: HTMLElement): HTMLElement | null {
+function checkboxIn(message: HTMLElement): HTMLElement | null {
   return message.querySelector<HTMLElement>('.choice-box');
 }
 
-function isBox(target: EventTarget): boolean {
+function isCheckbox(target: EventTarget): boolean {
   return target instanceof Element && target.matches('.choice-box');
 }
 
 /** Arrow key navigation between messages. */
 function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   const { currentTarget, key, target } = event;
-  if ((target !== currentTarget && !isBox(target)) || (key !== 'ArrowUp' && key !== 'ArrowDown'))
+  if (
+    (target !== currentTarget && !isCheckbox(target)) ||
+    (key !== 'ArrowUp' && key !== 'ArrowDown')
+  )
     return;
   event.preventDefault();
   const side = key === 'ArrowUp' ? 'previousElementSibling' : 'nextElementSibling';
@@ -388,7 +391,7 @@ function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
   while (slot !== null) {
     const message = slot.querySelector<HTMLElement>('article');
     if (message !== null) {
-      (boxIn(message) ?? message).focus();
+      (checkboxIn(message) ?? message).focus();
       return;
     }
     slot = slot[side];

@@ -69,24 +69,24 @@ import { MessageDetails } from './message-details.tsx';
 import '../../ui/menu.css';
 
 /** A virtual anchor at the position of a click. */
-interface ClickedPlace {
+interface VirtualAnchor {
   readonly getBoundingClientRect: () => DOMRect;
 }
 
 /** A sheet is not positioned, so any anchor will do. */
-export const SHEET_ANCHOR: ClickedPlace = { getBoundingClientRect: () => new DOMRect() };
+export const SHEET_ANCHOR: VirtualAnchor = { getBoundingClientRect: () => new DOMRect() };
 
-export function clickAnchorOf({ clientX, clientY }: MouseEvent): ClickedPlace {
+export function clickAnchorOf({ clientX, clientY }: MouseEvent): VirtualAnchor {
   const place = new DOMRect(clientX, clientY, 0, 0);
   return { getBoundingClientRect: () => place };
 }
 
-type Opened =
+type Popup =
   | {
       readonly kind: 'menu' | 'emoji';
       readonly message: TextRow;
       /** The anchor button, or the position of a right click. */
-      readonly anchor: HTMLElement | ClickedPlace;
+      readonly anchor: HTMLElement | VirtualAnchor;
     }
   | { readonly kind: 'details'; readonly message: TextRow }
   | { readonly kind: 'deletion'; readonly message: TextRow }
@@ -94,16 +94,16 @@ type Opened =
   | { readonly kind: 'last-copy'; readonly message: TextRow };
 
 interface Popups {
-  readonly open: (wanted: Opened) => void;
+  readonly open: (wanted: Popup) => void;
   /** Closes a popup that is anchored to one of this message's buttons. */
-  readonly closeBeside: (message: MessageId) => void;
+  readonly closeAnchoredTo: (message: MessageId) => void;
   /** The message whose popup is open. */
   readonly openFor: MessageId | null;
 }
 
 const PopupsContext = createContext<Popups>({
   open: () => undefined,
-  closeBeside: () => undefined,
+  closeAnchoredTo: () => undefined,
   openFor: null,
 });
 
@@ -113,15 +113,17 @@ export function useMessagePopups(): Popups {
 
 /** Context provider through which rows open popups. */
 export function MessagePopups(props: { readonly children: ReactNode }) {
-  const [wanted, open] = useState<Opened | null>(null);
+  const [wanted, open] = useState<Popup | null>(null);
   const isOffered = useChat((state) => wanted !== null && isStillOffered(state, wanted));
   const opened = isOffered ? wanted : null;
   const container = useRef<HTMLDivElement>(null);
   const openFor = opened?.message.id ?? null;
-  const closeBeside = useCallback((message: MessageId) => {
-    open((now) => (now?.message.id === message && isBesideButton(now) ? null : now));
+  const closeAnchoredTo = useCallback((message: MessageId) => {
+    open((current) =>
+      current?.message.id === message && isAnchoredToButton(current) ? null : current,
+    );
   }, []);
-  const popups = useMemo(() => ({ open, closeBeside, openFor }), [closeBeside, openFor]);
+  const popups = useMemo(() => ({ open, closeAnchoredTo, openFor }), [closeAnchoredTo, openFor]);
   return (
     <PopupsContext value={popups}>
       {props.children}
@@ -134,7 +136,7 @@ export function MessagePopups(props: { readonly children: ReactNode }) {
             container={container}
             onOpen={open}
             // Close only this popup: a menu item may already have replaced it with another.
-            onClose={() => open((now) => (now === opened ? null : now))}
+            onClose={() => open((current) => (current === opened ? null : current))}
           />
         )}
       </div>
@@ -142,12 +144,12 @@ export function MessagePopups(props: { readonly children: ReactNode }) {
   );
 }
 
-function isBesideButton(opened: Opened): boolean {
+function isAnchoredToButton(opened: Popup): boolean {
   return 'anchor' in opened && opened.anchor instanceof HTMLElement;
 }
 
 /** A deleted or hidden message has no actions, and a read-only group allows only some. */
-function isStillOffered(state: ChatState, { kind, message }: Opened): boolean {
+function isStillOffered(state: ChatState, { kind, message }: Popup): boolean {
   const content = messageById(state, message.id)?.content;
   if (content !== undefined && isErasedOrHidden(content)) return false;
   return (
@@ -156,9 +158,9 @@ function isStillOffered(state: ChatState, { kind, message }: Opened): boolean {
 }
 
 interface PopupProps {
-  readonly opened: Opened;
+  readonly opened: Popup;
   readonly container: RefObject<HTMLDivElement | null>;
-  readonly onOpen: (wanted: Opened) => void;
+  readonly onOpen: (wanted: Popup) => void;
   readonly onClose: () => void;
 }
 
@@ -166,7 +168,7 @@ function OpenedPopup(props: PopupProps) {
   const { container, onClose, onOpen, opened } = props;
   const { message } = opened;
   const { setDraftTarget, react } = useActions();
-  const isAnswerable = useChat(({ status }) => canSendToGroup(status));
+  const canRespond = useChat(({ status }) => canSendToGroup(status));
   const isClosed = useChat(isInClosedTopic);
   const isTouch = useIsTouch();
   useReturnFocus();
@@ -194,9 +196,9 @@ function OpenedPopup(props: PopupProps) {
                   <PreviewLine className="sheet-excerpt" text={messageSummaryOf(message.content)} />
                 </div>
               )}
-              {isAnswerable && isTouch && <ReactionItems message={message} onMore={showEmoji} />}
+              {canRespond && isTouch && <ReactionItems message={message} onMore={showEmoji} />}
               {/* The action buttons beside the menu button already offer reply and react. */}
-              {isAnswerable && !(anchor instanceof HTMLElement) && (
+              {canRespond && !(anchor instanceof HTMLElement) && (
                 <Menu.Group className="menu-group">
                   {!isClosed && (
                     <MenuItem
@@ -253,7 +255,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   const { content } = message;
   const status = useChat((state) => state.status);
   const isTouch = useIsTouch();
-  const keepingItems = (
+  const organiseItems = (
     <>
       <BookmarkItem message={message.id} />
       <PinItem message={message.id} />
@@ -277,7 +279,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
             onClick={() => void forwardMessage(message)}
           />
         )}
-        {!isTouch && keepingItems}
+        {!isTouch && organiseItems}
       </Menu.Group>
       <Menu.Group className="menu-group">
         {content.text !== '' && (
@@ -294,14 +296,14 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
           <RareItems message={message} onOpen={onOpen} />
         ) : (
           <Submenu label={t.common.more} icon={<Ellipsis size={16} aria-hidden />}>
-            {isTouch && <Menu.Group className="menu-group">{keepingItems}</Menu.Group>}
+            {isTouch && <Menu.Group className="menu-group">{organiseItems}</Menu.Group>}
             {content.file !== undefined && (
               <Menu.Group className="menu-group">
                 <OpenFileItem message={message.id} file={content.file} />
                 <RemoveLocalCopyItem
                   message={message.id}
                   digest={content.file.digest}
-                  onLast={() => onOpen({ kind: 'last-copy', message })}
+                  onLastCopy={() => onOpen({ kind: 'last-copy', message })}
                 />
               </Menu.Group>
             )}
@@ -365,10 +367,10 @@ function RareItems({ message, onOpen }: MenuItemsProps) {
 function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
   const { copyPictureOf, saveFileOf } = useActions();
   const canCopy = useCanCopyPictures();
-  const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
+  const hasFile = useChat(({ files }) => isDownloaded(files.get(file.digest)));
   return (
     <>
-      {isHere && canCopy && file.media === 'picture' && (
+      {hasFile && canCopy && file.media === 'picture' && (
         <MenuItem
           Icon={Images}
           label={t.files.copyPicture}
@@ -387,8 +389,8 @@ function FileItems({ file, message }: Pick<AttachmentProps, 'file' | 'message'>)
 function OpenFileItem({ file, message }: Pick<AttachmentProps, 'file' | 'message'>) {
   const { openFileOf } = useActions();
   const { opensFiles } = useCapabilities();
-  const isHere = useChat(({ files }) => isDownloaded(files.get(file.digest)));
-  if (!isHere || !opensFiles || !canBeOpened(file.name)) return null;
+  const hasFile = useChat(({ files }) => isDownloaded(files.get(file.digest)));
+  if (!hasFile || !opensFiles || !canBeOpened(file.name)) return null;
   return (
     <MenuItem Icon={ExternalLink} label={t.files.openIt} onClick={() => void openFileOf(message)} />
   );

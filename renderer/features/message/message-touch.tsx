@@ -13,12 +13,12 @@ import { useRowGestures } from './use-row-gestures.ts';
 export function useMessageTouch(message: TextRow | null) {
   const { setDraftTarget } = useActions();
   const { open } = useMessagePopups();
-  const isAnswerable = useChat(
+  const canRespond = useChat(
     (state) => message !== null && canSendToGroup(state.status) && !isInClosedTopic(state),
   );
   const openSheet = message && (() => open({ kind: 'menu', message, anchor: SHEET_ANCHOR }));
   const reply = message && (() => setDraftTarget({ kind: 'reply', message: message.id }));
-  const { isSwiped, ...gestures } = useRowGestures(openSheet, isAnswerable ? reply : null);
+  const { isSwiped, ...gestures } = useRowGestures(openSheet, canRespond ? reply : null);
   return { isSwiped, openSheet, gestures: message === null ? {} : gestures };
 }
 

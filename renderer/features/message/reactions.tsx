@@ -20,7 +20,7 @@ export function Reactions(props: {
   const { isTabbable, message, reactions, selfPerson } = props;
   const { react } = useActions();
   const status = useChat((state) => state.status);
-  const isFixed = !canSendToGroup(status);
+  const isDisabled = !canSendToGroup(status);
   return (
     <ul className="reactions" aria-label={t.message.reactions}>
       {reactions.map(({ by, emoji }) => {
@@ -34,7 +34,7 @@ export function Reactions(props: {
               tabIndex={isTabbable ? 0 : -1}
               aria-pressed={isOwn}
               title={names}
-              disabled={isFixed}
+              disabled={isDisabled}
               onClick={() => void react({ message, emoji, isOn: !isOwn })}
             >
               <span className="reaction-emoji">{emoji}</span> {by.length}

@@ -5,17 +5,17 @@ import type { Delivery } from '../../store/conversation/delivery.ts';
 type DeliveryTick = Delivery['kind'];
 
 /** Read differs from delivered in weight as well as in colour. */
-const SIGNS = {
-  sending: { Sign: Clock, size: 12, strokeWidth: 2 },
-  refused: { Sign: Clock, size: 12, strokeWidth: 2 },
-  sent: { Sign: Check, size: 15, strokeWidth: 1.75 },
-  delivered: { Sign: CheckCheck, size: 15, strokeWidth: 1.75 },
-  read: { Sign: CheckCheck, size: 15, strokeWidth: 3.25 },
+const TICK_ICONS = {
+  sending: { Icon: Clock, size: 12, strokeWidth: 2 },
+  refused: { Icon: Clock, size: 12, strokeWidth: 2 },
+  sent: { Icon: Check, size: 15, strokeWidth: 1.75 },
+  delivered: { Icon: CheckCheck, size: 15, strokeWidth: 1.75 },
+  read: { Icon: CheckCheck, size: 15, strokeWidth: 3.25 },
 } satisfies Record<DeliveryTick, unknown>;
 
 function DeliveryTickIcon({ tick }: { readonly tick: DeliveryTick }) {
-  const { Sign, ...iconProps } = SIGNS[tick];
-  return <Sign className="tick" data-tick={tick} {...iconProps} aria-hidden />;
+  const { Icon, ...iconProps } = TICK_ICONS[tick];
+  return <Icon className="tick" data-tick={tick} {...iconProps} aria-hidden />;
 }
 
 export function RowNumber(props: {

@@ -14,7 +14,7 @@ export function SelectionCheckbox(props: {
   readonly isLast: boolean;
 }) {
   const { id, content } = props.message;
-  const { toggleSelected: choose } = useActions();
+  const { toggleSelected } = useActions();
   const isChosen = useChat(({ selection }) => selection?.messages.has(id) === true);
   return (
     <input
@@ -23,7 +23,7 @@ export function SelectionCheckbox(props: {
       aria-label={t.choice.message(props.written, messagePreviewOf(messageSummaryOf(content)))}
       checked={isChosen}
       tabIndex={props.isLast ? 0 : -1}
-      onChange={({ nativeEvent }) => choose(id, isWithShift(nativeEvent))}
+      onChange={({ nativeEvent }) => toggleSelected(id, isWithShift(nativeEvent))}
     />
   );
 }

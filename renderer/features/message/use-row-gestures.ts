@@ -49,21 +49,21 @@ export function useRowGestures(onLongPress: (() => void) | null, onSwipe: (() =>
       if (onLongPress === null || pointerType === 'mouse') return;
       if (target instanceof Element && target.closest(DRAGGABLE) !== null) return;
       const timer = window.setTimeout(() => {
-        begun.kind = 'long-press';
+        started.kind = 'long-press';
         onLongPress();
       }, LONG_PRESS_MS);
-      const begun: Gesture = { x, y, timer, kind: 'resting' };
-      gesture.current = begun;
+      const started: Gesture = { x, y, timer, kind: 'resting' };
+      gesture.current = started;
     },
     onPointerMove({ clientX, clientY, currentTarget: row }: PointerEvent<HTMLElement>): void {
-      const now = gesture.current;
-      if (now === null) return;
-      const [right, down] = [clientX - now.x, clientY - now.y];
-      if (now.kind === 'resting' && Math.hypot(right, down) > SLOP) {
-        clearTimeout(now.timer);
-        now.kind = onSwipe !== null && right > 2 * Math.abs(down) ? 'swipe' : 'scroll';
+      const active = gesture.current;
+      if (active === null) return;
+      const [right, down] = [clientX - active.x, clientY - active.y];
+      if (active.kind === 'resting' && Math.hypot(right, down) > SLOP) {
+        clearTimeout(active.timer);
+        active.kind = onSwipe !== null && right > 2 * Math.abs(down) ? 'swipe' : 'scroll';
       }
-      if (now.kind !== 'swipe') return;
+      if (active.kind !== 'swipe') return;
       setSwiped(true);
       row.style.setProperty('--swiped', `${Math.max(0, Math.min(right, SWIPE_DISTANCE))}px`);
       row.dataset['swipe'] = right >= SWIPE_DISTANCE ? 'far' : 'near';

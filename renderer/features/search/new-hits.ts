@@ -30,7 +30,7 @@ export type AnyHit = SearchHit | NewHit;
 
 /** Limits on the final rows and characters scanned. The next full search finds the rest. */
 const FINAL_MAX = 200;
-const LETTERS_MAX = 256 * 1024;
+const CHARACTERS_MAX = 256 * 1024;
 
 /** Returns the newest `limit` hits. The last full search covered final rows up to sequence number `searched`. */
 export function findNewHits(
@@ -51,7 +51,7 @@ export function findNewHits(
     (day) => new Date(`${day}T00:00`).getTime(),
   );
   if (passes === null) return [];
-  const edited = withPendingEdits(conversation).flatMap((id) => {
+  const edited = idsWithPendingEdits(conversation).flatMap((id) => {
     const row = loadedRow(conversation, id) ?? referencedRows.get(id);
     return row && row.seq <= searched ? row : [];
   });
@@ -78,7 +78,7 @@ export function findNewHits(
 }
 
 /** The messages whose newest text is not final, so that the view database knows only an earlier one. */
-export function withPendingEdits({ foldedPending }: ConversationState): readonly MessageId[] {
+export function idsWithPendingEdits({ foldedPending }: ConversationState): readonly MessageId[] {
   return [...foldedPending.changes].flatMap(([id, changes]) =>
     changes.some(({ kind }) => kind === 'edit') ? id : [],
   );
@@ -95,19 +95,19 @@ export function isGoneSince(conversation: ConversationState, { row }: AnyHit): b
   if (row.kind !== 'text' || !('seq' in row)) return false;
   // In a topic view, this position holds a different row.
   const loaded = finalRowAt(conversation, row.rowIndex);
-  const now = loaded?.id === row.id ? loaded : row;
-  return isErasedOrHidden(rowAfter(now, conversation.foldedPending.changes.get(row.id) ?? []));
+  const current = loaded?.id === row.id ? loaded : row;
+  return isErasedOrHidden(rowAfter(current, conversation.foldedPending.changes.get(row.id) ?? []));
 }
 
 /** The final rows after `seq`, newest first. */
 function finalAfter(conversation: ConversationState, seq: Seq): readonly Row[] {
   const rows: Row[] = [];
-  let letters = 0;
+  let characters = 0;
   for (let { rowCount: rowIndex } = conversation; rows.length < FINAL_MAX; rowIndex -= 1) {
     const row = finalRowAt(conversation, rowIndex);
-    if (row === undefined || row.seq <= seq || letters > LETTERS_MAX) break;
+    if (row === undefined || row.seq <= seq || characters > CHARACTERS_MAX) break;
     rows.push(row);
-    letters += row.kind === 'text' ? row.text.length : 0;
+    characters += row.kind === 'text' ? row.text.length : 0;
   }
   return rows;
 }

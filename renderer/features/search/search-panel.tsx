@@ -33,24 +33,24 @@ export function SearchPanel(props: {
   const { endSearch, goBack } = useActions();
   const searchRequest = useChat((state) => state.searchRequest);
   const search = useSearch();
-  const { at, hits, result, type, query } = search;
+  const { at, hits, query, result, setQuery } = search;
   const field = useModalFocus<HTMLInputElement>(true);
   const id = useId();
   const today = useToday();
 
   useEffect(() => {
     const wanted = searchRequest?.query ?? null;
-    if (wanted !== null) type(wanted);
+    if (wanted !== null) setQuery(wanted);
     field.current?.focus();
     // Select an old query so that typing replaces it; a prefilled query is continued instead.
     if (wanted === null) field.current?.select();
-  }, [field, searchRequest, type]);
+  }, [field, searchRequest, setQuery]);
 
   function onKeyDown(event: KeyboardEvent): void {
     // The calendar gets these keys first.
-    const isElsewhere =
+    const isInCalendar =
       event.target instanceof Element && event.target.closest('.calendar') !== null;
-    if (isElsewhere) return;
+    if (isInCalendar) return;
     if (event.key === 'Escape') {
       if (search.hasJumped()) goBack();
       endSearch();
@@ -84,7 +84,7 @@ export function SearchPanel(props: {
           autoComplete="off"
           spellCheck={false}
           value={query}
-          onChange={(event) => search.type(event.target.value)}
+          onChange={(event) => search.setQuery(event.target.value)}
         />
         {/* Jumps to a day's first message. A date can also be typed as a query. */}
         <PopoverButton
@@ -110,7 +110,7 @@ export function SearchPanel(props: {
         {result === null ? '' : describeResult(result, hits.length)}
       </p>
       {result !== null && <AllGroupsButton query={query} />}
-      {result === null && <Hints type={type} field={field} />}
+      {result === null && <Hints setQuery={setQuery} field={field} />}
       <Hits id={id} search={search} />
     </div>
   );
@@ -183,7 +183,7 @@ function HitLine(props: {
   const { hit, id, isShown } = props;
   const { author: key, sentAt } = hit.row;
   const author = useChat(({ status }) => authorName(status, key));
-  const isWaiting = useChat(({ status }) => canSendToGroup(status));
+  const canSend = useChat(({ status }) => canSendToGroup(status));
   const isPlain = usePlainWords();
   const today = useToday();
   return (
@@ -193,7 +193,7 @@ function HitLine(props: {
         <time title={formatFull(sentAt)}>{formatShortDay(sentAt, today)}</time>
         {!isPlain && (
           <span className="hit-number mono">
-            {'seq' in hit.row ? `#${hit.row.seq}` : !isWaiting && t.states.unsendable.place}
+            {'seq' in hit.row ? `#${hit.row.seq}` : !canSend && t.states.unsendable.place}
           </span>
         )}
       </span>
@@ -220,20 +220,20 @@ function HitText({ hit: { marks, row } }: { readonly hit: AnyHit }) {
 /** Search syntax hints, shown while the query is empty. A click inserts one. */
 function Hints(props: {
   readonly field: RefObject<HTMLInputElement | null>;
-  readonly type: (query: string) => void;
+  readonly setQuery: (query: string) => void;
 }) {
   function choose(query: string): void {
-    props.type(`${query} `);
+    props.setQuery(`${query} `);
     props.field.current?.focus();
   }
 
-  const somebody = useChat(({ status }) => {
+  const exampleName = useChat(({ status }) => {
     const other = status?.members.find(
       ({ departed, key }) => !isOwnPerson(status, key) && !departed,
     );
     return authorName(status, other?.key ?? status?.key ?? '');
   });
-  const person = { query: authorQuery(somebody), finds: t.search.wroteBy(somebody) };
+  const person = { query: authorQuery(exampleName), finds: t.search.wroteBy(exampleName) };
   const topic = useChat((state) => (shownTopic(state) ?? topicsIn(state)[0])?.name);
   const topics = topic === undefined ? [] : [{ query: topicQuery(topic), finds: t.topics.finds }];
   return (

@@ -8,17 +8,17 @@ import type { SearchHit, SearchResult } from '../../../shared/ipc/contract.ts';
 import type { MessageId, Seq } from '../../../shared/model.ts';
 import type { ChatActions } from '../../store/chat-actions.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { type AnyHit, findNewHits, isGoneSince, withPendingEdits } from './new-hits.ts';
+import { type AnyHit, findNewHits, isGoneSince, idsWithPendingEdits } from './new-hits.ts';
 import { messageById } from '../../store/conversation/references.ts';
 
 /** Hits per request. */
-const HITS_AT_ONCE = 50;
+const PAGE_SIZE = 50;
 
 /** Delay before repeating a search whose results may be stale. */
-const AGAIN_MS = 1_000;
+const REFRESH_DELAY_MS = 1_000;
 
 /** More hits are loaded when the current one is this close to the last. */
-const NEAR = 10;
+const PREFETCH_DISTANCE = 10;
 
 /** The hits so far. */
 interface Result extends SearchResult {
@@ -32,15 +32,15 @@ interface Result extends SearchResult {
 
 /** The query for all messages of an author. */
 export function authorQuery(name: string): string {
-  return t.search.from(asOneWord(name));
+  return t.search.from(quoteIfNeeded(name));
 }
 
 /** The query for all messages of a topic. */
 export function topicQuery(topic: string): string {
-  return t.topics.search(asOneWord(topic));
+  return t.topics.search(quoteIfNeeded(topic));
 }
 
-function asOneWord(name: string): string {
+function quoteIfNeeded(name: string): string {
   const plain = name.replaceAll('"', '');
   return /\s/.test(plain) ? `"${plain}"` : plain;
 }
@@ -58,7 +58,7 @@ export function goToRow(
 export function useSearch() {
   const actions = useActions();
   const [query, setQuery] = useState('');
-  const { findOlder, hits, result } = useHits(query, HITS_AT_ONCE);
+  const { findOlder, hits, result } = useHits(query, PAGE_SIZE);
   /** The current hit. */
   const [shown, setShown] = useState<MessageId | null>(null);
   const hasJumped = useRef(false);
@@ -77,13 +77,13 @@ export function useSearch() {
     [actions],
   );
 
-  const isThere = result !== null && result.query === query;
+  const hasResult = result !== null && result.query === query;
   const [first] = hits;
   useEffect(() => {
-    if (!isJumpQueued || !isThere) return;
+    if (!isJumpQueued || !hasResult) return;
     setJumpQueued(false);
     if (first !== undefined) show(first);
-  }, [first, isJumpQueued, isThere, show]);
+  }, [first, isJumpQueued, hasResult, show]);
 
   return {
     query,
@@ -91,18 +91,18 @@ export function useSearch() {
     hits,
     /** Index of the current hit; -1 if there is none. */
     at,
-    type: setQuery,
+    setQuery,
     show,
     findOlder,
     /** Shows another hit: the next older one by 1, the next newer one by -1. */
     step: (by: 1 | -1): void => {
-      if (!isThere) {
+      if (!hasResult) {
         setJumpQueued(query.trim() !== '');
         return;
       }
       const next = hits[Math.max(0, at + by)];
       if (next !== undefined) show(next);
-      if (at + by > hits.length - NEAR) findOlder();
+      if (at + by > hits.length - PREFETCH_DISTANCE) findOlder();
     },
     /** Searches and jumps to the first hit. */
     searchAndJump: (wanted: string): void => {
@@ -116,11 +116,11 @@ export function useSearch() {
 
 /** The hits for a query, including newly arrived messages, and a way to load older ones, `limit` at a time. */
 export function useHits(query: string, limit: number) {
-  const { findOlder, result } = useResult(query, limit);
+  const { findOlder, result } = useIndexedHits(query, limit);
   const [more, setMore] = useState({ query, count: 0 });
   const count = more.query === result?.query ? more.count + limit : limit;
-  const { hits, isCut } = useWithNew(result, count);
-  if (!isCut || result === null) return { findOlder, hits, result };
+  const { hits, isTruncated } = useMergedHits(result, count);
+  if (!isTruncated || result === null) return { findOlder, hits, result };
   const findMore = (): void => setMore({ query: result.query, count });
   return { findOlder: findMore, hits, result: { ...result, hasOlder: true } };
 }
@@ -128,31 +128,31 @@ export function useHits(query: string, limit: number) {
 export type Search = ReturnType<typeof useSearch>;
 
 /** Prepends matches among the messages that arrived after the search. If there are more than `limit`, the hits end there. */
-function useWithNew(result: Result | null, limit: number) {
+function useMergedHits(result: Result | null, limit: number) {
   const conversation = useChat((state) => state.conversation);
   const status = useChat((state) => state.status);
   const referencedRows = useChat((state) => state.referencedRows);
   const { ensureMessageLoaded } = useActions();
   const isSearching = result !== null;
   useEffect(() => {
-    for (const id of isSearching ? withPendingEdits(conversation) : [])
+    for (const id of isSearching ? idsWithPendingEdits(conversation) : [])
       if (messageById({ conversation, referencedRows }, id) === undefined) ensureMessageLoaded(id);
   }, [conversation, ensureMessageLoaded, isSearching, referencedRows]);
-  return useMemo((): { readonly hits: readonly AnyHit[]; readonly isCut: boolean } => {
-    if (result === null) return { hits: [], isCut: false };
-    const edited = new Set(withPendingEdits(conversation));
+  return useMemo((): { readonly hits: readonly AnyHit[]; readonly isTruncated: boolean } => {
+    if (result === null) return { hits: [], isTruncated: false };
+    const edited = new Set(idsWithPendingEdits(conversation));
     const indexed = result.hits.filter(({ row }) => !edited.has(row.id));
     const known = new Set(indexed.map(({ row }) => row.id));
     const state = { conversation, referencedRows, status };
     const found = findNewHits(state, result.query, result.searched, limit + 1);
-    if (found.length > limit) return { hits: found.slice(0, limit), isCut: true };
+    if (found.length > limit) return { hits: found.slice(0, limit), isTruncated: true };
     const hits = [...found.filter(({ row }) => !known.has(row.id)), ...indexed];
-    return { hits: hits.filter((hit) => !isGoneSince(conversation, hit)), isCut: false };
+    return { hits: hits.filter((hit) => !isGoneSince(conversation, hit)), isTruncated: false };
   }, [conversation, limit, referencedRows, result, status]);
 }
 
 /** Loads a query's hits page by page, newest first. Previous results stay until new ones arrive. */
-function useResult(query: string, limit: number) {
+function useIndexedHits(query: string, limit: number) {
   const { search } = useActions();
   const rowGeneration = useChat((state) => state.conversation.rowGeneration);
   const seq = useChat((state) => state.conversation.seq);
@@ -174,7 +174,7 @@ function useResult(query: string, limit: number) {
       const searched = found.isComplete ? upTo : 0;
       const hasOlder = found.hits.length === limit;
       const newest = { ...found, query, hasOlder, rowGeneration, searched };
-      setResult((before) => withOlder(newest, before));
+      setResult((before) => keepOlderHits(newest, before));
     });
     return () => {
       isWanted = false;
@@ -185,7 +185,7 @@ function useResult(query: string, limit: number) {
   // A throttle, not a debounce: the timer starts with each result, and further messages don't reset it.
   useEffect(() => {
     if (!isOutdated) return undefined;
-    const timer = setTimeout(() => setRound((n) => n + 1), AGAIN_MS);
+    const timer = setTimeout(() => setRound((n) => n + 1), REFRESH_DELAY_MS);
     return () => clearTimeout(timer);
   }, [isOutdated, result]);
 
@@ -195,11 +195,11 @@ function useResult(query: string, limit: number) {
     asked.current = last;
     const before = last.row.rowIndex;
     void search({ query: result.query, before, limit }).then(({ hits }) => {
-      setResult((now) => {
+      setResult((current) => {
         // The query may have changed meanwhile.
-        if (now === null || now.hits.at(-1) !== last) return now;
+        if (current === null || current.hits.at(-1) !== last) return current;
         const hasOlder = hits.length === limit;
-        return { ...now, hits: [...now.hits, ...hits], hasOlder };
+        return { ...current, hits: [...current.hits, ...hits], hasOlder };
       });
     });
   }
@@ -208,7 +208,7 @@ function useResult(query: string, limit: number) {
 }
 
 /** Keeps the older hits of the previous result when a search is repeated, unless that could leave a gap. */
-function withOlder(newest: Result, before: Result | null): Result {
+function keepOlderHits(newest: Result, before: Result | null): Result {
   const isSame = newest.query === before?.query && newest.rowGeneration === before.rowGeneration;
   if (!isSame || !newest.hasOlder) return newest;
   const end = newest.hits.at(-1)?.row.rowIndex ?? 0;

@@ -21,7 +21,7 @@ export function TopicBar() {
   const shown = useChat(({ conversation }) => conversation.topic);
   const mayOpen = useChat(({ status }) => canSendToGroup(status));
   const { unread } = useChat(unreadByTopic);
-  const inGroup = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
+  const groupUnread = useChat(({ app }) => selectedGroup(app)?.unread ?? 0);
   const withDraft = useChat(
     useShallow((state) => topics.filter(({ id }) => hasHiddenDraft(state, id))),
   );
@@ -41,7 +41,7 @@ export function TopicBar() {
         >
           {t.topics.everything}
           <DraftMark topic={null} />
-          {shown !== undefined && <Count unread={inGroup} />}
+          {shown !== undefined && <UnreadCount unread={groupUnread} />}
         </button>
         {topics
           .filter((topic) => !closed.includes(topic))
@@ -95,7 +95,7 @@ function TopicButton({ isShown, topic }: { readonly topic: TopicView; readonly i
       {topic.isClosed && <Lock size={12} aria-label={t.lists.closed} />}
       {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
       <DraftMark topic={topic.id} />
-      <Count unread={unread} />
+      <UnreadCount unread={unread} />
     </button>
   );
 }
@@ -105,7 +105,7 @@ function DraftMark({ topic }: { readonly topic: TopicId | null }) {
   return hasDraft ? <PenLine size={12} role="img" aria-label={t.groups.draft} /> : null;
 }
 
-function Count({ unread }: { readonly unread: number }) {
+function UnreadCount({ unread }: { readonly unread: number }) {
   if (unread === 0) return null;
   return (
     <span className="topic-count">

@@ -1,5 +1,5 @@
 /** A recording's duration in seconds; null while unknown, `never` if it cannot be played. */
-export type Length = number | 'never' | null;
+export type Duration = number | 'never' | null;
 
 /** A position beyond the end of any recording, in seconds. */
 const PAST_THE_END = 1e9;

@@ -8,7 +8,7 @@ import { releasePlayer, setSource } from '../../../store/files/player-source.ts'
 const SPEEDS = [1, 1.5, 2] as const;
 
 /** State of the most recently played audio. */
-interface Playing {
+interface PlayerState {
   /** URL; null before the first playback. */
   readonly address: string | null;
   /** Title for the now-playing bar. */
@@ -22,9 +22,9 @@ interface Playing {
   readonly speed: (typeof SPEEDS)[number];
 }
 
-const NOTHING = { address: null, title: '', isOn: false, at: 0 } as const;
+const STOPPED = { address: null, title: '', isOn: false, at: 0 } as const;
 
-export const usePlayer = create<Playing>(() => ({ ...NOTHING, isRowVisible: false, speed: 1 }));
+export const usePlayer = create<PlayerState>(() => ({ ...STOPPED, isRowVisible: false, speed: 1 }));
 
 /** Called with the URL of an audio file that has played to its end. */
 const listeners = new Set<(ended: string) => void>();
@@ -54,7 +54,7 @@ let sound: HTMLAudioElement | null = null;
 export function play(address: string, title: string): void {
   if (sound === null || usePlayer.getState().address !== address) {
     if (sound !== null) releasePlayer(sound);
-    sound = open(address);
+    sound = createAudio(address);
     usePlayer.setState({ address, title, at: 0 });
   }
   // The row reports playback errors.
@@ -72,7 +72,7 @@ export function resumePlayback(): void {
 export function stopPlayback(): void {
   if (sound !== null) releasePlayer(sound);
   sound = null;
-  usePlayer.setState(NOTHING);
+  usePlayer.setState(STOPPED);
 }
 
 /** Seeks to a position, in seconds. */
@@ -88,21 +88,21 @@ export function changeSpeed(): void {
   usePlayer.setState({ speed: next });
 }
 
-function open(address: string): HTMLAudioElement {
-  const opened = new Audio();
-  setSource(opened, address);
-  opened.defaultPlaybackRate = usePlayer.getState().speed;
+function createAudio(address: string): HTMLAudioElement {
+  const audio = new Audio();
+  setSource(audio, address);
+  audio.defaultPlaybackRate = usePlayer.getState().speed;
   const notify = (): void => {
-    if (opened === sound) usePlayer.setState({ isOn: !opened.paused, at: opened.currentTime });
+    if (audio === sound) usePlayer.setState({ isOn: !audio.paused, at: audio.currentTime });
   };
-  opened.addEventListener('play', () => setActivePlayer(opened));
+  audio.addEventListener('play', () => setActivePlayer(audio));
   for (const event of ['play', 'pause', 'seeked', 'timeupdate'])
-    opened.addEventListener(event, notify);
-  opened.addEventListener('ended', () => {
-    opened.currentTime = 0;
+    audio.addEventListener(event, notify);
+  audio.addEventListener('ended', () => {
+    audio.currentTime = 0;
     const { address } = usePlayer.getState();
     // oxlint-disable-next-line unicorn/no-useless-spread -- a listener may change the set
     for (const listener of [...listeners]) listener(address ?? '');
   });
-  return opened;
+  return audio;
 }

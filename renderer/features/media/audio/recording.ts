@@ -6,7 +6,7 @@ import { formatForName } from '../../../text/dates.ts';
 import { repairMp4 } from './repair-mp4.ts';
 import { drawWaveform } from './waveform.ts';
 
-interface Sound {
+interface RecordedAudio {
   readonly file: File;
   readonly fileMetadata: AttachmentMetadata;
 }
@@ -15,7 +15,7 @@ interface Sound {
 export type MicrophoneProblem = 'refused' | 'missing' | 'silent';
 
 /** Rate of level reports. */
-export const LEVELS_A_SECOND = 10;
+export const LEVELS_PER_SECOND = 10;
 /** In order of preference. Chromium writes a duration only into MP4; older Safaris lack Opus, and Firefox lacks MP4. */
 const MIME_TYPES = ['audio/mp4;codecs=opus', 'audio/mp4', 'audio/ogg;codecs=opus'];
 /** Bits per second: good enough for speech, at 14 MB an hour. */
@@ -25,7 +25,7 @@ const PEAK_WINDOW_SAMPLES = 8192;
 
 export class Recording {
   /** Resolves when recording is stopped or the microphone is lost; null for an empty recording. */
-  readonly ended: Promise<Result<Sound | null, MicrophoneProblem>>;
+  readonly ended: Promise<Result<RecordedAudio | null, MicrophoneProblem>>;
   readonly #onLevels: (levels: readonly number[]) => void;
   /** Peak level of each tenth of a second, 0 to 1. */
   #levels: readonly number[] = [];
@@ -46,7 +46,7 @@ export class Recording {
     this.#track?.stop();
   }
 
-  async #record(): Promise<Result<Sound | null, MicrophoneProblem>> {
+  async #record(): Promise<Result<RecordedAudio | null, MicrophoneProblem>> {
     try {
       const microphone = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
       this.#track = microphone.getAudioTracks()[0] ?? null;
@@ -57,8 +57,8 @@ export class Recording {
       }
       const mimeType = MIME_TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? '';
       this.#recorder = new MediaRecorder(microphone, { mimeType, audioBitsPerSecond: BITRATE });
-      const stopListening = this.#listen(microphone);
-      const sound = await soundOf(this.#recorder, mimeType).finally(stopListening);
+      const stopReporting = this.#reportLevels(microphone);
+      const sound = await recordUntilStopped(this.#recorder, mimeType).finally(stopReporting);
       if (sound.size === 0) return ok(null);
       const m4a = t.voice.name(formatForName(Date.now()));
       const name = sound.type.startsWith('audio/ogg') ? m4a.replace(/m4a$/, 'ogg') : m4a;
@@ -71,7 +71,7 @@ export class Recording {
   }
 
   /** Reports levels until the returned function is called. */
-  #listen(microphone: MediaStream): () => void {
+  #reportLevels(microphone: MediaStream): () => void {
     const context = new AudioContext();
     const analyser = new AnalyserNode(context, { fftSize: PEAK_WINDOW_SAMPLES });
     context.createMediaStreamSource(microphone).connect(analyser);
@@ -81,10 +81,10 @@ export class Recording {
       analyser.getFloatTimeDomainData(samples);
       const level = samples.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
       // Timers are throttled in a hidden window, so several levels may be due.
-      const due = ((performance.now() - begin) / 1_000) * LEVELS_A_SECOND - this.#levels.length;
+      const due = ((performance.now() - begin) / 1_000) * LEVELS_PER_SECOND - this.#levels.length;
       this.#levels = [...this.#levels, ...Array.from({ length: due }, () => Math.min(1, level))];
       this.#onLevels(this.#levels);
-    }, 1_000 / LEVELS_A_SECOND);
+    }, 1_000 / LEVELS_PER_SECOND);
     return () => {
       clearInterval(timer);
       void context.close();
@@ -93,7 +93,7 @@ export class Recording {
 }
 
 /** Records until the recorder is stopped or its stream ends. */
-async function soundOf(recorder: MediaRecorder, type: string): Promise<Blob> {
+async function recordUntilStopped(recorder: MediaRecorder, type: string): Promise<Blob> {
   const parts: Blob[] = [];
   recorder.addEventListener('dataavailable', ({ data }) => parts.push(data));
   const stopped = new Promise((resolve) => recorder.addEventListener('stop', resolve));
