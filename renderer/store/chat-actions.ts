@@ -54,6 +54,8 @@ export interface ChatActions
   readonly readUpTo: (rowIndex: RowIndex) => Promise<void>;
   /** Call when the user enters the conversation, or leaves it for another screen or window. Updates `cameAt` and `leftAt`. */
   readonly setPresent: (isPresent: boolean) => void;
+  /** Shows a warning above the conversation. */
+  readonly showWarning: (message: string) => void;
   readonly dismissWarning: () => void;
   readonly dismissListNotice: () => void;
   readonly retry: () => void;

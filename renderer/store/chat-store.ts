@@ -1,9 +1,8 @@
 /**
- * The vanilla zustand store, fed by IPC events, and its actions. It decides when to request a snapshot or a page of
+ * Feeds IPC events into the store, and builds its actions. It decides when to request a snapshot or a page of
  * rows; reducer.ts interprets the events. Closing the store ends all subscriptions.
  */
-import { createStore, type StoreApi } from 'zustand/vanilla';
-import { setAppLanguage } from '../../shared/i18n/texts.ts';
+import type { StoreApi } from 'zustand/vanilla';
 import type { AppView, GroupRef, GroupSnapshot, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { Args, LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId, Seq } from '../../shared/model.ts';
@@ -25,10 +24,10 @@ import { createDraftSaver } from './draft-saver.ts';
 import { createAttachmentActions } from './files/attachment-actions.ts';
 import { type DraftAttachmentActions, DraftAttachments } from './files/draft-attachments.ts';
 import { reportReadPosition, reportReadUpTo } from './read-position.ts';
-import { applyEvent, type ChatEvent, INITIAL_STATE } from './reducer.ts';
+import { type ChatEvent, INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, describeFailure, type IpcRequests } from './requests.ts';
 import { createCommandRunner } from './ui-commands.ts';
-import { whenState } from './when-state.ts';
+import { createStateStore, type StateStore } from './state-store.ts';
 
 /** Maximum number of referenced messages that one `findMessages` request looks up. */
 const LOOKUP_BATCH_MAX = 100;
@@ -44,45 +43,32 @@ export function createChatStore(
   bridge: LockstepBridge,
   cached: { readonly app: Partial<AppView>; readonly snapshot: GroupSnapshot } | null = null,
 ): ChatStore {
-  setAppLanguage(INITIAL_STATE.app.settings.language, navigator.language);
-  const store = createStore<ChatState>(() => INITIAL_STATE);
-  const apply = (event: ChatEvent): void => {
-    const next = applyEvent(store.getState(), event);
-    // Switch the language before anything renders with the new state.
-    setAppLanguage(next.app.settings.language, navigator.language, next.app.region);
-    store.setState(next, true);
-  };
+  const store = createStateStore();
   if (cached !== null) {
-    apply({ ...cached, kind: 'snapshot-loaded', app: { ...INITIAL_STATE.app, ...cached.app } });
-    apply({ kind: 'fields-set', isCached: true });
+    store.apply({
+      ...cached,
+      kind: 'snapshot-loaded',
+      app: { ...INITIAL_STATE.app, ...cached.app },
+    });
+    store.setFields({ isCached: true });
   }
-  const feed = createFeed(bridge, store, apply);
-  const loader = createPageLoader(bridge, store, apply);
+  const feed = createFeed(bridge, store);
+  const loader = createPageLoader(bridge, store);
   const requests = createIpcRequests(bridge, () => store.getState().app.selected);
   const stopReadReports = reportReadPosition(requests, store);
   const draft = createDraftSaver(requests, store);
-  const files = new DraftAttachments({ requests, store, apply });
+  const files = new DraftAttachments(requests, store);
   const fileActions: DraftAttachmentActions = files;
-  const changes = createActions(requests, store, apply);
   const actions: Omit<ChatActions, 'run'> = {
     ...requests,
-    ...changes,
-    forwardMessage: createForwarding(requests, store, changes.openDialog),
-    ...createNavigation(bridge, store, apply),
-    ...createSelectionActions(store, apply, fileActions.showWarning),
+    ...createActions(requests, store),
+    forwardMessage: createForwarding(requests, store),
+    ...createNavigation(bridge, store),
+    ...createSelectionActions(store),
     ...fileActions,
-    ...createAttachmentActions(requests, store, fileActions.showWarning),
-    pinMessage: async (args) => {
-      const outcome = await requests.pinMessage(args);
-      if (!outcome.ok) apply({ kind: 'error-reported', payload: outcome.error });
-      return outcome;
-    },
-    ensureFileState: (message) =>
-      void requests.getFile({ message }).then((file) => {
-        if (file !== null) apply({ kind: 'file-changed', payload: file });
-      }),
-    ensureMessageLoaded: createMessageLoader(bridge, store, apply),
-    ...createComposerActions(requests, store, apply, draft.saveDraftTarget),
+    ...createAttachmentActions(requests, store),
+    ensureMessageLoaded: createMessageLoader(bridge, store),
+    ...createComposerActions(requests, store, draft.saveDraftTarget),
     scheduleDraftSave: draft.save,
     showRange: loader.showRange,
     retry: feed.refresh,
@@ -108,67 +94,69 @@ export function createChatStore(
 }
 
 /** The actions that also change the store's state. */
-function createActions(
-  requests: IpcRequests,
-  store: StoreApi<ChatState>,
-  apply: (event: ChatEvent) => void,
-) {
+function createActions(requests: IpcRequests, store: StateStore) {
   return {
+    pinMessage: async (args) => {
+      const outcome = await requests.pinMessage(args);
+      if (!outcome.ok) store.apply({ kind: 'error-reported', payload: outcome.error });
+      return outcome;
+    },
+    ensureFileState: (message) =>
+      void requests.getFile({ message }).then((file) => {
+        if (file !== null) store.apply({ kind: 'file-changed', payload: file });
+      }),
     confirmSafetyNumber: async (args) => {
       const verifiedKeys = await requests.confirmSafetyNumber(args);
-      if (verifiedKeys !== null) apply({ kind: 'fields-set', verifiedKeys });
+      if (verifiedKeys !== null) store.setFields({ verifiedKeys });
       return verifiedKeys;
     },
     setNotificationLevel: (args) => {
       const group = args.group ?? store.getState().app.selected;
-      if (group !== null) apply({ kind: 'mute-chosen', group, mute: args });
+      if (group !== null) store.apply({ kind: 'mute-chosen', group, mute: args });
       return requests.setNotificationLevel(args);
     },
     markUnread: (args) => {
       const { app, attention } = store.getState();
       // The renderer keeps the selected group's unread count itself. Reset it by simulating a brief view of the conversation's end.
       if (!args.isOn && (args.group ?? app.selected) === app.selected && !attention.isViewingEnd) {
-        apply({ kind: 'attention-changed', isViewingEnd: true });
-        apply({ kind: 'attention-changed', isViewingEnd: false });
+        store.apply({ kind: 'attention-changed', isViewingEnd: true });
+        store.apply({ kind: 'attention-changed', isViewingEnd: false });
       }
       return requests.markUnread(args);
     },
     chooseSettings: (settings) => {
       if (settings === store.getState().app.settings) return;
-      apply({ kind: 'settings-chosen', settings });
-      void requests.saveSettings(settings).then(() => apply({ kind: 'settings-saved' }));
+      store.apply({ kind: 'settings-chosen', settings });
+      void requests.saveSettings(settings).then(() => store.apply({ kind: 'settings-saved' }));
     },
-    dismissListNotice: () => apply({ kind: 'fields-set', listNotice: null }),
+    dismissListNotice: () => store.setFields({ listNotice: null }),
     setGroupListSearch: (change) =>
-      apply({
-        kind: 'fields-set',
-        groupListSearch: { ...store.getState().groupListSearch, ...change },
-      }),
-    setViewingEnd: (isViewingEnd) => apply({ kind: 'attention-changed', isViewingEnd }),
+      store.setFields({ groupListSearch: { ...store.getState().groupListSearch, ...change } }),
+    setViewingEnd: (isViewingEnd) => store.apply({ kind: 'attention-changed', isViewingEnd }),
     readUpTo: async (rowIndex) => {
       const unread = await reportReadUpTo(requests, store, rowIndex);
-      if (unread !== null) apply({ kind: 'partly-read', unread });
+      if (unread !== null) store.apply({ kind: 'partly-read', unread });
     },
-    setPresent: (isPresent) => apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
-    openDialog: (dialog) => apply({ kind: 'fields-set', dialog }),
-    dismissWarning: () => apply({ kind: 'fields-set', warning: null }),
+    setPresent: (isPresent) => store.apply({ kind: 'visit-changed', isPresent, now: Date.now() }),
+    openDialog: (dialog) => store.setFields({ dialog }),
+    showWarning: store.showWarning,
+    dismissWarning: () => store.setFields({ warning: null }),
   } satisfies Partial<ChatActions>;
 }
 
 /** Search and navigation actions for the selected conversation. */
-function createNavigation(
-  bridge: LockstepBridge,
-  store: StoreApi<ChatState>,
-  apply: (event: ChatEvent) => void,
-) {
+function createNavigation(bridge: LockstepBridge, store: StateStore) {
   const selected = (): GroupRef | null => store.getState().app.selected;
   let latestJump = 0;
+
+  function scrollToRow(rowIndex: RowIndex, keepsReturnPosition: boolean): void {
+    store.setFields({ scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition } });
+  }
 
   /** Clears the topic filter, and resolves once that has taken effect. */
   async function clearTopicFilter(group: GroupRef): Promise<void> {
     await bridge.showTopic({ group, topic: null });
-    await whenState(
-      store,
+    await store.waitFor(
       ({ app, conversation }) => app.selected !== group || conversation.topic === undefined,
     );
   }
@@ -188,13 +176,7 @@ function createNavigation(
     });
     // Drop the result if a newer jump or another group has superseded it.
     if (generation !== latestJump || group !== selected()) return;
-    const last = store.getState().conversation.rowCount;
-    const scrollRequest = {
-      kind: 'row',
-      rowIndex: Math.min(rowIndex, last),
-      keepsReturnPosition,
-    } as const;
-    apply({ kind: 'fields-set', scrollRequest });
+    scrollToRow(Math.min(rowIndex, store.getState().conversation.rowCount), keepsReturnPosition);
   }
 
   /** Selects the group, and leaves its topic if necessary. */
@@ -203,8 +185,7 @@ function createNavigation(
     const generation = latestJump;
     const isSuperseded = (): boolean => generation !== latestJump;
     await bridge.selectGroup({ group });
-    await whenState(
-      store,
+    await store.waitFor(
       ({ app }) =>
         app.selected === group || isSuperseded() || !app.groups.some(({ ref }) => ref === group),
     );
@@ -214,11 +195,7 @@ function createNavigation(
       await clearTopicFilter(group);
     const rowIndex =
       loaded() ?? (await bridge.findMessages({ group, messages: [message] }))[0]?.rowIndex ?? null;
-    if (rowIndex !== null && !isSuperseded() && group === selected())
-      apply({
-        kind: 'fields-set',
-        scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition: false },
-      });
+    if (rowIndex !== null && !isSuperseded() && group === selected()) scrollToRow(rowIndex, false);
   }
 
   return {
@@ -231,25 +208,16 @@ function createNavigation(
       if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsReturnPosition));
       if (waiting === -1) return;
       latestJump += 1;
-      const rowIndex = conversation.rowCount + waiting + 1;
-      apply({
-        kind: 'fields-set',
-        scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition },
-      });
+      scrollToRow(conversation.rowCount + waiting + 1, keepsReturnPosition);
     },
     goBack: () => {
       latestJump += 1;
-      apply({ kind: 'fields-set', scrollRequest: { kind: 'back' } });
+      store.setFields({ scrollRequest: { kind: 'back' } });
     },
     openSearch: (query = null) =>
-      apply({
-        kind: 'fields-set',
-        dialog: null,
-        searchRequest: { query },
-        highlightedQuery: query ?? '',
-      }),
-    endSearch: () => apply({ kind: 'fields-set', searchRequest: null, highlightedQuery: '' }),
-    highlightMatches: (query) => apply({ kind: 'fields-set', highlightedQuery: query }),
+      store.setFields({ dialog: null, searchRequest: { query }, highlightedQuery: query ?? '' }),
+    endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),
+    highlightMatches: (query) => store.setFields({ highlightedQuery: query }),
   } satisfies Partial<ChatActions>;
 }
 
@@ -270,8 +238,7 @@ async function isInTopic(
 /** Loads messages that other messages refer to, such as the original of a reply. */
 function createMessageLoader(
   bridge: LockstepBridge,
-  store: StoreApi<ChatState>,
-  apply: (event: ChatEvent) => void,
+  store: StateStore,
 ): ChatActions['ensureMessageLoaded'] {
   const queuedIds = new Set<MessageId>();
 
@@ -284,7 +251,7 @@ function createMessageLoader(
     if (group === null) return;
     const rows = await bridge.findMessages({ group, messages });
     if (store.getState().app.selected === group)
-      apply({ kind: 'referenced-loaded', requestedIds: messages, rows });
+      store.apply({ kind: 'referenced-loaded', requestedIds: messages, rows });
   }
 
   return (message) => {
@@ -303,8 +270,7 @@ type StateEvent = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
  */
 function createFeed(
   bridge: LockstepBridge,
-  store: StoreApi<ChatState>,
-  apply: (event: ChatEvent) => void,
+  store: StateStore,
 ): { readonly refresh: () => void; readonly close: () => void } {
   let buffered: StateEvent[] | null = null;
   let latestGeneration = 0;
@@ -318,7 +284,7 @@ function createFeed(
     }
     const { app, conversation } = store.getState();
     if (event.kind === 'app-changed') {
-      if (event.payload.selected === app.selected) apply(event);
+      if (event.payload.selected === app.selected) store.apply(event);
       else refresh();
       return;
     }
@@ -333,7 +299,7 @@ function createFeed(
       return;
     }
     const opens = event.kind === 'phase-changed' && event.payload.kind === 'open';
-    apply(event);
+    store.apply(event);
     // Changes from before the group was reported open reach the renderer only through a new snapshot.
     if (opens) refresh();
   }
@@ -342,24 +308,16 @@ function createFeed(
     latestGeneration += 1;
     const generation = latestGeneration;
     buffered ??= [];
-    load(bridge).then(
-      (loaded) => {
-        if (closed || generation !== latestGeneration) return;
-        apply({ kind: 'snapshot-loaded', ...loaded });
-        release();
-      },
-      (error: unknown) => {
-        if (closed || generation !== latestGeneration) return;
-        apply({ kind: 'snapshot-failed', message: describeFailure(error) });
-        release();
-      },
+    const settle = (outcome: ChatEvent): void => {
+      if (closed || generation !== latestGeneration) return;
+      store.apply(outcome);
+      const events = buffered ?? [];
+      buffered = null;
+      for (const event of events) handleEvent(event);
+    };
+    loadSnapshot(bridge).then(settle, (error: unknown) =>
+      settle({ kind: 'snapshot-failed', message: describeFailure(error) }),
     );
-  }
-
-  function release(): void {
-    const events = buffered ?? [];
-    buffered = null;
-    for (const event of events) handleEvent(event);
   }
 
   const unsubscribe = bridge.subscribe((event) => {
@@ -375,12 +333,10 @@ function createFeed(
 }
 
 /** Requests the app state and the selected group's snapshot. */
-async function load(
-  bridge: LockstepBridge,
-): Promise<{ readonly app: AppView; readonly snapshot: GroupSnapshot | null }> {
+async function loadSnapshot(bridge: LockstepBridge): Promise<ChatEvent> {
   const app = await bridge.getApp({});
-  const group = app.selected;
-  return { app, snapshot: group === null ? null : await bridge.getSnapshot({ group }) };
+  const snapshot = app.selected === null ? null : await bridge.getSnapshot({ group: app.selected });
+  return { kind: 'snapshot-loaded', app, snapshot };
 }
 
 /** The pages near the viewport, for one row generation of one group. */
@@ -400,8 +356,7 @@ interface PageRange {
  */
 function createPageLoader(
   bridge: LockstepBridge,
-  store: StoreApi<ChatState>,
-  apply: (event: ChatEvent) => void,
+  store: StateStore,
 ): { readonly showRange: ChatActions['showRange']; readonly close: () => void } {
   let range: PageRange | null = null;
 
@@ -420,7 +375,7 @@ function createPageLoader(
     const asked = range !== null && isShown(range) ? range.loadingPages : new Set<number>();
     range = { group, rowGeneration, first, last, loadingPages: asked };
     if (pageOf(Math.max(1, viewport)) !== first) {
-      apply({ kind: 'viewport-moved', rowIndex: Math.max(1, from) });
+      store.apply({ kind: 'viewport-moved', rowIndex: Math.max(1, from) });
     }
     loadMissingPages();
   }
@@ -452,7 +407,7 @@ function createPageLoader(
       const missing = rows.filter(
         ({ rowIndex }) => finalRowAt(conversation, rowIndex) === undefined,
       );
-      apply({ kind: 'rows-loaded', rows: missing });
+      store.apply({ kind: 'rows-loaded', rows: missing });
     } finally {
       loadingPages.delete(page);
     }

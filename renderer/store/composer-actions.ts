@@ -1,25 +1,22 @@
 /** The actions that send a text, or change a draft or its reply or edit target. */
-import type { StoreApi } from 'zustand/vanilla';
 import type { DraftTarget } from '../../shared/ipc/contract.ts';
 import type { ChatActions } from './chat-actions.ts';
-import type { ChatState } from './chat-state.ts';
 import { editTargetFor, lastEditableMessage } from './conversation/references.ts';
 import { reportReadByWriting } from './read-position.ts';
-import type { ChatEvent } from './reducer.ts';
 import type { IpcRequests } from './requests.ts';
 import { topicFor } from './topics.ts';
+import type { StateStore } from './state-store.ts';
 
 export function createComposerActions(
   requests: IpcRequests,
-  store: StoreApi<ChatState>,
-  apply: (event: ChatEvent) => void,
+  store: StateStore,
   saveDraftTarget: (draftTarget: DraftTarget | null) => void,
 ): Pick<
   ChatActions,
   'deleteMessage' | 'editLast' | 'sendText' | 'setDraftAddition' | 'setDraftTarget'
 > {
   function setDraftTarget(draftTarget: DraftTarget | null): void {
-    apply({ kind: 'fields-set', draftTarget });
+    store.setFields({ draftTarget });
     saveDraftTarget(draftTarget);
   }
 
@@ -28,7 +25,7 @@ export function createComposerActions(
       reportReadByWriting(requests, store.getState());
       return requests.sendText({ ...args, ...topicFor(store.getState(), args.replyTo) });
     },
-    setDraftAddition: (draftAddition) => apply({ kind: 'fields-set', draftAddition }),
+    setDraftAddition: (draftAddition) => store.setFields({ draftAddition }),
     setDraftTarget,
     deleteMessage: (args) => {
       const { draftTarget } = store.getState();

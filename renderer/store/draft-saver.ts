@@ -2,25 +2,16 @@
  * Autosaves the visible draft and its reply or edit target: throttled while the user types, and at once when the draft
  * is emptied, the group or topic changes, or the window closes.
  */
-import type { StoreApi } from 'zustand/vanilla';
-import type { DraftTarget } from '../../shared/ipc/contract.ts';
+import type { DraftTarget, GroupRef } from '../../shared/ipc/contract.ts';
+import type { TopicId } from '../../shared/model.ts';
 import type { IpcRequests } from './requests.ts';
-import type { ChatState } from './chat-state.ts';
 import { topicFilterOf } from './conversation/conversation.ts';
+import type { StateStore } from './state-store.ts';
 
 /** Maximum delay before typed text is saved. It bounds what a crash can lose. */
 const DRAFT_SAVE_MS = 400;
 
-interface DraftSaver {
-  readonly save: (text: string) => void;
-  readonly saveDraftTarget: (draftTarget: DraftTarget | null) => void;
-  readonly close: () => void;
-}
-
-export function createDraftSaver(
-  requests: Pick<IpcRequests, 'saveDraftTarget' | 'saveDraft'>,
-  store: StoreApi<ChatState>,
-): DraftSaver {
+export function createDraftSaver(requests: IpcRequests, store: StateStore) {
   /** Pending saves, by the field that they write. */
   const unsaved = new Map<'text' | 'draftTarget', () => Promise<null>>();
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -33,9 +24,16 @@ export function createDraftSaver(
   }
 
   /** A sent or cleared draft is saved at once, so that it cannot reappear after a crash. */
-  function keep(what: 'text' | 'draftTarget', isGone: boolean, save: () => Promise<null>): void {
-    unsaved.set(what, save);
-    if (isGone) flush();
+  function schedule(
+    field: 'text' | 'draftTarget',
+    isEmpty: boolean,
+    save: (scope: { readonly group: GroupRef; readonly topic?: TopicId }) => Promise<null>,
+  ): void {
+    const { app, conversation } = store.getState();
+    if (app.selected === null) return;
+    const scope = { group: app.selected, ...topicFilterOf(conversation) };
+    unsaved.set(field, () => save(scope));
+    if (isEmpty) flush();
     else timer ??= setTimeout(flush, DRAFT_SAVE_MS);
   }
 
@@ -46,22 +44,12 @@ export function createDraftSaver(
   });
   window.addEventListener('pagehide', flush);
   return {
-    save: (text) => {
-      const { app, conversation } = store.getState();
-      const group = app.selected;
-      if (group === null) return;
-      keep('text', text === '', () =>
-        requests.saveDraft({ group, text, ...topicFilterOf(conversation) }),
-      );
-    },
-    saveDraftTarget: (draftTarget) => {
-      const { app, conversation } = store.getState();
-      const group = app.selected;
-      if (group === null) return;
-      keep('draftTarget', draftTarget === null, () =>
-        requests.saveDraftTarget({ group, draftTarget, ...topicFilterOf(conversation) }),
-      );
-    },
+    save: (text: string) =>
+      schedule('text', text === '', (scope) => requests.saveDraft({ ...scope, text })),
+    saveDraftTarget: (draftTarget: DraftTarget | null) =>
+      schedule('draftTarget', draftTarget === null, (scope) =>
+        requests.saveDraftTarget({ ...scope, draftTarget }),
+      ),
     close: () => {
       flush();
       unsubscribe();

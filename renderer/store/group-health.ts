@@ -8,8 +8,7 @@ import { canPostMail, usesMailbox } from '../../shared/mailbox/availability.ts';
 import { viewQuorum } from '../../shared/quorum-view.ts';
 import { personKeyOf } from '../../shared/persons.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
-import { offlineNamesText, nameOf, peopleOf, removerName } from './selectors.ts';
-import type { Person } from './selectors.ts';
+import { nameOf, offlineNamesText, peopleOf, type Person, removerName } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 /** `calm`: healthy. `busy`: in transition. `waiting`: messages stay pending until others return. `alarm`: stopped. */
@@ -87,7 +86,6 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   if (status.diverged) return diverged();
   const { progress } = status;
   if (progress !== null && progress.at < progress.target) return catchingUp(progress);
-  const quorum = viewQuorum(status);
   const { offline, online } = peopleOf(status);
   const others = online.filter((person) => !person.isSelf);
   const partnerIs = others.length > 0 ? t.status.online : partnerSeen;
@@ -99,21 +97,20 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   if (others.length === 0 && (offline.length > 0 || !status.established))
     return alone(label, offline);
   if (status.established) return established(status, label, others);
-  if (status.voters.length === 0) return opening(label);
-  return status.synchronising || quorum.isQuorum ? electing(label) : few(label);
+  const busy = { tone: 'busy', label, detail: t.situation.goOn } as const;
+  // The joining peer has reached the group, but has received none of its history yet.
+  if (status.voters.length === 0)
+    return { ...busy, kind: 'opening', headline: t.conversation.earlierLoading(0) };
+  // From the start of an election until its winner is established.
+  if (status.synchronising || viewQuorum(status).isQuorum)
+    return { ...busy, kind: 'electing', headline: t.situation.electing };
+  // Others are online, but no quorum.
+  return { kind: 'few', tone: 'calm', label, headline: label, detail: t.situation.few };
 }
 
 function diverged(): HealthCase {
-  const { composer, detail, headline, label } = t.situation.diverged;
-  return {
-    kind: 'diverged',
-    tone: 'alarm',
-    label,
-    headline,
-    detail,
-    composerHint: composer,
-    displayDelayMs: 0,
-  };
+  const { composer, ...texts } = t.situation.diverged;
+  return { ...texts, kind: 'diverged', tone: 'alarm', composerHint: composer, displayDelayMs: 0 };
 }
 
 /** An admin has removed the user, or this device is retired. */
@@ -146,17 +143,6 @@ function alone(label: string, offline: readonly Person[]): HealthCase {
   };
 }
 
-/** The joining peer has reached the group, but has received none of its history yet. */
-function opening(label: string): HealthCase {
-  const headline = t.conversation.earlierLoading(0);
-  return { kind: 'opening', tone: 'busy', label, headline, detail: t.situation.goOn };
-}
-
-/** Others are online, but no quorum. */
-function few(label: string): HealthCase {
-  return { kind: 'few', tone: 'calm', label, headline: label, detail: t.situation.few };
-}
-
 function catchingUp(progress: Progress): HealthCase {
   const label = t.conversation.earlierLoading(Math.floor((progress.at / progress.target) * 100));
   const detail = t.situation.goOn;
@@ -176,17 +162,6 @@ function established(status: PeerStatus, label: string, others: readonly Person[
     headline: label,
     detail: isOnlyMember ? texts.onlyYou : order,
     displayDelayMs: 0,
-  };
-}
-
-/** From the start of an election until its winner is established. */
-function electing(label: string): HealthCase {
-  return {
-    kind: 'electing',
-    tone: 'busy',
-    label,
-    headline: t.situation.electing,
-    detail: t.situation.goOn,
   };
 }
 

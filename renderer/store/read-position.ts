@@ -1,13 +1,13 @@
 /** Tells the main process how far the user has read in the selected group. */
-import type { StoreApi } from 'zustand/vanilla';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatState } from './chat-state.ts';
 import { finalRowAt, topicFilterOf } from './conversation/conversation.ts';
 import { totalRowCount } from './conversation/rows.ts';
 import type { IpcRequests } from './requests.ts';
+import type { StateStore } from './state-store.ts';
 
 /** Marks everything as read whenever the user sees something new at the end. Returns the function that stops this. */
-export function reportReadPosition(requests: IpcRequests, store: StoreApi<ChatState>): () => void {
+export function reportReadPosition(requests: IpcRequests, store: StateStore): () => void {
   return store.subscribe((state, before) => {
     const { app, attention, conversation, phase, status } = state;
     // Don't mark from a cached screen: a read mark also covers all pending messages, and the cache may lack some of them.
@@ -47,7 +47,7 @@ export function reportReadByWriting(requests: IpcRequests, state: ChatState): vo
  */
 export async function reportReadUpTo(
   requests: IpcRequests,
-  store: StoreApi<ChatState>,
+  store: StateStore,
   rowIndex: RowIndex,
 ): Promise<number | null> {
   const { app, conversation, isCached } = store.getState();

@@ -13,7 +13,6 @@ import {
   type GroupRef,
   type GroupSnapshot,
   NOBODY_NEARBY,
-  type PresenceView,
   type RowsChange,
   type Settings,
 } from '../../shared/ipc/contract.ts';
@@ -65,9 +64,11 @@ export type ChatEvent =
   | { readonly kind: 'settings-chosen'; readonly settings: Settings }
   | { readonly kind: 'settings-saved' }
   | { readonly kind: 'mute-chosen'; readonly group: GroupRef; readonly mute: Mute }
-  | ({ readonly kind: 'fields-set' } & Partial<Pick<ChatState, PlainField>>);
+  | ({ readonly kind: 'fields-set' } & PlainFields);
 
 /** The fields that actions assign directly, because no other field follows from them. */
+export type PlainFields = Partial<Pick<ChatState, PlainField>>;
+
 type PlainField =
   | 'draftTarget'
   | 'verifiedKeys'
@@ -98,20 +99,15 @@ const NOTHING_SEEN: AttentionState = {
 
 const NO_MESSAGE_IDS: ReadonlySet<MessageId> = new Set();
 
-const NO_PRESENCE: PresenceView = { typing: [], readTo: {}, lastSeen: {}, traceSubscribers: [] };
-
-const NONE_REFERENCED: ReadonlyMap<MessageId, Row | null> = new Map();
-
-const NO_FILES: ReadonlyMap<string, FileState> = new Map();
-
+/** The fields that belong to the selected group, while there is none. */
 const NO_GROUP = {
   isCached: false,
   status: null,
   conversation: EMPTY_CONVERSATION,
-  presence: NO_PRESENCE,
+  presence: { typing: [], readTo: {}, lastSeen: {}, traceSubscribers: [] },
   deliveries: [],
   verifiedKeys: [],
-  bookmarks: new Set<MessageId>(),
+  bookmarks: NO_MESSAGE_IDS,
   attention: NOTHING_SEEN,
   writtenWhileAlone: NO_MESSAGE_IDS,
   lastSent: null,
@@ -119,8 +115,8 @@ const NO_GROUP = {
   draftAddition: '',
   draftTarget: null,
   selection: null,
-  referencedRows: NONE_REFERENCED,
-  files: NO_FILES,
+  referencedRows: new Map<MessageId, Row | null>(),
+  files: new Map<string, FileState>(),
   scrollRequest: null,
   searchRequest: null,
   highlightedQuery: '',
@@ -173,7 +169,7 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'rows-changed':
       return applyRows(state, event.payload);
     case 'file-changed':
-      return applyFile(state, event.payload);
+      return { ...state, files: new Map(state.files).set(event.payload.digest, event.payload) };
     case 'error-reported':
       return { ...state, warning: event.payload };
     case 'read-elsewhere':
@@ -226,10 +222,6 @@ function applyJumpToMessage(state: ChatState, message: MessageId): ChatState {
   return { ...state, scrollRequest: { kind: 'row', rowIndex, keepsReturnPosition: false } };
 }
 
-function applyFile(state: ChatState, file: FileState): ChatState {
-  return { ...state, files: new Map([...state.files, [file.digest, file]]) };
-}
-
 /** Applies settings optimistically, before the main process has persisted them. */
 function applySettings(state: ChatState, settings: Settings): ChatState {
   const unsavedSettingsCount = state.unsavedSettingsCount + 1;
@@ -252,13 +244,11 @@ function applyMute(
 
 /** Caches the selected messages, so that they survive the eviction of their pages. */
 function applySelection(state: ChatState, selection: MessageSelection | null): ChatState {
-  const rows = [...(selection?.messages ?? [])].flatMap(
-    (id) => loadedRow(state.conversation, id) ?? [],
-  );
-  const referencedRows = new Map([
-    ...state.referencedRows,
-    ...rows.map((row) => [row.id, row] as const),
-  ]);
+  const referencedRows = new Map(state.referencedRows);
+  for (const id of selection?.messages ?? []) {
+    const row = loadedRow(state.conversation, id);
+    if (row !== undefined) referencedRows.set(id, row);
+  }
   return { ...state, selection, referencedRows };
 }
 
@@ -288,13 +278,10 @@ function appAfter({ app: before, unsavedSettingsCount }: ChatState, now: AppView
 
 /** Reopening a group clears its state; the next snapshot fills it again. */
 function applyPhase(state: ChatState, phase: GroupPhase): ChatState {
-  const keeps = phase.kind === 'open' && groupOf(state.phase) === phase.origin;
-  if (keeps || phase.kind === 'ended') return { ...state, phase };
+  const staysOpen =
+    phase.kind === 'open' && state.phase.kind === 'open' && state.phase.origin === phase.origin;
+  if (staysOpen || phase.kind === 'ended') return { ...state, phase };
   return { ...state, ...NO_GROUP, phase };
-}
-
-function groupOf(phase: GroupPhase | LocalPhase): string | null {
-  return phase.kind === 'open' ? phase.origin : null;
 }
 
 function userIn(phase: GroupPhase | LocalPhase): PersonKey | null {
@@ -308,50 +295,35 @@ function applySnapshot(
 ): ChatState {
   const { snapshot } = given;
   const app = appAfter(state, given.app);
-  const { dialog, discardedRecording, groupListSearch, draftAttachments, unsavedSettingsCount } =
-    state;
-  const outside = {
-    app,
-    discardedRecording,
-    groupListSearch,
-    draftAttachments,
-    unsavedSettingsCount,
-  };
-  if (snapshot === null) return { ...NO_GROUP, ...outside, dialog, phase: { kind: 'start' } };
-  const { verifiedKeys, draft, warning, phase, presence, status, pending } = snapshot;
-  const conversation = conversationFromSnapshot(
-    snapshot.conversation,
-    pending,
-    pendingOrderOf(status),
-  );
-  const attention = {
-    ...attentionAt(snapshot, conversation),
-    ...(state.app.selected === app.selected && keptAttention(state, snapshot)),
-  };
-  const writtenWhileAlone = writtenWhileAloneIn(snapshot);
+  const cleared = { ...state, ...NO_GROUP, app };
+  if (snapshot === null) return { ...cleared, phase: { kind: 'start' } };
+  const { deliveries = [], draft, phase, presence, status, verifiedKeys, warning } = snapshot;
+  const order = pendingOrderOf(status);
+  const conversation = conversationFromSnapshot(snapshot.conversation, snapshot.pending, order);
   // Within the same group, the composer and the search keep their state.
-  const isSame = state.app.selected === app.selected;
-  const searchRequest = isSame ? state.searchRequest : null;
-  const highlightedQuery = searchRequest === null ? '' : state.highlightedQuery;
-  const isSameDraft = isSame && state.conversation.topic === conversation.topic;
-  const kept = {
-    dialog,
+  const isSameGroup = state.app.selected === app.selected;
+  const isSameDraft = isSameGroup && state.conversation.topic === conversation.topic;
+  const searchRequest = isSameGroup ? state.searchRequest : null;
+  return {
+    ...cleared,
+    conversation,
+    deliveries,
+    draft,
+    phase,
+    presence,
+    status,
+    verifiedKeys,
+    warning,
+    attention: {
+      ...attentionAt(snapshot, conversation),
+      ...(isSameGroup && keptAttention(state, snapshot)),
+    },
+    bookmarks: new Set(snapshot.bookmarks),
+    writtenWhileAlone: writtenWhileAloneIn(snapshot),
     searchRequest,
-    highlightedQuery,
+    highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
     draftTarget: (isSameDraft ? state.draftTarget : null) ?? snapshot.draftTarget,
   };
-  const shown = {
-    phase,
-    status,
-    conversation,
-    presence,
-    verifiedKeys,
-    attention,
-    writtenWhileAlone,
-  };
-  const { deliveries = [] } = snapshot;
-  const bookmarks = new Set(snapshot.bookmarks);
-  return { ...NO_GROUP, ...shown, ...kept, ...outside, deliveries, draft, warning, bookmarks };
 }
 
 function applyStatus(state: ChatState, status: PeerStatus): ChatState {
@@ -440,16 +412,9 @@ function incomingIn(
   selfPerson: PersonKey | null,
   { rowCount, seq: last }: ChatState['conversation'],
 ): Incoming[] {
-  const fromOthers = rows.filter(({ author, kind }) => {
-    return (kind === 'text' || kind === 'unknown') && author !== selfPerson;
-  });
-  const incoming = fromOthers.map(({ id, rowIndex, sentAt, seq }): Incoming => ({
-    id,
-    rowIndex,
-    sentAt,
-    seq,
-    count: 1,
-  }));
+  const incoming = rows
+    .filter(({ author, kind }) => (kind === 'text' || kind === 'unknown') && author !== selfPerson)
+    .map(({ id, rowIndex, sentAt, seq }): Incoming => ({ id, rowIndex, sentAt, seq, count: 1 }));
   // The first seq of the skipped batch is unknown, so use a lower bound: the one after the previous last seq. Outside a topic view
   // the batch contains no read messages, so it also starts after `readTo`.
   const start = Math.max(last, topic === undefined ? readTo : 0) + 1;
@@ -459,10 +424,6 @@ function incomingIn(
   return incoming.filter(
     ({ rowIndex, seq }) => seq > readTo && (isShifted === true ? seq > last : rowIndex > rowCount),
   );
-}
-
-function hasPendingRow({ foldedPending }: ChatState['conversation'], message: MessageId): boolean {
-  return foldedPending.rows.some(({ id }) => id === message);
 }
 
 function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
@@ -476,7 +437,7 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
       ? new Set([...state.writtenWhileAlone, id])
       : state.writtenWhileAlone,
     // Sending a reaction to an older message must not scroll to the end.
-    lastSent: hasPendingRow(conversation, id) ? id : state.lastSent,
+    lastSent: conversation.foldedPending.rows.some((row) => row.id === id) ? id : state.lastSent,
     conversation,
   });
 }
@@ -623,16 +584,8 @@ function applyAttention(state: ChatState, isViewingEnd: boolean): ChatState {
   const { attention, conversation } = state;
   if (isViewingEnd === attention.isViewingEnd && !(isViewingEnd && attention.hasMissedMessages))
     return state;
-  const next: AttentionState = isViewingEnd
-    ? {
-        ...attention,
-        isViewingEnd,
-        lastSeenRow: conversation.rowCount,
-        hasMissedMessages: false,
-        unreadCount: 0,
-      }
-    : { ...attention, isViewingEnd };
-  return { ...state, attention: next };
+  const allSeen = { lastSeenRow: conversation.rowCount, hasMissedMessages: false, unreadCount: 0 };
+  return { ...state, attention: { ...attention, ...(isViewingEnd && allSeen), isViewingEnd } };
 }
 
 /** Lowers the unread count after the user has read messages on another device. */

@@ -1,6 +1,5 @@
 /** React bindings for the store: a context, a hook for state and a hook for actions. */
-import { createContext, use } from 'react';
-import type { ReactNode } from 'react';
+import { createContext, type ReactNode, use } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../shared/util/assert.ts';
 import type { ChatState } from './chat-state.ts';
@@ -15,13 +14,14 @@ export function ChatProvider(props: { readonly chat: ChatStore; readonly childre
 
 /** Selects part of the state; re-renders when its identity changes. */
 export function useChat<T>(select: (state: ChatState) => T): T {
-  return useStore(
-    must(use(ChatContext), 'the component is inside a ChatContext provider').store,
-    select,
-  );
+  return useStore(useChatStore().store, select);
 }
 
 /** The store's actions, stable for its lifetime. */
 export function useActions(): ChatActions {
-  return must(use(ChatContext), 'the component is inside a ChatContext provider').actions;
+  return useChatStore().actions;
+}
+
+function useChatStore(): ChatStore {
+  return must(use(ChatContext), 'the component is inside a ChatContext provider');
 }

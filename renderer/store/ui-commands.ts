@@ -1,5 +1,4 @@
 /** Runs the commands of menus, shortcuts and the palette (shared/ui-commands.ts). */
-import type { StoreApi } from 'zustand/vanilla';
 import {
   type AppView,
   type GroupRef,
@@ -20,6 +19,7 @@ import {
 } from './selectors.ts';
 import { shownTopic } from './topics.ts';
 import type { NotificationLevel } from '../../shared/mute.ts';
+import type { StateStore } from './state-store.ts';
 
 export function isCommandEnabled(state: ChatState, command: UiCommand): boolean {
   const { app, phase } = state;
@@ -90,7 +90,7 @@ function toggledMute({ app }: ChatState): NotificationLevel | null {
 
 /** Returns a function that runs a command, or does nothing if it is disabled. */
 export function createCommandRunner(
-  store: StoreApi<ChatState>,
+  store: StateStore,
   actions: Omit<ChatActions, 'run'>,
 ): (command: UiCommand) => void {
   const { chooseSettings, openDialog, openSearch, selectGroup, setNotificationLevel } = actions;

@@ -1,9 +1,8 @@
 /** The action that forwards a message; a picture is forwarded with its whole album. */
-import type { StoreApi } from 'zustand/vanilla';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { joinsAlbum } from './albums.ts';
 import type { IpcRequests } from '../requests.ts';
-import type { ChatState, DialogState } from '../chat-state.ts';
+import type { ChatState } from '../chat-state.ts';
 import {
   finalRowAt,
   PAGE_SIZE,
@@ -14,18 +13,18 @@ import {
 } from './conversation.ts';
 import { forwardDialogFor, rowIndexOf } from './references.ts';
 import { isText, rowAt, totalRowCount, type ShownRow, type TextRow } from './rows.ts';
+import type { StateStore } from '../state-store.ts';
 
 export function createForwarding(
   requests: Pick<IpcRequests, 'loadRows'>,
-  store: StoreApi<ChatState>,
-  openDialog: (dialog: DialogState) => void,
+  store: StateStore,
 ): (message: TextRow) => Promise<void> {
   return async (message) => {
     const { app, conversation, status } = store.getState();
     const isPicture = message.content.file?.media === 'picture';
     const messages = isPicture ? await albumOf(message, conversation, requests) : [message];
     if (store.getState().app.selected === app.selected)
-      openDialog(forwardDialogFor(messages, status));
+      store.setFields({ dialog: forwardDialogFor(messages, status) });
   };
 }
 

@@ -2,13 +2,12 @@
  * Multi-selection of messages, for copying, forwarding or deleting them together. Messages are tracked by id, not by
  * position.
  */
-import type { StoreApi } from 'zustand/vanilla';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { ChatEvent } from '../reducer.ts';
 import type { ChatState, MessageSelection } from '../chat-state.ts';
 import { messageById, rowIndexOf } from './references.ts';
 import { isText, rowsBetween, type TextRow } from './rows.ts';
+import type { StateStore } from '../state-store.ts';
 
 /** Selection limit, since each message is forwarded or deleted with its own request. */
 export const SELECTION_MAX = 100;
@@ -34,15 +33,10 @@ export function selectedMessages(state: ChatState): readonly TextRow[] {
     .toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** `report` shows an error to the user. */
-export function createSelectionActions(
-  store: StoreApi<ChatState>,
-  apply: (event: ChatEvent) => void,
-  report: (message: string) => void,
-): SelectionActions {
+export function createSelectionActions(store: StateStore): SelectionActions {
   const change = (selection: MessageSelection | null): void =>
-    apply({ kind: 'selection-changed', selection });
-  const reportLimit = (): void => report(t.choice.most(SELECTION_MAX));
+    store.apply({ kind: 'selection-changed', selection });
+  const reportLimit = (): void => store.showWarning(t.choice.most(SELECTION_MAX));
 
   function add(messages: readonly MessageId[], last: MessageId): void {
     const chosen = selectedMessages(store.getState()).map(({ id }) => id);

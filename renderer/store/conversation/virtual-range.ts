@@ -44,10 +44,8 @@ export function moveBand(
   count: number,
 ): Band {
   const to = band.to ?? count;
-  if (band.from > 1 && visible.first - band.from < BAND_MARGIN) {
-    const from = Math.max(1, visible.first - BAND_SPAN / 2);
-    return bounded({ from, to: from + BAND_SPAN - 1 }, count);
-  }
+  if (band.from > 1 && visible.first - band.from < BAND_MARGIN)
+    return bandAround(visible.first, count);
   if (band.to !== null && to - visible.last < BAND_MARGIN) {
     return bounded({ from: band.from, to: visible.last + BAND_SPAN / 2 }, count);
   }

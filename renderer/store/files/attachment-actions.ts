@@ -1,12 +1,12 @@
 /** Actions that pass a message's attachment to other programs: save, open, drag and copy. */
-import type { StoreApi } from 'zustand/vanilla';
 import type { MessageId } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
+import type { Result } from '../../../shared/util/result.ts';
 import type { IpcRequests } from '../requests.ts';
-import type { ChatState } from '../chat-state.ts';
 import { attachmentUrl } from './file-url.ts';
 import { withLoadableUrl } from './loadable-url.ts';
 import { pixelsAt } from './picture-copy.ts';
+import type { StateStore } from '../state-store.ts';
 
 export interface AttachmentActions {
   /** Saves a message's file to a location that the user picks. */
@@ -19,25 +19,17 @@ export interface AttachmentActions {
   readonly copyPictureOf: (message: MessageId) => Promise<void>;
 }
 
-/** `report` shows an error to the user. */
 export function createAttachmentActions(
   requests: Pick<IpcRequests, 'copyPicture' | 'dragFile' | 'openFile' | 'saveFile'>,
-  store: StoreApi<ChatState>,
-  report: (message: string) => void,
+  store: StateStore,
 ): AttachmentActions {
+  const warnOnFailure = (outcome: Result<unknown, { readonly message: string }>): void => {
+    if (!outcome.ok) store.showWarning(outcome.error.message);
+  };
   return {
-    saveFileOf: async (message) => {
-      const saved = await requests.saveFile({ message });
-      if (!saved.ok) report(saved.error.message);
-    },
-    openFileOf: async (message) => {
-      const opened = await requests.openFile({ message });
-      if (!opened.ok) report(opened.error.message);
-    },
-    dragFileOf: async (message) => {
-      const dragged = await requests.dragFile({ message });
-      if (!dragged.ok) report(dragged.error.message);
-    },
+    saveFileOf: (message) => requests.saveFile({ message }).then(warnOnFailure),
+    openFileOf: (message) => requests.openFile({ message }).then(warnOnFailure),
+    dragFileOf: (message) => requests.dragFile({ message }).then(warnOnFailure),
     copyPictureOf: async (message) => {
       const { selected } = store.getState().app;
       let free = (): void => undefined;
@@ -47,7 +39,7 @@ export function createAttachmentActions(
       const pixels = await pixelsAt(url).catch(() => null);
       free();
       const isCopied = pixels !== null && (await requests.copyPicture(pixels));
-      if (!isCopied) report(t.files.notPictured);
+      if (!isCopied) store.showWarning(t.files.notPictured);
     },
   };
 }

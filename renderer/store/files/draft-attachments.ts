@@ -1,12 +1,9 @@
 /** Draft attachments: files that the user is about to send. They stay with their group and topic when the user switches away. */
-import type { StoreApi } from 'zustand/vanilla';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { FILE_BYTES_MAX } from '../../../shared/files/chunks.ts';
 import type { Sending, StoredDraftFile } from '../../../shared/ipc/draft-files.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { ChatEvent } from '../reducer.ts';
 import type { IpcRequests } from '../requests.ts';
-import type { ChatState } from '../chat-state.ts';
 import {
   type AttachmentMetadata,
   probeAttachment,
@@ -17,6 +14,7 @@ import { onBeforeQuit, onBeforeUnload } from '../before-unload.ts';
 import { DraftAttachmentStorage } from './draft-storage.ts';
 import { type Caption, FileSender, hasMailbox } from './file-sender.ts';
 import { type DraftScope, draftScopeIn, isDraftShown } from '../topics.ts';
+import type { StateStore } from '../state-store.ts';
 
 export interface DraftAttachment extends DraftScope {
   readonly id: number;
@@ -46,15 +44,8 @@ export interface VoiceRecording extends DraftScope {
 /** The public arrow-function members of {@link DraftAttachments}, which the store spreads into its actions. */
 export type DraftAttachmentActions = Omit<DraftAttachments, 'start'>;
 
-export interface DraftAttachmentsOptions {
-  readonly requests: IpcRequests;
-  readonly store: StoreApi<ChatState>;
-  readonly apply: (event: ChatEvent) => void;
-}
-
 export class DraftAttachments {
-  readonly #store: StoreApi<ChatState>;
-  readonly #apply: (event: ChatEvent) => void;
+  readonly #store: StateStore;
   readonly #metadataById = new Map<number, Promise<AttachmentMetadata>>();
   readonly #storage: DraftAttachmentStorage;
   readonly #sender: FileSender;
@@ -62,18 +53,15 @@ export class DraftAttachments {
   #probeQueue: Promise<unknown> = Promise.resolve();
   #reduceQueue: Promise<unknown> = Promise.resolve();
 
-  constructor({ apply, requests, store }: DraftAttachmentsOptions) {
+  constructor(requests: IpcRequests, store: StateStore) {
     this.#store = store;
-    this.#apply = apply;
     this.#storage = new DraftAttachmentStorage(requests);
     this.#sender = new FileSender({
-      apply,
       requests,
       store,
       metadataOf: (id) => this.#metadataById.get(id),
       update: (id, part) => this.#put(id, part),
       detach: (id) => this.#detach(id),
-      showWarning: this.showWarning,
     });
   }
 
@@ -103,16 +91,16 @@ export class DraftAttachments {
 
   /** Sets the discarded recording that can be restored; null clears it. */
   readonly setDiscardedRecording = (discarded: VoiceRecording | null): void =>
-    this.#apply({ kind: 'fields-set', discardedRecording: discarded });
+    this.#store.setFields({ discardedRecording: discarded });
 
   /** Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isConfirmed`. */
   readonly attachFiles = (all: readonly File[], wanted?: GroupRef, isConfirmed = false): void => {
     const group = wanted ?? this.#store.getState().app.selected;
     if (group === null) return;
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
-    if (files.length < all.length) this.showWarning(t.files.tooLarge);
+    if (files.length < all.length) this.#store.showWarning(t.files.tooLarge);
     if (files.length > MANY_ATTACHMENTS && !isConfirmed) {
-      this.#apply({ kind: 'fields-set', dialog: { kind: 'many-files', files, to: group } });
+      this.#store.setFields({ dialog: { kind: 'many-files', files, to: group } });
       return;
     }
     const scope = draftScopeIn(this.#store.getState(), group);
@@ -144,7 +132,7 @@ export class DraftAttachments {
 
   #add(attached: readonly DraftAttachment[]): void {
     const { draftAttachments } = this.#store.getState();
-    this.#apply({ kind: 'fields-set', draftAttachments: [...draftAttachments, ...attached] });
+    this.#store.setFields({ draftAttachments: [...draftAttachments, ...attached] });
   }
 
   #restore(stored: StoredDraftFile, file: File | null): DraftAttachment {
@@ -217,7 +205,7 @@ export class DraftAttachments {
     this.#detach(id);
     if (own?.isRecording !== true || own.fileMetadata === null) return;
     const { fileMetadata, file, group, topic } = own;
-    this.#apply({ kind: 'fields-set', discardedRecording: { fileMetadata, file, group, topic } });
+    this.#store.setFields({ discardedRecording: { fileMetadata, file, group, topic } });
   };
 
   #detach(id: number): void {
@@ -234,11 +222,6 @@ export class DraftAttachments {
       (file) => isDraftShown(state, file) && file.uploadedBytes === null,
     );
     return this.#sender.send(draftScopeIn(state, group), files, words);
-  };
-
-  /** Shows a warning above the conversation. */
-  readonly showWarning = (message: string): void => {
-    this.#apply({ kind: 'error-reported', payload: { code: 'NOT_READY', message, fatal: false } });
   };
 
   #attach(
@@ -260,7 +243,7 @@ export class DraftAttachments {
 
   #change(next: (file: DraftAttachment) => DraftAttachment | null): void {
     const files = this.#store.getState().draftAttachments.flatMap((file) => next(file) ?? []);
-    this.#apply({ kind: 'fields-set', draftAttachments: files });
+    this.#store.setFields({ draftAttachments: files });
   }
 
   #put(id: number, part: Partial<DraftAttachment>): void {

@@ -1,5 +1,4 @@
 /** Uploads draft attachments to the main process, one at a time, and sends them. After a restart it resumes what was being sent. */
-import type { StoreApi } from 'zustand/vanilla';
 import { FILE_CHUNK_BYTES } from '../../../shared/files/chunks.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
@@ -9,11 +8,9 @@ import type { MessageId, PeerError } from '../../../shared/model.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../chat-state.ts';
-import type { ChatEvent } from '../reducer.ts';
 import type { IpcRequests } from '../requests.ts';
 import { canSendToGroup } from '../selectors.ts';
 import { type DraftScope, isDraftShown, topicFor } from '../topics.ts';
-import { whenState } from '../when-state.ts';
 import type { DraftAttachment } from './draft-attachments.ts';
 import {
   type AttachmentMetadata,
@@ -21,6 +18,7 @@ import {
   plainFileMetadata,
   reducedPictureOf,
 } from './file-metadata.ts';
+import type { StateStore } from '../state-store.ts';
 
 /** What is sent with the first of several files. */
 export type Caption = Pick<Sending, 'replyTo' | 'text'>;
@@ -38,13 +36,11 @@ function isOutgoing(file: DraftAttachment): file is OutgoingFile {
 
 export interface FileSenderDeps {
   readonly requests: IpcRequests;
-  readonly store: StoreApi<ChatState>;
-  readonly apply: (event: ChatEvent) => void;
+  readonly store: StateStore;
   /** Undefined once the user has removed the file. */
   readonly metadataOf: (id: number) => Promise<AttachmentMetadata> | undefined;
   readonly update: (id: number, part: Partial<DraftAttachment>) => void;
   readonly detach: (id: number) => void;
-  readonly showWarning: (message: string) => void;
 }
 
 export function hasMailbox({ app, status }: ChatState, group: GroupRef): boolean {
@@ -114,10 +110,9 @@ export class FileSender {
 
   /** If the send fails, files and text are back in the draft. */
   async #resumeBatch(first: OutgoingFile, batch: readonly OutgoingFile[]): Promise<void> {
-    const { apply, requests, store } = this.#deps;
+    const { requests, store } = this.#deps;
     const { group, sending, topic } = first;
-    await whenState(
-      store,
+    await store.waitFor(
       ({ app, isCached }) =>
         !isCached && app.groups.some(({ ref, state }) => ref === group && state === 'open'),
     );
@@ -125,7 +120,7 @@ export class FileSender {
     if (unsent === '') return;
     const [state, text] = [store.getState(), withoutSpoilerMarks(unsent)];
     if (isDraftShown(state, first) && canSendToGroup(state.status))
-      apply({ kind: 'fields-set', draftAddition: `${state.draftAddition}\n${text}`.trim() });
+      store.setFields({ draftAddition: `${state.draftAddition}\n${text}`.trim() });
     else await requests.returnToDraft({ group, text, topic });
   }
 
@@ -142,7 +137,7 @@ export class FileSender {
     { replyTo, text, topic }: Caption & Pick<Sending, 'topic'>,
     isResumed: boolean,
   ): Promise<string> {
-    const { detach, requests, showWarning, update } = this.#deps;
+    const { detach, requests, store, update } = this.#deps;
     let caption: Caption = { replyTo, text };
     for (const file of batch) {
       const sending = { ...file.sending, ...caption };
@@ -153,7 +148,7 @@ export class FileSender {
       if (sent === null) continue;
       if (typeof sent === 'string' || !sent.ok) {
         if (performance.now() < this.#unloadingUntil) return '';
-        showWarning(typeof sent === 'string' ? sent : sent.error.message);
+        store.showWarning(typeof sent === 'string' ? sent : sent.error.message);
         for (const { id } of batch) update(id, { sending: null, uploadedBytes: null });
         return caption.text;
       }
@@ -162,7 +157,7 @@ export class FileSender {
     }
     if (caption.text === '') return '';
     const outcome = await requests.sendText({ group, ...caption, ...(topic && { topic }) });
-    if (!outcome.ok) showWarning(outcome.error.message);
+    if (!outcome.ok) store.showWarning(outcome.error.message);
     return outcome.ok ? '' : caption.text;
   }
 
