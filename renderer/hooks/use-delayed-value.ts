@@ -7,10 +7,14 @@ import { useEffect, useRef, useState } from 'react';
 /**
  * Returns the latest value, or the previously shown one while `delayOf` returns a delay in milliseconds. The delay
  * runs from the first delayed value; then the latest is shown. A delay of 0 shows a value at once, and every value is
- * shown eventually.
+ * shown eventually. With `initial`, the first value can be delayed too.
  */
-export function useDelayedValue<T>(value: T, delayOf: (next: T, shown: T) => number): T {
-  const [shown, setShown] = useState(value);
+export function useDelayedValue<T>(
+  value: T,
+  delayOf: (next: T, shown: T) => number,
+  initial = value,
+): T {
+  const [shown, setShown] = useState(initial);
   const latest = useRef(value);
   const isSame = Object.is(value, shown);
   const waitMs = isSame ? 0 : delayOf(value, shown);

@@ -1,6 +1,5 @@
 /** Focus management for overlays: focus on open, restore on close. */
-import { useEffect, useRef } from 'react';
-import type { RefObject } from 'react';
+import { type RefObject, useEffect, useRef } from 'react';
 
 /**
  * Focuses the ref's element when `isOpen` becomes true. Afterwards restores the previous focus, unless another element

@@ -1,6 +1,5 @@
 /** Lets async code check whether its component is still mounted. */
-import { useEffect, useRef } from 'react';
-import type { RefObject } from 'react';
+import { type RefObject, useEffect, useRef } from 'react';
 
 /** True from the first render until unmount. */
 export function useMounted(): Readonly<RefObject<boolean>> {

@@ -1,7 +1,6 @@
 /** A date picker for days up to today. Arrow keys move by day, Page Up and Page Down by month. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import type { KeyboardEvent } from 'react';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { t } from '../../shared/i18n/texts.ts';
 import { formatDay, formatMonth, formatWeekday } from '../text/dates.ts';
 import { daysAfter, isSameMonth, monthsAfter, weeksAround } from '../text/month.ts';
@@ -28,7 +27,7 @@ export function Calendar(props: {
   }, [day, isByKey]);
 
   function onKeyDown(event: KeyboardEvent): void {
-    const to = dayBy(event.key, day, weeks);
+    const to = dayForKey(event.key, day);
     if (to === undefined) return;
     event.preventDefault();
     go(to, true);
@@ -110,30 +109,17 @@ function Head(props: {
 }
 
 /** The day to which a key moves; undefined for other keys. */
-function dayBy(
-  key: string,
-  day: number,
-  weeks: readonly (readonly number[])[],
-): number | undefined {
-  const week = weeks.find((days) => days.includes(day));
-  switch (key) {
-    case 'ArrowLeft':
-      return daysAfter(day, -1);
-    case 'ArrowRight':
-      return daysAfter(day, 1);
-    case 'ArrowUp':
-      return daysAfter(day, -7);
-    case 'ArrowDown':
-      return daysAfter(day, 7);
-    case 'PageUp':
-      return monthsAfter(day, -1);
-    case 'PageDown':
-      return monthsAfter(day, 1);
-    case 'Home':
-      return week?.[0];
-    case 'End':
-      return week?.at(-1);
-    default:
-      return undefined;
-  }
+function dayForKey(key: string, day: number): number | undefined {
+  const week = weeksAround(day).find((days) => days.includes(day));
+  const targets: Record<string, number | undefined> = {
+    ArrowLeft: daysAfter(day, -1),
+    ArrowRight: daysAfter(day, 1),
+    ArrowUp: daysAfter(day, -7),
+    ArrowDown: daysAfter(day, 7),
+    PageUp: monthsAfter(day, -1),
+    PageDown: monthsAfter(day, 1),
+    Home: week?.[0],
+    End: week?.at(-1),
+  };
+  return targets[key];
 }

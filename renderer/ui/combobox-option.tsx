@@ -1,6 +1,5 @@
 /** One option of a combobox's list. The focus stays in the input. */
-import { useEffect, useRef } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 
 export function ComboboxOption(props: {
   readonly id: string;

@@ -1,6 +1,5 @@
 /** React error boundary: shows a fallback for a subtree that fails to render, and leaves the rest intact. */
-import { Component } from 'react';
-import type { ReactNode } from 'react';
+import { Component, type ReactNode } from 'react';
 
 interface BoundaryProps {
   readonly fallback: ReactNode;

@@ -1,6 +1,5 @@
 /** A labelled input with its hint and its error; the error is announced and tied to the input. */
-import { useId } from 'react';
-import type { ReactNode, Ref } from 'react';
+import { type ReactNode, type Ref, useId } from 'react';
 
 interface FieldProps {
   readonly label: string;

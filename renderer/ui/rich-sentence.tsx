@@ -1,6 +1,5 @@
 /** Renders a translated sentence that contains elements, such as a bold name or a link. */
-import { createElement, Fragment } from 'react';
-import type { ReactNode } from 'react';
+import { createElement, Fragment, type ReactNode } from 'react';
 import type { Sentence as Parts } from '../../shared/i18n/grammar.ts';
 
 export function RichSentence(props: { readonly of: Parts<ReactNode> }): ReactNode {

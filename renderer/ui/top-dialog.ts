@@ -1,6 +1,5 @@
 /** Tracks the topmost modal dialog. Everything outside it is inert, for input and for screen readers. */
-import { useEffect, useRef } from 'react';
-import type { RefObject } from 'react';
+import { type RefObject, useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { useReturnFocus } from './return-focus.ts';
 import { useBackGesture } from './touch/back-stack.ts';

@@ -29,11 +29,14 @@ export function PinMark({ message }: { readonly message: MessageId }) {
     const pin = pinOf(status, message);
     return pin && authorName(status, pin.by);
   });
-  if (by === undefined) return null;
+  return by !== undefined && <PinCaption text={t.pins.by(by)} />;
+}
+
+export function PinCaption({ text }: { readonly text: string }) {
   return (
     <p className="row-pinned">
       <Pin size={12} aria-hidden />
-      {t.pins.by(by)}
+      {text}
     </p>
   );
 }

@@ -15,6 +15,7 @@ import { hasReducedNotifications, unreadIn } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { formatBrief } from '../../text/dates.ts';
 import { PreviewLine } from '../../text/preview-line.tsx';
+import { moveFocusByArrow } from '../../ui/arrow-focus.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { useReturnFocus } from '../../ui/return-focus.ts';
 import { SheetBackdrop } from '../../ui/touch/sheet-backdrop.tsx';
@@ -137,18 +138,12 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
 function moveInList(event: KeyboardEvent<HTMLElement>): void {
   const { altKey, currentTarget, key, target } = event;
   if (altKey) return;
-  const stops = [
-    ...currentTarget.querySelectorAll<HTMLElement>('input, .group, .groups-archive, .listed'),
-  ];
-  const at = stops.findIndex((stop) => stop === target);
-  if (at === -1) return;
-  if (key === 'Enter' && target instanceof HTMLInputElement && target.value !== '') {
-    // Ignore Enter while the first hit is marked busy, because it may belong to an earlier query.
-    if (stops[1]?.closest('[aria-busy="true"]') === null) stops[1].click();
-  }
-  if (key !== 'ArrowDown' && key !== 'ArrowUp') return;
-  event.preventDefault();
-  stops[at + (key === 'ArrowDown' ? 1 : -1)]?.focus();
+  const lines = '.group, .groups-archive, .listed';
+  moveFocusByArrow(event, `input, ${lines}`);
+  if (key !== 'Enter' || !(target instanceof HTMLInputElement) || target.value === '') return;
+  const first = currentTarget.querySelector<HTMLElement>(lines);
+  // Ignore Enter while the first hit is marked busy, because it may belong to an earlier query.
+  if (first?.closest('[aria-busy="true"]') === null) first.click();
 }
 
 /** The archive, folded into one line at the end of the list. */

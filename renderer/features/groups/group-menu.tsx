@@ -6,6 +6,7 @@ import {
   Check,
   Download,
   Ellipsis,
+  EllipsisVertical,
   Images,
   Info,
   LogOut,
@@ -26,6 +27,7 @@ import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 import { MenuButton } from '../../ui/menu-button.tsx';
 import { MenuItem } from '../../ui/menu-item.tsx';
 import { Submenu } from '../../ui/submenu.tsx';
+import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { NameDialog } from '../people/name-dialog.tsx';
 import { MissingNotificationPermission } from '../settings/notification-permission.ts';
 import { MarkItems, MuteMenu } from './mark-items.tsx';
@@ -37,8 +39,9 @@ import type { NotificationLevel } from '../../../shared/mute.ts';
 type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>['kind'], 'export'>;
 
 export function GroupMenu({ group }: { readonly group: GroupCard }) {
+  const Icon = useIsTouch() ? EllipsisVertical : Ellipsis;
   return (
-    <MenuButton label={t.common.more} icon={<Ellipsis size={18} aria-hidden />}>
+    <MenuButton label={t.common.more} icon={<Icon size={18} aria-hidden />}>
       <GroupMenuItems group={group} />
     </MenuButton>
   );

@@ -12,37 +12,31 @@ export function OpenInvites(props: {
   readonly onRevoke: (invite: InviteKey) => Promise<void>;
 }) {
   const { invites, onRevoke } = props;
+  const status = useChat((state) => state.status);
+  const [now] = useState(() => Date.now());
   return (
     <details className="invites">
       <summary>{t.invite.all(invites.length)}</summary>
       <ul>
-        {invites.map((invite) => (
-          <OpenInvite key={invite.key} invite={invite} onRevoke={onRevoke} />
-        ))}
+        {invites.map((invite) => {
+          const { key, maker, used } = invite;
+          const isOwn = isOwnPerson(status, maker);
+          const { people, time } = describeTerms(invite, now);
+          return (
+            <li key={key} className="open-invite">
+              <span>
+                <span>{isOwn ? t.invite.byYou : t.invite.by(authorName(status, maker))}</span>
+                <span className="field-hint">
+                  {[people, time, t.invite.joined(used)].join(' · ')}
+                </span>
+              </span>
+              {(isOwn || isAdmin(status)) && (
+                <Button onClick={() => void onRevoke(key)}>{t.invite.takeBack}</Button>
+              )}
+            </li>
+          );
+        })}
       </ul>
     </details>
-  );
-}
-
-function OpenInvite(props: {
-  readonly invite: InviteView;
-  readonly onRevoke: (invite: InviteKey) => Promise<void>;
-}) {
-  const { invite, onRevoke } = props;
-  const { key, maker, used } = invite;
-  const status = useChat((state) => state.status);
-  const [now] = useState(() => Date.now());
-  const isOwn = isOwnPerson(status, maker);
-  const { people, time } = describeTerms(invite, now);
-  return (
-    <li className="open-invite">
-      <span>
-        <span>{isOwn ? t.invite.byYou : t.invite.by(authorName(status, maker))}</span>
-        <span className="field-hint">{[people, time, t.invite.joined(used)].join(' · ')}</span>
-      </span>
-      {(isOwn || isAdmin(status)) && (
-        <Button onClick={() => void onRevoke(key)}>{t.invite.takeBack}</Button>
-      )}
-    </li>
   );
 }

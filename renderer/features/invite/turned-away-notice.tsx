@@ -15,11 +15,6 @@ import { NoticeBanner } from '../../ui/banner.tsx';
 
 const NAMES_MAX = 3;
 
-/** Whether {@link TurnedAwayNotice} shows anything. */
-export function hasTurnedAway(state: ChatState): boolean {
-  return stillOutside(state).length > 0;
-}
-
 /** The people who were turned away, except those who have since joined with another invite. */
 function stillOutside({ app, status }: Pick<ChatState, 'app' | 'status'>): readonly TurnedAway[] {
   if (status === null || !canSendToGroup(status)) return [];
@@ -29,7 +24,7 @@ function stillOutside({ app, status }: Pick<ChatState, 'app' | 'status'>): reado
 
 export function TurnedAwayNotice() {
   const group = useChat(({ app }) => app.selected);
-  return useChat(hasTurnedAway) ? <Notice key={group} /> : null;
+  return useChat((state) => stillOutside(state).length > 0) && <Notice key={group} />;
 }
 
 function Notice() {

@@ -5,6 +5,7 @@ import { describeRelay, relayName } from '../../../shared/mailbox/relay-text.ts'
 import type { MailboxStatus } from '../../../shared/status/mailbox.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useCommand } from '../../hooks/use-command.ts';
+import type { ChatActions } from '../../store/chat-actions.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -13,23 +14,19 @@ import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { MailboxStanding } from './mailbox-section.tsx';
-import {
-  adminNames,
-  explainMailbox,
-  isMailboxAvailable,
-  mayChooseRelays,
-  useMailboxCommand,
-} from './use-mailbox.ts';
+import { adminNames, explainMailbox, isMailboxAvailable, mayChooseRelays } from './use-mailbox.ts';
 import './mailbox.css';
-import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
+  const { chooseRelays, switchMailboxOff } = useActions();
   const status = useChat((state) => state.status);
   const isAvailable = useChat(isMailboxAvailable);
   const explained = useChat(explainMailbox);
   if (status === null) return null;
   const { mailbox } = status;
   const mayChoose = mayChooseRelays(status) && canSendToGroup(status);
+  // Choosing relays probes them, which an app that has opted out must not do.
+  const mayProbe = isAvailable && mailbox?.state !== 'opted-out';
   return (
     <Dialog title={t.mailbox.title} onClose={onClose}>
       <div className="mailbox-standing" role="status">
@@ -55,7 +52,14 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       {!isAvailable && <p>{t.mailbox.unavailable}</p>}
       {mayChoose ? (
-        <AdminChoices status={status} isAvailable={isAvailable} />
+        <ServerChoices
+          texts={t.mailbox}
+          isOn={mailbox !== undefined}
+          offersDefaults={mayProbe}
+          offersOwn={mayProbe}
+          choose={chooseRelays}
+          switchOff={switchMailboxOff}
+        />
       ) : (
         <p className="field-hint">{t.mailbox.onlyAdmins(adminNames(status))}</p>
       )}
@@ -65,41 +69,10 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function AdminChoices(props: { readonly status: PeerStatus; readonly isAvailable: boolean }) {
-  const { mailbox } = props.status;
-  const { chooseRelays, switchMailboxOff } = useActions();
-  const { isBusy, problem, run, switchOn } = useMailboxCommand();
-  // Choosing relays probes them, which an app that has opted out must not do.
-  const mayProbe = props.isAvailable && mailbox?.state !== 'opted-out';
-  return (
-    <>
-      <div className="mailbox-buttons">
-        {mayProbe && (
-          <Button aria-disabled={isBusy} onClick={switchOn}>
-            {mailbox === undefined ? t.mailbox.switchOn : t.mailbox.chooseAgain}
-          </Button>
-        )}
-        {mailbox !== undefined && (
-          <Button aria-disabled={isBusy} onClick={() => void run(() => switchMailboxOff())}>
-            {t.mailbox.switchOff}
-          </Button>
-        )}
-      </div>
-      {mayProbe && (
-        <OwnServers
-          texts={t.mailbox.own}
-          isBusy={isBusy}
-          onUse={(own) => void run(() => chooseRelays({ own }))}
-        />
-      )}
-      {isBusy && <ProgressLine words={t.mailbox.probing} />}
-      {problem !== null && <p role="alert">{problem}</p>}
-    </>
-  );
-}
-
 function FileServers(props: { readonly mailbox: MailboxStatus; readonly mayChoose: boolean }) {
   const { fileServers = [] } = props.mailbox;
+  const { chooseFileServers, switchFileServersOff } = useActions();
+  const { hasFileServers } = useCapabilities();
   const title = useId();
   const isOn = fileServers.length > 0;
   return (
@@ -117,33 +90,52 @@ function FileServers(props: { readonly mailbox: MailboxStatus; readonly mayChoos
           ))}
         </ul>
       )}
-      {props.mayChoose && <FileServerChoices isOn={isOn} />}
+      {props.mayChoose && hasFileServers && !isOn && (
+        <p className="field-hint">{t.mailbox.files.offer}</p>
+      )}
+      {props.mayChoose && (
+        <ServerChoices
+          texts={t.mailbox.files}
+          isOn={isOn}
+          offersDefaults={hasFileServers}
+          offersOwn
+          choose={chooseFileServers}
+          switchOff={switchFileServersOff}
+        />
+      )}
     </section>
   );
 }
 
-function FileServerChoices({ isOn }: { readonly isOn: boolean }) {
-  const { chooseFileServers, switchFileServersOff } = useActions();
-  const { hasFileServers } = useCapabilities();
+/** The controls that choose the group's relays or its file servers, or switch them off. */
+function ServerChoices(props: {
+  readonly texts: typeof t.mailbox | typeof t.mailbox.files;
+  readonly isOn: boolean;
+  /** The user may let the app pick among the default servers. */
+  readonly offersDefaults: boolean;
+  /** The user may enter addresses. */
+  readonly offersOwn: boolean;
+  readonly choose: ChatActions['chooseRelays' | 'chooseFileServers'];
+  readonly switchOff: ChatActions['switchMailboxOff' | 'switchFileServersOff'];
+}) {
+  const { isOn, texts } = props;
   const { isBusy, problem, run } = useCommand();
-  const choose = (own: string | null): void => void run(() => chooseFileServers({ own }));
-  const texts = t.mailbox.files;
+  const choose = (own: string | null): void => void run(() => props.choose({ own }));
   return (
     <>
-      {hasFileServers && !isOn && <p className="field-hint">{texts.offer}</p>}
       <div className="mailbox-buttons">
-        {hasFileServers && (
+        {props.offersDefaults && (
           <Button aria-disabled={isBusy} onClick={() => choose(null)}>
             {isOn ? texts.chooseAgain : texts.switchOn}
           </Button>
         )}
         {isOn && (
-          <Button aria-disabled={isBusy} onClick={() => void run(() => switchFileServersOff())}>
+          <Button aria-disabled={isBusy} onClick={() => void run(props.switchOff)}>
             {texts.switchOff}
           </Button>
         )}
       </div>
-      <OwnServers texts={texts.own} isBusy={isBusy} onUse={choose} />
+      {props.offersOwn && <OwnServers texts={texts.own} isBusy={isBusy} onUse={choose} />}
       {isBusy && <ProgressLine words={t.mailbox.probing} />}
       {problem !== null && <p role="alert">{problem}</p>}
     </>

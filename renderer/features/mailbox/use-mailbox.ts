@@ -33,12 +33,12 @@ export function adminNames(status: PeerStatus): readonly string[] {
   return [...online, ...offline].filter((person) => person.isAdmin).map(({ name }) => name);
 }
 
-/** `useCommand`, with the command that switches the mailbox on. That takes seconds, because it probes relays. */
+/** The command that switches the mailbox on. That takes seconds, because it probes relays. */
 export function useMailboxCommand() {
   const { chooseRelays } = useActions();
   const { isBusy, problem, run } = useCommand();
   const switchOn = (): void => void run(() => chooseRelays({ own: null }));
-  return { isBusy, problem, run, switchOn };
+  return { isBusy, problem, switchOn };
 }
 
 /** A direct chat has no admin, so both of its members may choose the relays. */

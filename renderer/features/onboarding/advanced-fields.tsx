@@ -3,17 +3,15 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useEffect, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { Field } from '../../ui/field.tsx';
-import type { FieldsProps } from './start-form.ts';
+import { bindField, type FieldsProps } from './start-form.ts';
 
 /** Placed below the submit button, so that expanding them shifts nothing. */
 export function AdvancedFields(props: FieldsProps & { readonly version: string }) {
-  const { change, errorAt, form } = props;
   const panel = useId();
   const [open, setOpen] = useState(false);
-  const idError = errorAt('id');
-  const hostError = errorAt('host');
-  const portError = errorAt('port');
-  const hasError = [idError, hostError, portError].some((error) => error !== undefined);
+  const hasError = (['id', 'host', 'port'] as const).some(
+    (field) => props.errorAt(field) !== undefined,
+  );
   // Expand the section if one of its fields has an error.
   useEffect(() => {
     if (hasError) setOpen(true);
@@ -37,29 +35,18 @@ export function AdvancedFields(props: FieldsProps & { readonly version: string }
           label={t.start.id}
           numeric
           mono
-          value={form.id}
           placeholder={t.start.idPicked}
           hint={t.start.idHint}
-          error={idError}
-          onChange={(id) => change({ id })}
+          {...bindField(props, 'id')}
         />
         <div className="field-pair">
-          <Field
-            label={t.start.host}
-            mono
-            value={form.host}
-            hint={t.start.hostHint}
-            error={hostError}
-            onChange={(host) => change({ host })}
-          />
+          <Field label={t.start.host} mono hint={t.start.hostHint} {...bindField(props, 'host')} />
           <Field
             label={t.start.port}
             numeric
             mono
-            value={form.port}
             hint={t.start.portHint}
-            error={portError}
-            onChange={(port) => change({ port })}
+            {...bindField(props, 'port')}
           />
         </div>
         <p className="field-hint">Lockstep {props.version}</p>

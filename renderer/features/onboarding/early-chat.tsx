@@ -1,5 +1,4 @@
 /** The screen of a direct chat while the user awaits admission. It mimics the open chat's screen, which replaces it on admission. */
-import { Ellipsis, EllipsisVertical } from 'lucide-react';
 import { use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { DirectChatView } from '../../../shared/ipc/contract.ts';
@@ -10,10 +9,9 @@ import { shownDirectChat } from '../../store/direct.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
-import { MenuButton } from '../../ui/menu-button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { GroupAvatar } from '../group-info/avatars.tsx';
-import { GroupMenuItems } from '../groups/group-menu.tsx';
+import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { EarlyComposer, EarlyMessages } from './early-messages.tsx';
 import { HostHint } from '../shell/chat-window.tsx';
@@ -27,7 +25,6 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
   const phase = useChat((state) => state.phase);
   const hostNote = use(HostHint);
   const isTouch = useIsTouch();
-  const More = isTouch ? EllipsisVertical : Ellipsis;
   const name = sanitizeLine(card?.name ?? chat?.name ?? '');
   const isEmpty = (chat?.texts.length ?? 0) === 0 && card?.early === undefined;
   return (
@@ -46,11 +43,7 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
               <bdi>{name}</bdi>
             </h1>
           </div>
-          {card && (
-            <MenuButton label={t.common.more} icon={<More size={18} aria-hidden />}>
-              <GroupMenuItems group={card} />
-            </MenuButton>
-          )}
+          {card && <GroupMenu group={card} />}
         </header>
         <main className="window-main" aria-label={t.conversation.chat}>
           <div className="conversation">

@@ -22,6 +22,7 @@ import { useStoredText } from '../composer/use-stored-text.ts';
 import { useTypeToFocus } from '../../hooks/use-type-to-focus.ts';
 import { DayDivider } from '../conversation/conversation-row.tsx';
 import { EarlyRow, type EarlyRowProps } from './early-row.tsx';
+import { pinnedIntroTexts } from './invite-preview-list.tsx';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
 import { useToday } from '../../hooks/use-today.ts';
 
@@ -80,9 +81,9 @@ export function EarlyMessages() {
     ),
   ];
   if (others.length > 0) rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
-  if (intro !== undefined) {
+  if (preview !== undefined && intro !== undefined) {
     const face = { name: intro.name, colour: intro.colour % COLOURS };
-    const pinned = new Set(preview?.pins.map(({ text }) => text));
+    const pinned = pinnedIntroTexts(preview);
     rows.unshift(
       ...intro.texts.map((one) => ({ ...one, face, tick: null, isPinned: pinned.has(one.text) })),
     );

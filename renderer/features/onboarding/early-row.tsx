@@ -1,5 +1,5 @@
 /** Renders a message written before admission to the group, so that it looks like a sent one. */
-import { Pin, Trash2 } from 'lucide-react';
+import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ChatFace } from '../../../shared/ipc/contract.ts';
@@ -8,6 +8,7 @@ import { pictureAddressOf, shownDirectChat } from '../../store/direct.ts';
 import { useLoadableUrl } from '../../store/files/loadable-url.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { formatTime } from '../../text/dates.ts';
+import { PinCaption } from '../group-info/pin-parts.tsx';
 import { MessageText } from '../message-text/message-text.tsx';
 import { Avatar } from '../../ui/avatar.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -59,12 +60,7 @@ export function EarlyRow(
           <IconButton Icon={Trash2} size={16} label={t.joining.early.delete} onClick={onDelete} />
         )}
       </div>
-      {props.isPinned === true && (
-        <p className="row-pinned">
-          <Pin size={12} aria-hidden />
-          {t.pins.pinned}
-        </p>
-      )}
+      {props.isPinned === true && <PinCaption text={t.pins.pinned} />}
       {!isTouch && delivery}
     </div>
   );

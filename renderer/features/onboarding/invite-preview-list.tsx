@@ -7,13 +7,17 @@ import { MessageText } from '../message-text/message-text.tsx';
 import './invite-preview-list.css';
 import type { InvitePreview } from '../../../shared/status/mailbox.ts';
 
-export function InvitePreviewList({
-  preview: { description, intro, pins },
-}: {
-  readonly preview: InvitePreview;
-}) {
+/** The texts of the founder's intro that are pinned too. */
+export function pinnedIntroTexts({ intro, pins }: InvitePreview): ReadonlySet<string> {
+  const introTexts = new Set(intro?.texts.map(({ text }) => text));
+  return new Set(pins.map(({ text }) => text).filter((text) => introTexts.has(text)));
+}
+
+export function InvitePreviewList({ preview }: { readonly preview: InvitePreview }) {
+  const { description, pins } = preview;
   // The intro is shown as part of the conversation, with those of its texts that are pinned.
-  const others = pins.filter(({ text }) => intro?.texts.some((one) => one.text === text) !== true);
+  const inIntro = pinnedIntroTexts(preview);
+  const others = pins.filter(({ text }) => !inIntro.has(text));
   if (description === '' && others.length === 0) return null;
   return (
     <ul className="invite-preview" aria-label={t.groupInfo.title}>

@@ -34,9 +34,9 @@ import {
 import { InvitedHead } from './invited-head.tsx';
 import { StartChoice } from './start-choice.tsx';
 import {
+  bindField,
   defaultStartForm,
   type FieldsProps,
-  inviteLinkOr,
   readJoin,
   readStart,
   type StartFormValues,
@@ -174,26 +174,19 @@ function buttonFor(mode: StartMode, reading: InviteParseResult): Parts<ReactNode
 }
 
 function ModeFields(fields: ComponentProps<typeof InvitationField>) {
-  const { change, errorAt, form } = fields;
+  const { form } = fields;
   return (
     <>
       {form.mode === 'start' && (
         <Field
           label={t.start.groupName}
-          value={form.groupName}
           placeholder={t.start.groupNameExample}
-          error={errorAt('groupName')}
-          onChange={(groupName) => change(inviteLinkOr(groupName, { groupName }))}
+          {...bindField(fields, 'groupName')}
         />
       )}
       {form.mode === 'invite' && <InvitationField {...fields} />}
       {form.mode === 'address' && <AddressFields {...fields} />}
-      <Field
-        label={t.start.name}
-        value={form.name}
-        error={errorAt('name')}
-        onChange={(name) => change(inviteLinkOr(name, { name }))}
-      />
+      <Field label={t.start.name} {...bindField(fields, 'name')} />
     </>
   );
 }
@@ -217,9 +210,7 @@ function OtherModes(props: {
   return (
     <nav className="start-doors" aria-label={t.start.otherWays}>
       {props.onAnother !== null && (
-        <Button look="quiet" className="start-door" onClick={props.onAnother}>
-          {t.invitation.another}
-        </Button>
+        <ModeLink onClick={props.onAnother}>{t.invitation.another}</ModeLink>
       )}
       {START_MODES.filter(isShown).map((other) => (
         <button
@@ -232,54 +223,45 @@ function OtherModes(props: {
         </button>
       ))}
       {!isInvited && (
-        <Button
-          look="quiet"
-          className="start-door"
-          onClick={() => openDialog({ kind: 'link-device' })}
-        >
+        <ModeLink onClick={() => openDialog({ kind: 'link-device' })}>
           {t.devices.request.door}
-        </Button>
+        </ModeLink>
       )}
       {/* Offer the recovery file in a browser, because a member sees this card after the browser has erased its storage. */}
       {!isInvited && !listens && (
-        <Button look="quiet" className="start-door" onClick={() => openDialog({ kind: 'restore' })}>
+        <ModeLink onClick={() => openDialog({ kind: 'restore' })}>
           {t.recovery.restore.door}
-        </Button>
+        </ModeLink>
       )}
       {!isInvited && inspects && (
-        <Button
-          look="quiet"
-          className="start-door"
-          title={t.inspector.tryItHint}
-          onClick={() => void openLab()}
-        >
+        <ModeLink title={t.inspector.tryItHint} onClick={() => void openLab()}>
           {t.inspector.tryIt}
-        </Button>
+        </ModeLink>
       )}
     </nav>
   );
 }
 
-function AddressFields({ form, change, errorAt }: FieldsProps) {
+function ModeLink(props: ComponentProps<'button'>) {
+  return <Button look="quiet" className="start-door" {...props} />;
+}
+
+function AddressFields(fields: FieldsProps) {
   return (
     <>
       <Field
         label={t.start.memberAddress}
         mono
-        value={form.seed}
         placeholder={ADDRESS}
         hint={t.start.addressHint}
-        error={errorAt('seed')}
-        onChange={(seed) => change(inviteLinkOr(seed, { seed }))}
+        {...bindField(fields, 'seed')}
       />
       <Field
         label={t.start.code}
         mono
-        value={form.code}
         placeholder={CODE}
         hint={t.start.codeHint}
-        error={errorAt('code')}
-        onChange={(code) => change({ code })}
+        {...bindField(fields, 'code')}
       />
     </>
   );

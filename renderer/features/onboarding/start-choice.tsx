@@ -8,7 +8,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
 import { NearbyGroups } from '../invite/nearby.tsx';
-import { type FieldsProps, inviteLinkOr } from './start-form.ts';
+import { bindField, type FieldsProps, inviteLinkOr } from './start-form.ts';
 
 const CHOICES = [
   { mode: 'invite', Icon: MailOpen },
@@ -19,7 +19,7 @@ const CHOICES = [
 export function StartChoice(
   props: FieldsProps & Pick<ComponentProps<typeof NearbyGroups>, 'onRefuse'>,
 ) {
-  const { change, errorAt, form, onRefuse } = props;
+  const { change, form, onRefuse } = props;
   const isAnyNear = useChat(({ app }) => app.nearby.groups.length > 0 || app.nearby.asked !== null);
   const isAsking = useChat(({ app }) => app.nearby.asked?.state === 'waiting');
   const { discovers } = useCapabilities();
@@ -28,12 +28,7 @@ export function StartChoice(
     <div className="start-form">
       {isAnyNear && (
         <form className="start-form" onSubmit={(event) => event.preventDefault()}>
-          <Field
-            label={t.start.name}
-            value={form.name}
-            error={errorAt('name')}
-            onChange={(name) => change(inviteLinkOr(name, { name }))}
-          />
+          <Field label={t.start.name} {...bindField(props, 'name')} />
           <NearbyGroups name={form.name} onRefuse={onRefuse} takesEnter />
         </form>
       )}

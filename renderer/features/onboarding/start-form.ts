@@ -12,8 +12,7 @@ import type {
   StartView,
 } from '../../../shared/ipc/contract.ts';
 import { NAME_BYTES_MAX, PEER_ID_MAX } from '../../../shared/model.ts';
-import { err, ok } from '../../../shared/util/result.ts';
-import type { Result } from '../../../shared/util/result.ts';
+import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 
 /** Join by invite link, create a group, or join by address. */
@@ -62,6 +61,21 @@ export function inviteLinkOr(
   otherwise: Partial<StartFormValues>,
 ): Partial<StartFormValues> {
   return /lockstep:\/\//i.test(typed) ? { mode: 'invite', invite: typed } : otherwise;
+}
+
+/** The fields into which a user may paste an invite link by mistake. */
+const ACCEPTS_LINK: readonly FormField[] = ['groupName', 'name', 'seed'];
+
+/** The props that connect a `Field` to one of the form's values. */
+export function bindField({ change, errorAt, form }: FieldsProps, field: NonNullable<FormField>) {
+  return {
+    value: form[field],
+    error: errorAt(field),
+    onChange: (typed: string): void => {
+      const part = { [field]: typed };
+      change(ACCEPTS_LINK.includes(field) ? inviteLinkOr(typed, part) : part);
+    },
+  };
 }
 
 /** The initial mode. After an error it must be one that shows the faulty field. */

@@ -102,13 +102,15 @@ function OptionList(props: {
             {section.title}
           </div>
           {section.items.map((item, index) => (
-            <OptionLine
+            <ComboboxOption
               key={index}
               id={`${id}-${items.indexOf(item)}`}
-              item={item}
+              className="offer"
               isChosen={item === items[at]}
-              onChoose={props.onChoose}
-            />
+              onChoose={() => props.onChoose(item)}
+            >
+              <OptionContent item={item} />
+            </ComboboxOption>
           ))}
         </div>
       ))}
@@ -116,21 +118,10 @@ function OptionList(props: {
   );
 }
 
-function OptionLine(props: {
-  readonly id: string;
-  readonly item: PaletteItem;
-  readonly isChosen: boolean;
-  readonly onChoose: (item: PaletteItem) => void;
-}) {
-  const { isChosen, item } = props;
+function OptionContent({ item }: { readonly item: PaletteItem }) {
   const [chord] = item.kind === 'command' ? shortcutsOf(item.command) : [];
   return (
-    <ComboboxOption
-      id={props.id}
-      className="offer"
-      isChosen={isChosen}
-      onChoose={() => props.onChoose(item)}
-    >
+    <>
       <OptionIcon item={item} />
       <bdi className="offer-words">{item.label}</bdi>
       {item.kind === 'group' && item.unread > 0 && (
@@ -138,7 +129,7 @@ function OptionLine(props: {
       )}
       {item.kind === 'person' && <span className="offer-more">{t.palette.whatTheySaid}</span>}
       {chord !== undefined && <Keys chord={chord} />}
-    </ComboboxOption>
+    </>
   );
 }
 

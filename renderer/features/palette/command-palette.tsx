@@ -1,27 +1,15 @@
 /** The command palette: one search field for groups, members and commands. */
 import { t } from '../../../shared/i18n/texts.ts';
-import { paletteSectionsFor } from '../../store/palette-items.ts';
-import type { PaletteItem } from '../../store/palette-items.ts';
+import { type PaletteItem, paletteSectionsFor } from '../../store/palette-items.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Combobox } from './combobox.tsx';
 import { authorQuery } from '../search/use-search.ts';
 
 export function CommandPalette({ onClose }: { readonly onClose: () => void }) {
-  const state = useChat((now) => now);
-  return (
-    <Combobox
-      title={t.palette.title}
-      placeholder={t.palette.placeholder}
-      sectionsFor={(query) => paletteSectionsFor(state, query)}
-      onChoose={useChoose(onClose)}
-      onClose={onClose}
-    />
-  );
-}
-
-function useChoose(onClose: () => void): (item: PaletteItem) => void {
   const { openSearch, run, selectGroup, setGroupListSearch } = useActions();
-  return (item) => {
+  const state = useChat((now) => now);
+
+  function choose(item: PaletteItem): void {
     // Close first, because a command may open another dialog.
     onClose();
     switch (item.kind) {
@@ -38,5 +26,15 @@ function useChoose(onClose: () => void): (item: PaletteItem) => void {
         if (item.isInAllGroups) setGroupListSearch({ query: item.query, isFocusRequested: true });
         else openSearch(item.query);
     }
-  };
+  }
+
+  return (
+    <Combobox
+      title={t.palette.title}
+      placeholder={t.palette.placeholder}
+      sectionsFor={(query) => paletteSectionsFor(state, query)}
+      onChoose={choose}
+      onClose={onClose}
+    />
+  );
 }

@@ -2,7 +2,7 @@
  * The People tab: the group's status and leader, then all members, online ones first. Large groups get a search field.
  */
 import { Globe, ShieldCheck, TriangleAlert } from 'lucide-react';
-import { type AriaAttributes, type KeyboardEvent, useId, useState } from 'react';
+import { type AriaAttributes, useId, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { hasTypedIds } from '../../../shared/names.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
@@ -16,6 +16,7 @@ import {
   type Person,
 } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
+import { moveFocusByArrow } from '../../ui/arrow-focus.ts';
 import { Button } from '../../ui/button.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
@@ -71,7 +72,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly areOthersOffli
       className="people-search"
       role="group"
       aria-label={t.people.title}
-      onKeyDown={moveToNeighbour}
+      onKeyDown={(event) => moveFocusByArrow(event, 'input, .person-name')}
     >
       {isMany && <PeopleSearch query={query} onType={setQuery} />}
       <div className="people-found">
@@ -128,7 +129,8 @@ function PeopleSearch(props: { readonly query: string; readonly onType: (query: 
       value={query}
       onChange={({ target }) => onType(target.value)}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') namesBeside(event.currentTarget)[0]?.click();
+        if (event.key === 'Enter')
+          event.currentTarget.parentElement?.querySelector<HTMLElement>('.person-name')?.click();
         if (event.key !== 'Escape' || query === '') return;
         // Escape would otherwise also close the overlaid sidebar.
         event.stopPropagation();
@@ -154,22 +156,6 @@ function PeopleList(
       ))}
     </ul>
   );
-}
-
-/** Arrow key navigation from the search field through the members. */
-function moveToNeighbour(event: KeyboardEvent<HTMLElement>): void {
-  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  const { currentTarget, target } = event;
-  if (by === undefined) return;
-  const stops = currentTarget.querySelectorAll<HTMLElement>('input, .person-name');
-  const at = [...stops].indexOf(target as HTMLElement);
-  if (at === -1) return;
-  event.preventDefault();
-  stops[at + by]?.focus();
-}
-
-function namesBeside(field: HTMLElement): readonly HTMLElement[] {
-  return [...(field.parentElement?.querySelectorAll<HTMLElement>('.person-name') ?? [])];
 }
 
 function SituationBox({ health }: { readonly health: GroupHealth }) {

@@ -29,7 +29,6 @@ export function RemovalDialog(props: {
     <ConfirmDialog
       title={texts.title(name)}
       label={texts.remove}
-      cancelLabel={t.common.cancel}
       isDestructive
       onConfirm={() => removeMember({ who, revokesInvites })}
       onCancel={props.onCancel}

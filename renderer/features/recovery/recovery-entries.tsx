@@ -1,6 +1,6 @@
-/** The entry points of the lazily loaded recovery dialogs, and the banners about the recovery file. */
+/** The banners about the recovery file: the offer to make one, and the groups that have refused a restore. */
 import { LifeBuoy } from 'lucide-react';
-import { lazy, useEffect } from 'react';
+import { useEffect } from 'react';
 import { DAY_MS, HOUR_MS } from '../../../shared/util/durations.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -16,11 +16,6 @@ import { Banner, NoticeBanner } from '../../ui/banner.tsx';
 import { tryStorage } from '../../store/site-storage.ts';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
 
-const MakeDialog = lazy(async () => ({ default: (await import('./make-dialog.tsx')).MakeDialog }));
-const RestoreDialog = lazy(async () => ({
-  default: (await import('./restore-dialog.tsx')).RestoreDialog,
-}));
-
 /** How long after joining a group the recovery file is offered. A new user has other things to learn, and little to lose. */
 const OFFER_AFTER_MS = 7 * DAY_MS;
 /** An admin on a phone is asked sooner: Safari erases an unused page after seven days, which may leave the group without an admin. */
@@ -30,14 +25,6 @@ const PHONE_ADMIN_AFTER_MS = DAY_MS;
 const SHOWN_FOR_MS = HOUR_MS;
 const REPEAT_AFTER_MS = 90 * DAY_MS;
 const SHOWN_AT_KEY = 'lockstep recovery offered';
-
-export function RecoveryDialog(props: {
-  readonly kind: 'recovery' | 'restore';
-  readonly onClose: () => void;
-}) {
-  const Shown = props.kind === 'recovery' ? MakeDialog : RestoreDialog;
-  return <Shown onClose={props.onClose} />;
-}
 
 function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
   const { devices, groups, recovery } = app;

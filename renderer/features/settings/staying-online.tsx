@@ -1,8 +1,8 @@
 /** When the app stays online: one of four levels, each including the previous ones. Three settings store the choice. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { Settings } from '../../../shared/ipc/contract.ts';
+import { useAsyncValue } from '../../hooks/use-async-value.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { useTray } from '../../hooks/use-tray.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 
@@ -11,9 +11,10 @@ const STEPS = ['window', 'background', 'computer', 'always'] as const;
 type Step = (typeof STEPS)[number];
 
 export function useStayingOnline() {
-  const { chooseSettings } = useActions();
+  const { chooseSettings, hasTray } = useActions();
   const settings = useChat((state) => state.app.settings);
-  const lacksTray = useTray() === false;
+  // Without a system tray, closing the window quits the app.
+  const lacksTray = useAsyncValue(hasTray) === false;
   const goesOnClosed = settings.alwaysOn === true || (settings.keepRunning && !lacksTray);
   const step = stepOf(settings, goesOnClosed);
   const endsClosed = lacksTray || (step === 'computer' && !goesOnClosed);

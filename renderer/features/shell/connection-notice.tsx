@@ -1,11 +1,12 @@
 /** Says that nothing can be sent, because the computer that serves this browser peer, or every mailbox relay, is unreachable. */
 import { WifiOff } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { isAlone, isPageCutOff } from '../../store/selectors.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { addressScopeOf } from '../../text/address-scope.ts';
 import { NoticeBanner } from '../../ui/banner.tsx';
+import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useIsVisible } from '../../hooks/use-is-visible.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 
@@ -36,9 +37,12 @@ export function ConnectionNotice() {
   const hasNoConnection = useIsOffline();
   // Show no notice in a hidden tab, because it closes its connections on purpose.
   const isVisible = useIsVisible();
-  if (!isVisible || !(isHostGone || hasNoConnection)) return null;
+  const isCutOff = isVisible && (isHostGone || hasNoConnection);
+  if (!useDelayedValue(isCutOff, (next) => (next ? SHOWN_AFTER_MS : 0), false)) return null;
   return (
-    <DelayedNotice>{isHostGone ? <HostGone /> : <p>{t.situation.noConnection}</p>}</DelayedNotice>
+    <NoticeBanner kind="no-connection" Icon={WifiOff} className="host-gone" role="status">
+      {isHostGone ? <HostGone /> : <p>{t.situation.noConnection}</p>}
+    </NoticeBanner>
   );
 }
 
@@ -51,20 +55,6 @@ function useHasLostNetwork(): boolean {
   useListener(window, 'offline', () => setLost(true));
   useListener(window, 'online', () => setLost(false));
   return isLost;
-}
-
-function DelayedNotice({ children }: { readonly children: ReactNode }) {
-  const [isDue, setDue] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setDue(true), SHOWN_AFTER_MS);
-    return () => clearTimeout(timer);
-  }, []);
-  if (!isDue) return null;
-  return (
-    <NoticeBanner kind="no-connection" Icon={WifiOff} className="host-gone" role="status">
-      {children}
-    </NoticeBanner>
-  );
 }
 
 /** A browser can't tell a computer that is off from one with a new address, so the text covers both. */

@@ -1,6 +1,5 @@
 /** Renders the store's one open dialog, whether a button, a menu, a shortcut or the palette opened it. */
 import { lazy, useCallback } from 'react';
-import { assertNever } from '../../../shared/util/assert.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -19,7 +18,6 @@ import { ConversationLightbox } from '../media/lightbox.tsx';
 import { ForwardDialog } from '../message/forward-dialog.tsx';
 import { PersonDialog } from '../people/person-dialog.tsx';
 import { SafetyNumberDialog } from '../people/safety-number-dialog.tsx';
-import { RecoveryDialog } from '../recovery/recovery-entries.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { ShortcutsDialog } from '../settings/shortcuts-dialog.tsx';
 import { UpdateDialog } from '../settings/update-dialog.tsx';
@@ -28,20 +26,37 @@ import { DiagnosticsDialog } from '../status/diagnostics-dialog.tsx';
 import { NewTopicDialog, RenameTopicDialog } from '../topics/topic-parts.tsx';
 import { CommandPalette } from '../palette/command-palette.tsx';
 
-const BookmarksDialog = lazy(async () => ({
-  default: (await import('../overview/bookmarks-dialog.tsx')).BookmarksDialog,
-}));
-
 const ArchiveDialogs = lazy(async () => ({
   default: (await import('../archive/archive-dialogs.tsx')).ArchiveDialogs,
 }));
 
-const PinsDialog = lazy(async () => ({
-  default: (await import('../group-info/pins-dialog.tsx')).PinsDialog,
-}));
-const GroupInfoDialog = lazy(async () => ({
-  default: (await import('../group-info/group-info-dialog.tsx')).GroupInfoDialog,
-}));
+/** The dialogs that take no prop but `onClose`. */
+const SIMPLE_DIALOGS = {
+  'always-on': AlwaysOnDialog,
+  compare: SafetyNumberDialog,
+  diagnostics: DiagnosticsDialog,
+  fork: ForkDialog,
+  mailbox: MailboxDialog,
+  palette: CommandPalette,
+  settings: SettingsDialog,
+  shortcuts: ShortcutsDialog,
+  topic: NewTopicDialog,
+  bookmarks: lazy(async () => ({
+    default: (await import('../overview/bookmarks-dialog.tsx')).BookmarksDialog,
+  })),
+  'group-info': lazy(async () => ({
+    default: (await import('../group-info/group-info-dialog.tsx')).GroupInfoDialog,
+  })),
+  pins: lazy(async () => ({
+    default: (await import('../group-info/pins-dialog.tsx')).PinsDialog,
+  })),
+  recovery: lazy(async () => ({
+    default: (await import('../recovery/make-dialog.tsx')).MakeDialog,
+  })),
+  restore: lazy(async () => ({
+    default: (await import('../recovery/restore-dialog.tsx')).RestoreDialog,
+  })),
+};
 
 export function DialogHost() {
   const { openDialog } = useActions();
@@ -66,36 +81,13 @@ function OpenDialog() {
     case 'devices':
     case 'link-device':
       return null;
-    case 'palette':
-      return <CommandPalette onClose={close} />;
-    case 'settings':
-      return <SettingsDialog onClose={close} />;
-    case 'bookmarks':
-      return <BookmarksDialog onClose={close} />;
     case 'import':
     case 'archive':
       return <ArchiveDialogs dialog={dialog} onClose={close} />;
-    case 'shortcuts':
-      return <ShortcutsDialog onClose={close} />;
     case 'invite':
       return phase.kind === 'open' ? <Invite phase={phase} onClose={close} /> : null;
-    case 'always-on':
-      return <AlwaysOnDialog onClose={close} />;
-    case 'compare':
-      return <SafetyNumberDialog onClose={close} />;
     case 'gallery':
       return phase.kind === 'open' ? <Gallery onClose={close} /> : null;
-    case 'recovery':
-    case 'restore':
-      return <RecoveryDialog kind={dialog.kind} onClose={close} />;
-    case 'fork':
-      return <ForkDialog onClose={close} />;
-    case 'pins':
-      return <PinsDialog onClose={close} />;
-    case 'group-info':
-      return <GroupInfoDialog onClose={close} />;
-    case 'mailbox':
-      return <MailboxDialog onClose={close} />;
     case 'person':
       // Keyed by member, so that an open confirmation does not carry over to another member.
       return <PersonDialog key={dialog.who} who={dialog.who} onClose={close} />;
@@ -103,8 +95,6 @@ function OpenDialog() {
       return <ConversationLightbox message={dialog.message} />;
     case 'update':
       return update === null ? null : <UpdateDialog update={update} onClose={close} />;
-    case 'diagnostics':
-      return <DiagnosticsDialog onClose={close} />;
     case 'name-group':
     case 'name-self':
     case 'export':
@@ -129,11 +119,11 @@ function OpenDialog() {
     case 'close-list':
     case 'list-result':
       return <ListDialog key={dialog.kind} {...dialog} onClose={close} />;
-    case 'topic':
-      return <NewTopicDialog onClose={close} />;
     case 'rename-topic':
       return <RenameTopicDialog topic={dialog.topic} onClose={close} />;
-    default:
-      return assertNever(dialog, 'dialog');
+    default: {
+      const Simple = SIMPLE_DIALOGS[dialog.kind];
+      return <Simple onClose={close} />;
+    }
   }
 }

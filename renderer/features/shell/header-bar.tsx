@@ -49,20 +49,15 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
           <bdi>{title}</bdi>
         </h1>
         {/* The button also covers the group name: in other chat apps a click there shows the members. */}
-        <button
-          type="button"
-          className="header-here"
-          data-tone={health?.tone}
-          // The subtitle is empty while the group opens, and in a direct chat whose partner has not been seen.
-          aria-label={health?.label ? undefined : t.people.title}
+        <HeaderSubtitle
+          health={health}
           title={details.shown ? undefined : t.header.showDetails}
           onClick={() => {
             if (isSearching || !details.shown) toggleDetails();
           }}
         >
           <Avatars />
-          <HeaderSubtitle health={health} />
-        </button>
+        </HeaderSubtitle>
         {details.over && <p className="header-role">{role}</p>}
       </div>
       <TraceSubscribersButton />

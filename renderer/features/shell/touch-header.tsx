@@ -38,16 +38,11 @@ export function TouchHeader(props: {
         <h1 className="header-title">
           <bdi>{title}</bdi>
         </h1>
-        <button
-          type="button"
-          className="header-here"
-          data-tone={health?.tone}
-          aria-label={health?.label ? undefined : t.people.title}
+        <HeaderSubtitle
+          health={health}
           aria-expanded={sides.details.shown}
           onClick={sides.details.toggle}
-        >
-          <HeaderSubtitle health={health} />
-        </button>
+        />
       </div>
       <TraceSubscribersButton />
       <IconButton

@@ -1,6 +1,6 @@
 /** The “Under the hood” tab: this peer's protocol state in figures. */
 import { Check, Copy, Eye } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PeerView } from '../../../shared/model.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
@@ -132,7 +132,6 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
   const { copyText } = useActions();
   const [copied, setCopied] = useState<string | null>(null);
   const text = `${status.hash.slice(0, SHORT_HASH)} at #${status.commit}`;
-  useEffect(() => setCopied(null), [text]);
   if (status.commit === 0) return null;
   return (
     <Part name={t.hood.fingerprint}>
