@@ -1,7 +1,7 @@
 /** Root component: the group list, the screen for the selected group's phase, the theme and the window title. */
 import { useEffect, useState } from 'react';
 import { assertNever } from '../shared/util/assert.ts';
-import { language as spoken } from '../shared/i18n/texts.ts';
+import { language as activeLanguage } from '../shared/i18n/texts.ts';
 import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
 import { DropZone } from './features/composer/drop-zone.tsx';
 import { EarlyChat } from './features/onboarding/early-chat.tsx';
@@ -11,7 +11,7 @@ import { InviteRequestNotice } from './features/invite/nearby.tsx';
 import { JoiningWindow } from './features/onboarding/joining-window.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
 import type { StartFormValues } from './features/onboarding/start-form.ts';
-import { RestoreRefusal } from './features/recovery/recovery-entries.tsx';
+import { RestoreRefusedNotice } from './features/recovery/recovery-banners.tsx';
 import { ChatWindow } from './features/shell/chat-window.tsx';
 import { DamageNotice } from './features/shell/damage-notice.tsx';
 import { DialogHost } from './features/shell/dialog-host.tsx';
@@ -55,7 +55,7 @@ function Layout() {
   }, [theme]);
   // A change of language re-renders the whole window.
   useEffect(() => {
-    document.documentElement.lang = spoken;
+    document.documentElement.lang = activeLanguage;
   }, [language]);
   useEffect(() => {
     document.title = title;
@@ -64,7 +64,7 @@ function Layout() {
   const sides = useSidebars();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
   const isOpen = useChat((state) => state.phase.kind === 'open');
-  const hasHead =
+  const hasHeader =
     useChat((state) => state.phase.kind === 'joining' || earlyChatId(state) !== null) || isOpen;
   const [attempt, setAttempt] = useState(1);
   return (
@@ -75,9 +75,9 @@ function Layout() {
         onPointerDown={isOpen ? undefined : sides.closeOverlay}
         onFocus={isOpen ? undefined : sides.closeOverlay}
       >
-        {!hasHead && <GroupsButton side={sides.groups} />}
+        {!hasHeader && <GroupsButton side={sides.groups} />}
         <InviteRequestNotice />
-        <RestoreRefusal />
+        <RestoreRefusedNotice />
         <DamageNotice />
         <DropZone />
         <ErrorBoundary

@@ -9,7 +9,7 @@ import { useListener } from './use-listener.ts';
 
 const IS_MAC = navigator.platform.startsWith('Mac');
 
-const BY_KEYS = new Map<string, UiCommand>(
+const COMMANDS_BY_CHORD = new Map<string, UiCommand>(
   UI_COMMANDS.flatMap((command) => shortcutsOf(command).map((keys) => [keys, command] as const)),
 );
 
@@ -25,7 +25,7 @@ export function useShortcuts(): void {
     const chord = chordOf(event, IS_MAC);
     // In a text input, a single character is text and not a shortcut.
     if (chord.length === 1 && isFormField(event.target)) return;
-    const command = BY_KEYS.get(chord);
+    const command = COMMANDS_BY_CHORD.get(chord);
     const group = groups[Number(GROUP_KEYS.exec(chord)?.[1] ?? 0) - 1];
     if (command === undefined && group === undefined) return;
     event.preventDefault();
@@ -52,15 +52,15 @@ export function platformKeyLabels(chord: string): readonly string[] {
 }
 
 /** Returns a function for a button's tooltip: its label and, in the desktop app, its keyboard shortcut. */
-export function useTooltipWithShortcut(): (words: string, command: UiCommand) => string {
-  return useCapabilities().host === 'desktop' ? withShortcut : (words) => words;
+export function useTooltipWithShortcut(): (label: string, command: UiCommand) => string {
+  return useCapabilities().host === 'desktop' ? withShortcut : (label) => label;
 }
 
-function withShortcut(words: string, command: UiCommand): string {
-  return withChord(words, shortcutsOf(command)[0] ?? '');
+function withShortcut(label: string, command: UiCommand): string {
+  return withChord(label, shortcutsOf(command)[0] ?? '');
 }
 
 /** “Bold (Ctrl+B)” */
-export function withChord(words: string, chord: string): string {
-  return `${words} (${platformKeyLabels(chord).join(IS_MAC ? '' : '+')})`;
+export function withChord(label: string, chord: string): string {
+  return `${label} (${platformKeyLabels(chord).join(IS_MAC ? '' : '+')})`;
 }

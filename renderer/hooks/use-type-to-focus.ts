@@ -13,22 +13,22 @@ export function useTypeToFocus(field: RefObject<HTMLTextAreaElement | null>): vo
   useListener(window, 'mousedown', (event) => {
     const button = event.target instanceof Element ? event.target.closest('button') : null;
     // Preventing mousedown would also prevent a drag, so let a draggable button take the focus temporarily.
-    if (button?.closest('[draggable="true"]')) lendFocus();
+    if (button?.closest('[draggable="true"]')) restoreFocusAfterPress();
     else if (button !== null) event.preventDefault();
   });
 }
 
 /** Restores the focus once the mouse press has become a click or a drag. */
-function lendFocus(): void {
+function restoreFocusAfterPress(): void {
   const owner = document.activeElement;
   const end = new AbortController();
-  const giveBack = (): void => {
+  const restoreFocus = (): void => {
     end.abort();
     if (document.activeElement instanceof HTMLButtonElement) document.activeElement.blur();
     if (owner instanceof HTMLElement) owner.focus({ preventScroll: true });
   };
   for (const type of ['mouseup', 'dragstart']) {
-    window.addEventListener(type, giveBack, { capture: true, signal: end.signal });
+    window.addEventListener(type, restoreFocus, { capture: true, signal: end.signal });
   }
 }
 

@@ -203,12 +203,12 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
     goTo: (seq, keepsReturnPosition = false) => ignoreFailure(goTo(seq, keepsReturnPosition)),
     goToMessage: (message, keepsReturnPosition = false) => {
       const { conversation } = store.getState();
-      const waiting = conversation.foldedPending.rows.findIndex(({ id }) => id === message);
+      const pendingIndex = conversation.foldedPending.rows.findIndex(({ id }) => id === message);
       const seq = messageById(store.getState(), message)?.seq;
       if (typeof seq === 'number') ignoreFailure(goTo(seq, keepsReturnPosition));
-      if (waiting === -1) return;
+      if (pendingIndex === -1) return;
       latestJump += 1;
-      scrollToRow(conversation.rowCount + waiting + 1, keepsReturnPosition);
+      scrollToRow(conversation.rowCount + pendingIndex + 1, keepsReturnPosition);
     },
     goBack: () => {
       latestJump += 1;
@@ -221,15 +221,16 @@ function createNavigation(bridge: LockstepBridge, store: StateStore) {
   } satisfies Partial<ChatActions>;
 }
 
+/** Whether the entry at `seq` has a row in the topic. */
 async function isInTopic(
   bridge: LockstepBridge,
-  asked: Required<Args<'findRowIndex'>>,
+  position: Required<Args<'findRowIndex'>>,
 ): Promise<boolean> {
-  const { group, seq, topic } = asked;
+  const { group, seq, topic } = position;
   const [row] = await bridge.loadRows({
     group,
     topic,
-    from: await bridge.findRowIndex(asked),
+    from: await bridge.findRowIndex(position),
     limit: 1,
   });
   return row?.seq === seq;
@@ -298,10 +299,10 @@ function createFeed(
       if (event.payload.rowGeneration > conversation.rowGeneration) refresh();
       return;
     }
-    const opens = event.kind === 'phase-changed' && event.payload.kind === 'open';
+    const hasOpened = event.kind === 'phase-changed' && event.payload.kind === 'open';
     store.apply(event);
     // Changes from before the group was reported open reach the renderer only through a new snapshot.
-    if (opens) refresh();
+    if (hasOpened) refresh();
   }
 
   function refresh(): void {
@@ -372,8 +373,8 @@ function createPageLoader(
     const { rowGeneration, viewport } = conversation;
     const group = app.selected;
     if (group === null) return;
-    const asked = range !== null && isShown(range) ? range.loadingPages : new Set<number>();
-    range = { group, rowGeneration, first, last, loadingPages: asked };
+    const loadingPages = range !== null && isShown(range) ? range.loadingPages : new Set<number>();
+    range = { group, rowGeneration, first, last, loadingPages };
     if (pageOf(Math.max(1, viewport)) !== first) {
       store.apply({ kind: 'viewport-moved', rowIndex: Math.max(1, from) });
     }
@@ -389,8 +390,8 @@ function createPageLoader(
     }
   }
 
-  async function load(of: PageRange, page: number): Promise<void> {
-    const { loadingPages, group } = of;
+  async function load(requestedRange: PageRange, page: number): Promise<void> {
+    const { loadingPages, group } = requestedRange;
     loadingPages.add(page);
     try {
       const from = page * PAGE_SIZE + 1;
@@ -400,7 +401,7 @@ function createPageLoader(
         limit: PAGE_SIZE,
         ...topicFilterOf(store.getState().conversation),
       });
-      if (!isShown(of)) return;
+      if (!isShown(requestedRange)) return;
       const { conversation } = store.getState();
       // Apply only new rows. If known rows counted as a change, a page that the main process cannot complete would be
       // requested forever.

@@ -4,10 +4,10 @@
  */
 
 /** Few enough to be told apart at a glance. */
-export const COLOURS = 8;
+export const COLOUR_COUNT = 8;
 
 /** The colour of a waiting guest. A person's own colour follows from the order of admission. */
-export const GREY = 7;
+export const GUEST_COLOUR = 7;
 
 /** Probe step after a collision; adjacent colours look alike. */
 const STEP = 3;
@@ -21,7 +21,7 @@ export function coloursOf(ids: readonly string[]): ReadonlyMap<string, number> {
   const taken = new Set<number>();
   for (const id of ids) {
     let colour = preferredColourOf(id);
-    while (taken.size < COLOURS && taken.has(colour)) colour = (colour + STEP) % COLOURS;
+    while (taken.size < COLOUR_COUNT && taken.has(colour)) colour = (colour + STEP) % COLOUR_COUNT;
     taken.add(colour);
     colours.set(id, colour);
   }
@@ -32,5 +32,5 @@ export function coloursOf(ids: readonly string[]): ReadonlyMap<string, number> {
 export function preferredColourOf(id: string): number {
   let hash = 0;
   for (let at = 0; at < id.length; at += 1) hash = (hash * 31 + id.charCodeAt(at)) % 1_000_003;
-  return hash % COLOURS;
+  return hash % COLOUR_COUNT;
 }

@@ -5,8 +5,8 @@ import { attachmentUrl } from './files/file-url.ts';
 import { selectedGroup } from './selectors.ts';
 
 function chatById({ direct }: AppView, id: string | undefined): DirectChatView | undefined {
-  const isIt = ({ chat }: DirectChatView): boolean => chat === id;
-  return direct?.invitations.find(isIt) ?? direct?.chats.find(isIt);
+  const hasId = ({ chat }: DirectChatView): boolean => chat === id;
+  return direct?.invitations.find(hasId) ?? direct?.chats.find(hasId);
 }
 
 export function directChatOf(app: AppView, ref: GroupRef): DirectChatView | undefined {

@@ -54,7 +54,7 @@ type HealthCase = Omit<GroupHealth, keyof typeof DEFAULTS> & Partial<GroupHealth
 /** `partnerSeen`: “last seen …” of the other person in a direct chat; empty if it is unknown. */
 export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): GroupHealth {
   const health = { ...DEFAULTS, ...describeConnections(status, partnerSeen) };
-  const direct = health.tone === 'alarm' ? null : describeLoneChat(status);
+  const direct = health.tone === 'alarm' ? null : describeChatWithoutPartner(status);
   if (direct !== null) return { ...health, ...direct, tone: 'calm', composerHint: '' };
   // With the mailbox, being alone or without a quorum is normal.
   const isNormal =
@@ -63,7 +63,7 @@ export function describeGroupHealth(status: PeerStatus, partnerSeen = ''): Group
 }
 
 /** A direct chat without the other person; null for any other group. */
-function describeLoneChat(
+function describeChatWithoutPartner(
   status: PeerStatus,
 ): Pick<GroupHealth, 'detail' | 'headline' | 'label'> | null {
   if (status.direct === undefined) return null;
@@ -88,11 +88,11 @@ function describeConnections(status: PeerStatus, partnerSeen: string): HealthCas
   if (progress !== null && progress.at < progress.target) return catchingUp(progress);
   const { offline, online } = peopleOf(status);
   const others = online.filter((person) => !person.isSelf);
-  const partnerIs = others.length > 0 ? t.status.online : partnerSeen;
+  const partnerPresence = others.length > 0 ? t.status.online : partnerSeen;
   const label =
     status.direct === undefined
       ? t.situation.members(online.length + offline.length, online.length)
-      : partnerIs;
+      : partnerPresence;
   // A single member can be a quorum: its messages are then final although no other member has them.
   if (others.length === 0 && (offline.length > 0 || !status.established))
     return alone(label, offline);
@@ -115,7 +115,7 @@ function diverged(): HealthCase {
 
 /** An admin has removed the user, or this device is retired. */
 function removed(by: string, { key, members }: PeerStatus): HealthCase {
-  const isRetired = members.some((one) => one.key === key && one.retired === true);
+  const isRetired = members.some((member) => member.key === key && member.retired === true);
   const { detail, headline, label } = {
     ...t.situation.removed,
     ...(isRetired && t.situation.retired),

@@ -43,9 +43,9 @@ export function paletteSectionsFor(state: ChatState, query: string): readonly Pa
   const others = state.app.groups.filter(({ ref }) => ref !== state.app.selected);
   const sections: readonly PaletteSection[] = [
     { title: t.groups.title, items: groupItems(state, others).filter(matches) },
-    { title: t.people.title, items: query.trim() === '' ? [] : peopleIn(state).filter(matches) },
+    { title: t.people.title, items: query.trim() === '' ? [] : personItems(state).filter(matches) },
     { title: t.palette.commands, items: commandsFor(state, query) },
-    { title: t.conversation.title, items: searchIn(state, query.trim()) },
+    { title: t.conversation.title, items: searchItems(state, query.trim()) },
   ];
   return sections.filter(({ items }) => items.length > 0);
 }
@@ -69,7 +69,7 @@ function groupItems(state: ChatState, groups: readonly GroupCard[]): readonly Pa
   });
 }
 
-function peopleIn({ phase, status }: ChatState): readonly PaletteItem[] {
+function personItems({ phase, status }: ChatState): readonly PaletteItem[] {
   if (status === null || phase.kind !== 'open') return [];
   const { offline, online } = peopleOf(status);
   return [...online, ...offline].map(({ key, name }) => ({
@@ -86,16 +86,19 @@ export function commandsFor(
 ): readonly Extract<PaletteItem, { readonly kind: 'command' }>[] {
   return UI_COMMANDS.filter((command) => command !== 'palette' && isCommandEnabled(state, command))
     .map((command) => ({ kind: 'command', label: t.commands[command], command }) as const)
-    .filter((item) => matcherFor(query)(item) || isNamed(item.command, query))
-    .toSorted((a, b) => Number(isNamed(b.command, query)) - Number(isNamed(a.command, query)));
+    .filter((item) => matcherFor(query)(item) || isSlashCommandFor(item.command, query))
+    .toSorted(
+      (a, b) =>
+        Number(isSlashCommandFor(b.command, query)) - Number(isSlashCommandFor(a.command, query)),
+    );
 }
 
 /** Slash commands such as `/poll` match in every language. */
-function isNamed(command: UiCommand, query: string): boolean {
+function isSlashCommandFor(command: UiCommand, query: string): boolean {
   return command === query.trim().toLowerCase();
 }
 
-function searchIn(state: ChatState, query: string): readonly PaletteItem[] {
+function searchItems(state: ChatState, query: string): readonly PaletteItem[] {
   if (query === '' || !isCommandEnabled(state, 'search')) return [];
   const here = { kind: 'search', label: t.palette.searchFor(sanitizeLine(query)), query } as const;
   if (state.app.groups.length < 2) return [here];

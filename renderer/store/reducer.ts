@@ -84,7 +84,7 @@ type PlainField =
   | 'searchRequest'
   | 'listNotice';
 
-const NOTHING_SEEN: AttentionState = {
+const INITIAL_ATTENTION: AttentionState = {
   isViewingEnd: false,
   lastSeenRow: 0,
   dividerIndex: null,
@@ -108,7 +108,7 @@ const NO_GROUP = {
   deliveries: [],
   verifiedKeys: [],
   bookmarks: NO_MESSAGE_IDS,
-  attention: NOTHING_SEEN,
+  attention: INITIAL_ATTENTION,
   writtenWhileAlone: NO_MESSAGE_IDS,
   lastSent: null,
   draft: '',
@@ -268,9 +268,9 @@ function applyReferenced(
  * re-rendering. Unsaved settings are preserved.
  */
 function appAfter({ app: before, unsavedSettingsCount }: ChatState, now: AppView): AppView {
-  const parts = Object.entries(now).map(([key, given]) => {
+  const parts = Object.entries(now).map(([key, incoming]) => {
     const old = before[key as keyof AppView];
-    return [key, JSON.stringify(old) === JSON.stringify(given) ? old : given];
+    return [key, JSON.stringify(old) === JSON.stringify(incoming) ? old : incoming];
   });
   const app = Object.fromEntries(parts) as AppView;
   return unsavedSettingsCount > 0 ? { ...app, settings: before.settings } : app;
@@ -284,17 +284,17 @@ function applyPhase(state: ChatState, phase: GroupPhase): ChatState {
   return { ...state, ...NO_GROUP, phase };
 }
 
-function userIn(phase: GroupPhase | LocalPhase): PersonKey | null {
+function selfPersonIn(phase: GroupPhase | LocalPhase): PersonKey | null {
   return phase.kind === 'open' ? personKeyOf(phase) : null;
 }
 
 /** Replaces the group's state, since a snapshot is complete. */
 function applySnapshot(
   state: ChatState,
-  given: Extract<ChatEvent, { readonly kind: 'snapshot-loaded' }>,
+  incoming: Extract<ChatEvent, { readonly kind: 'snapshot-loaded' }>,
 ): ChatState {
-  const { snapshot } = given;
-  const app = appAfter(state, given.app);
+  const { snapshot } = incoming;
+  const app = appAfter(state, incoming.app);
   const cleared = { ...state, ...NO_GROUP, app };
   if (snapshot === null) return { ...cleared, phase: { kind: 'start' } };
   const { deliveries = [], draft, phase, presence, status, verifiedKeys, warning } = snapshot;
@@ -348,10 +348,10 @@ function attentionAt(
   conversation: ChatState['conversation'],
 ): AttentionState {
   const { foldedPending, rowCount } = conversation;
-  if (unread === null) return { ...NOTHING_SEEN, lastSeenRow: rowCount, isFirstVisit: true };
+  if (unread === null) return { ...INITIAL_ATTENTION, lastSeenRow: rowCount, isFirstVisit: true };
   const { count, first } = unread;
   const ids = new Set(unread.pending);
-  const opening = { ...NOTHING_SEEN, isFirstVisit: unread.isFirstVisit === true };
+  const opening = { ...INITIAL_ATTENTION, isFirstVisit: unread.isFirstVisit === true };
   const pending = foldedPending.rows.filter(
     (row) => ids.has(row.id) && !predatesAdmission({ attention: opening, status }, row),
   );
@@ -444,7 +444,7 @@ function applyAccepted(state: ChatState, message: PendingMessage): ChatState {
 
 function applyPendingMessages(state: ChatState, messages: readonly PendingMessage[]): ChatState {
   const conversation = withPendingMessages(state.conversation, messages);
-  const selfPerson = userIn(state.phase);
+  const selfPerson = selfPersonIn(state.phase);
   const read = messages.filter(({ isRead }) => isRead === true);
   const known = new Set([...state.conversation.pending, ...read].map(({ id }) => id));
   const arrived = conversation.foldedPending.rows.filter(
@@ -517,7 +517,7 @@ function applyRows(state: ChatState, change: RowsChange): ChatState {
   const { attention } = state;
   // Pending messages were already seen or counted when they appeared.
   const wasPending = new Set(state.conversation.pending.map(({ id }) => id));
-  const selfPerson = userIn(state.phase);
+  const selfPerson = selfPersonIn(state.phase);
   const joined = ownMemberOf(state.status)?.joined ?? Number.MAX_SAFE_INTEGER;
   const incoming = incomingIn(change, selfPerson, state.conversation).filter(
     (row) => (!attention.isFirstVisit || row.seq > joined) && !wasReadAsGuest(state, row),
@@ -573,8 +573,8 @@ function dividerAfter(
   if (first === undefined) return {};
   if (dividerIndex !== null && !isDividerStale) {
     // The divider marks a row that the user has not seen yet.
-    const isStanding = dividerMessage === null ? lastSeenRow < dividerIndex : unreadCount > 0;
-    if (isStanding || missed !== undefined) return {};
+    const isUnseen = dividerMessage === null ? lastSeenRow < dividerIndex : unreadCount > 0;
+    if (isUnseen || missed !== undefined) return {};
   }
   return { dividerIndex: first.rowIndex, dividerMessage: null, isDividerStale: false };
 }

@@ -37,14 +37,15 @@ export function createIpcRequests(
   bridge: LockstepBridge,
   selected: () => GroupRef | null,
 ): IpcRequests {
-  const ask = async (name: RequestName, args: object): Promise<unknown> => {
+  const send = async (name: RequestName, args: object): Promise<unknown> => {
     const { isInGroup, fallback } = REQUESTS[name];
-    const all = isInGroup ? { group: selected(), ...args } : args;
-    if (isInGroup && 'group' in all && all.group === null) return fallback(t.errors.notInGroup);
-    const toApp = bridge[name] as (args: object) => Promise<unknown>;
-    return toApp(all).catch((error: unknown) => fallback(describeFailure(error)));
+    const fullArgs = isInGroup ? { group: selected(), ...args } : args;
+    if (isInGroup && 'group' in fullArgs && fullArgs.group === null)
+      return fallback(t.errors.notInGroup);
+    const request = bridge[name] as (args: object) => Promise<unknown>;
+    return request(fullArgs).catch((error: unknown) => fallback(describeFailure(error)));
   };
-  const requests = REQUEST_NAMES.map((name) => [name, (args = {}) => ask(name, args)] as const);
+  const requests = REQUEST_NAMES.map((name) => [name, (args = {}) => send(name, args)] as const);
   return Object.fromEntries(requests) as unknown as IpcRequests;
 }
 

@@ -5,7 +5,7 @@ import { hasTypedIds } from '../../shared/names.ts';
 import { formatTime } from '../text/dates.ts';
 import { isDhtAddress } from '../text/address-scope.ts';
 import type { ChatState } from './chat-state.ts';
-import { authorName, isLearner, nameOf, titleUnreadCount, withId } from './selectors.ts';
+import { authorName, isLearner, nameOf, titleUnreadCount, nameWithId } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
 export function describeRole(status: PeerStatus): string {
@@ -17,7 +17,7 @@ export function describeRole(status: PeerStatus): string {
 
 /** “Ben (id 3)”, or “Ben” if all peer ids were assigned automatically. */
 export function describePeer(status: PeerStatus, id: PeerId): string {
-  return hasTypedIds(status) ? withId(status, id) : nameOf(status, id);
+  return hasTypedIds(status) ? nameWithId(status, id) : nameOf(status, id);
 }
 
 /** Like {@link describePeer}, or “you” or “nobody”. */

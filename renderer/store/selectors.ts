@@ -67,7 +67,7 @@ export function shownColourOf({ app, status }: ChatState, who: PersonKey): numbe
 }
 
 /** “Ben (id 3)”, or “peer 3” for a member without a name. A name that only repeats the id counts as none. */
-export function withId(status: PeerStatus, id: PeerId): string {
+export function nameWithId(status: PeerStatus, id: PeerId): string {
   const name = sanitizeLine(memberWithId(status, id)?.name ?? '');
   return name === '' || name === defaultNameOf(id) ? t.hood.unnamed(id) : t.hood.named(name, id);
 }
@@ -111,7 +111,7 @@ export function readPositionOf(
 export function personEntryOf(status: PeerStatus | null, key: PeerKey): MemberDevice | undefined {
   const members = status?.members ?? [];
   const person = personOf(key, members);
-  return personsOf(members).find((one) => one.key === person);
+  return personsOf(members).find((member) => member.key === person);
 }
 
 /** The name for one device: its owner's, or “your other device”. */
@@ -254,7 +254,7 @@ export function peopleOf(status: PeerStatus): {
 function onePerPerson(status: PeerStatus, devices: readonly Person[]): readonly Person[] {
   const weight = ({ isOnline, isLeader }: Person): number => Number(isOnline) + Number(isLeader);
   const best = new Map(
-    devices.toSorted((a, b) => weight(a) - weight(b)).map((one) => [one.key, one]),
+    devices.toSorted((a, b) => weight(a) - weight(b)).map((device) => [device.key, device]),
   );
   return personsOf(status.members)
     .filter((member) => !isFormerMember(member))
@@ -288,7 +288,9 @@ export function offlineNamesText(offline: readonly Person[]): string {
 export function awaitedVoters(status: PeerStatus): string {
   const { absent, anyOneOf } = viewQuorum(status);
   if (absent.length > OFFLINE_NAMES_MAX) return '';
-  const voters = status.members.filter((one) => anyOneOf.includes(one.id) && !isFormerMember(one));
+  const voters = status.members.filter(
+    (member) => anyOneOf.includes(member.id) && !isFormerMember(member),
+  );
   const names = new Set(voters.map(({ key }) => deviceName(status, key)));
   return t.or([...names].toSorted(t.compare));
 }
@@ -380,6 +382,7 @@ export function groupColours(groups: readonly GroupCard[]): ReadonlyMap<GroupRef
   );
 }
 
+/** A group's unread count. The renderer keeps that of the selected group itself. */
 export function unreadIn(
   { app, attention, conversation }: ChatState,
   { ref, unread }: GroupCard,

@@ -39,8 +39,8 @@ export function trackAccepted(ticket: string, name: string): void {
 /** The name with which the invite was accepted in this tab. Reading it removes it. */
 export function takeAccepted(ticket: string): string | null {
   return tryStorage(() => {
-    const noted = sessionStorage.getItem(ACCEPTED);
+    const stored = sessionStorage.getItem(ACCEPTED);
     sessionStorage.removeItem(ACCEPTED);
-    return noted?.startsWith(`${ticket} `) === true ? noted.slice(ticket.length + 1) : null;
+    return stored?.startsWith(`${ticket} `) === true ? stored.slice(ticket.length + 1) : null;
   });
 }

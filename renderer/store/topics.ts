@@ -6,12 +6,12 @@ import { messageById } from './conversation/references.ts';
 import { canSendToGroup, isAdmin, isOwnPerson, selectedGroup } from './selectors.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 
-const NONE: readonly TopicView[] = [];
-const NOTHING_HERE: TopicUnreadState = { unread: {}, muted: [] };
+const NO_TOPICS: readonly TopicView[] = [];
+const NOTHING_UNREAD: TopicUnreadState = { unread: {}, muted: [] };
 
 /** The oldest first. */
 export function topicsIn({ status }: Pick<ChatState, 'status'>): readonly TopicView[] {
-  return status?.topics ?? NONE;
+  return status?.topics ?? NO_TOPICS;
 }
 
 export function topicById(
@@ -32,7 +32,7 @@ export function isInClosedTopic(state: ChatState): boolean {
 }
 
 export function unreadByTopic({ app }: ChatState): TopicUnreadState {
-  return selectedGroup(app)?.topics ?? NOTHING_HERE;
+  return selectedGroup(app)?.topics ?? NOTHING_UNREAD;
 }
 
 /** The topic for a new message: the visible topic, or else that of the message being replied to. */
@@ -40,10 +40,10 @@ export function topicFor(
   state: ChatState,
   replyTo: MessageId | null,
 ): { readonly topic?: TopicId } {
-  const answered =
+  const repliedTopic =
     replyTo === null ? undefined : topicById(state, messageById(state, replyTo)?.topic);
   const topic =
-    state.conversation.topic ?? (answered?.isClosed === false ? answered.id : undefined);
+    state.conversation.topic ?? (repliedTopic?.isClosed === false ? repliedTopic.id : undefined);
   return topic === undefined ? {} : { topic };
 }
 

@@ -124,10 +124,10 @@ export function createCommandRunner(
         show(null);
         return;
       case 'next-group':
-        show(neighbour(withRequestedGroup(state).app, 1));
+        show(adjacentGroup(withRequestedGroup(state).app, 1));
         return;
       case 'previous-group':
-        show(neighbour(withRequestedGroup(state).app, -1));
+        show(adjacentGroup(withRequestedGroup(state).app, -1));
         return;
       case 'next-unread':
         show(nextUnread(withRequestedGroup(state)));
@@ -154,7 +154,7 @@ export function createCommandRunner(
       case 'larger-text':
       case 'smaller-text':
       case 'normal-text':
-        chooseSettings({ ...settings, textSize: nextSize(settings, command) });
+        chooseSettings({ ...settings, textSize: nextTextSize(settings, command) });
         return;
       case 'forward': {
         const newest = newestMessage(state);
@@ -178,11 +178,11 @@ export function createCommandRunner(
 }
 
 /** The next or previous group outside the archive, wrapping around. */
-function neighbour({ groups: all, selected }: AppView, by: 1 | -1): GroupRef | null {
+function adjacentGroup({ groups: all, selected }: AppView, step: 1 | -1): GroupRef | null {
   const groups = all.filter(({ isArchived }) => isArchived !== true);
   const at = groups.findIndex(({ ref }) => ref === selected);
   // From the start card, next is the first group and previous is the last.
-  const next = at === -1 && by === -1 ? -1 : at + by;
+  const next = at === -1 && step === -1 ? -1 : at + step;
   return groups.at(next % groups.length)?.ref ?? null;
 }
 
@@ -195,7 +195,7 @@ function nextUnread(state: ChatState): GroupRef | null {
   return next?.ref ?? null;
 }
 
-function nextSize(
+function nextTextSize(
   { textSize }: Settings,
   command: 'larger-text' | 'smaller-text' | 'normal-text',
 ): Settings['textSize'] {

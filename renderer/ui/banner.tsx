@@ -54,10 +54,11 @@ export function Banner({ children, kind }: Claim & { readonly children: ReactNod
     const claim = { kind };
     useClaims.setState(({ claims }) => ({ claims: [...claims, claim] }));
     return () =>
-      useClaims.setState(({ claims }) => ({ claims: claims.filter((one) => one !== claim) }));
+      useClaims.setState(({ claims }) => ({ claims: claims.filter((other) => other !== claim) }));
   }, [kind]);
   const isFirst = useClaims(
-    ({ claims }) => PRIORITY.find((one) => claims.some((claim) => claim.kind === one)) === kind,
+    ({ claims }) =>
+      PRIORITY.find((candidate) => claims.some((claim) => claim.kind === candidate)) === kind,
   );
   return isFirst ? children : null;
 }

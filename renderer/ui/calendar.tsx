@@ -14,12 +14,12 @@ export function Calendar(props: {
   readonly onChoose: (day: number) => void;
 }) {
   const { onChoose, today } = props;
-  const [reached, setReached] = useState({ day: today, isByKey: true });
-  const { day, isByKey } = reached;
+  const [cursor, setCursor] = useState({ day: today, isByKey: true });
+  const { day, isByKey } = cursor;
   const button = useRef<HTMLButtonElement>(null);
   const weeks = weeksAround(day);
-  const go = (to: number, byKey: boolean) =>
-    setReached({ day: Math.min(to, today), isByKey: byKey });
+  const moveCursor = (to: number, byKey: boolean) =>
+    setCursor({ day: Math.min(to, today), isByKey: byKey });
 
   // Move the focus to the day selected by keyboard.
   useEffect(() => {
@@ -30,20 +30,20 @@ export function Calendar(props: {
     const to = dayForKey(event.key, day);
     if (to === undefined) return;
     event.preventDefault();
-    go(to, true);
+    moveCursor(to, true);
   }
 
   return (
     <div className="calendar">
-      <Head day={day} today={today} onTurn={(to) => go(to, false)} />
+      <MonthHeader day={day} today={today} onChangeMonth={(to) => moveCursor(to, false)} />
       {/* A grid, since arrow keys reach each cell. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-to-interactive-role */}
       <table role="grid" aria-label={formatMonth(day)} onKeyDown={onKeyDown}>
         <thead>
           <tr>
-            {weeks[0]?.map((each) => (
-              <th key={each} scope="col">
-                {formatWeekday(each)}
+            {weeks[0]?.map((date) => (
+              <th key={date} scope="col">
+                {formatWeekday(date)}
               </th>
             ))}
           </tr>
@@ -51,20 +51,20 @@ export function Calendar(props: {
         <tbody>
           {weeks.map((week) => (
             <tr key={week[0]}>
-              {week.map((each) => (
-                <td key={each}>
-                  {isSameMonth(each, day) && (
+              {week.map((date) => (
+                <td key={date}>
+                  {isSameMonth(date, day) && (
                     <button
-                      ref={each === day ? button : undefined}
+                      ref={date === day ? button : undefined}
                       type="button"
                       className="calendar-day"
-                      tabIndex={each === day ? 0 : -1}
-                      aria-label={formatDay(each, today)}
-                      aria-current={each === today ? 'date' : undefined}
-                      disabled={each > today}
-                      onClick={() => onChoose(each)}
+                      tabIndex={date === day ? 0 : -1}
+                      aria-label={formatDay(date, today)}
+                      aria-current={date === today ? 'date' : undefined}
+                      disabled={date > today}
+                      onClick={() => onChoose(date)}
                     >
-                      {new Date(each).getDate()}
+                      {new Date(date).getDate()}
                     </button>
                   )}
                 </td>
@@ -78,12 +78,12 @@ export function Calendar(props: {
 }
 
 /** The month's name between the previous and next buttons. */
-function Head(props: {
+function MonthHeader(props: {
   readonly day: number;
   readonly today: number;
-  readonly onTurn: (day: number) => void;
+  readonly onChangeMonth: (day: number) => void;
 }) {
-  const { day, onTurn, today } = props;
+  const { day, onChangeMonth, today } = props;
   const isNewest = isSameMonth(day, today);
   return (
     <header className="calendar-head">
@@ -91,7 +91,7 @@ function Head(props: {
         Icon={ChevronLeft}
         label={t.search.monthBefore}
         title={undefined}
-        onClick={() => onTurn(monthsAfter(day, -1))}
+        onClick={() => onChangeMonth(monthsAfter(day, -1))}
       />
       <strong role="status">{formatMonth(day)}</strong>
       <IconButton
@@ -101,7 +101,7 @@ function Head(props: {
         // Not `disabled`: the focus would be lost at the last month.
         aria-disabled={isNewest}
         onClick={() => {
-          if (!isNewest) onTurn(monthsAfter(day, 1));
+          if (!isNewest) onChangeMonth(monthsAfter(day, 1));
         }}
       />
     </header>

@@ -4,10 +4,10 @@
  */
 export function replaceInputText(
   field: HTMLTextAreaElement | null,
-  words: { readonly text: string; readonly from: number; readonly to: number },
+  replacement: { readonly text: string; readonly from: number; readonly to: number },
 ): void {
   if (field === null) return;
-  const { from, text, to } = words;
+  const { from, text, to } = replacement;
   field.focus();
   field.setSelectionRange(from, to);
   // This is the only way to write to the undo history, and no browser plans to remove it.

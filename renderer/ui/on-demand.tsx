@@ -7,7 +7,7 @@ import { Dialog } from './dialog.tsx';
 import { ErrorBoundary } from './error-boundary.tsx';
 import './on-demand.css';
 
-/** Saves the drafts, and loads the newest version. A retry would not help: browsers cache a failed `import()`. */
+/** Provides the function that saves the drafts and loads the newest version. A retry would not help: browsers cache a failed `import()`. */
 export const Reload = createContext<() => void>(() => undefined);
 
 export function OnDemand(props: {

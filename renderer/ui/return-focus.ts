@@ -2,14 +2,14 @@
 import { useEffect } from 'react';
 
 /** Menus and dialogs, which hold the focus only temporarily. */
-const PASSING = 'dialog, [data-base-ui-portal]';
+const TRANSIENT = 'dialog, [data-base-ui-portal]';
 
 /** The last focused element outside menus and dialogs, followed by its ancestors. */
 let path: readonly EventTarget[] = [];
 
 document.addEventListener('focusin', (event) => {
-  const isPassing = event.target instanceof Element && event.target.closest(PASSING) !== null;
-  if (!isPassing) path = event.composedPath();
+  const isTransient = event.target instanceof Element && event.target.closest(TRANSIENT) !== null;
+  if (!isTransient) path = event.composedPath();
 });
 
 /**

@@ -6,19 +6,19 @@ export function ToggleField(props: {
   readonly label: string;
   readonly hint?: string;
   /** Makes this a radio button in the group of this name. */
-  readonly oneOf?: string;
+  readonly radioGroup?: string;
   readonly checked: boolean;
   readonly disabled?: boolean;
   readonly onChange: (checked: boolean) => void;
 }) {
-  const { checked, disabled, hint, oneOf } = props;
+  const { checked, disabled, hint, radioGroup } = props;
   const id = useId();
   return (
     <div className="option">
       <input
         id={id}
-        type={oneOf === undefined ? 'checkbox' : 'radio'}
-        name={oneOf}
+        type={radioGroup === undefined ? 'checkbox' : 'radio'}
+        name={radioGroup}
         checked={checked}
         disabled={disabled}
         aria-describedby={hint === undefined ? undefined : `${id}-hint`}

@@ -27,7 +27,7 @@ export function useModalDialog(onClose: () => void): RefObject<HTMLDialogElement
     useOpenDialogs.setState((open) => [...open, element], true);
     return () => {
       element.close();
-      useOpenDialogs.setState((open) => open.filter((each) => each !== element), true);
+      useOpenDialogs.setState((open) => open.filter((other) => other !== element), true);
     };
   }, []);
   useReturnFocus();

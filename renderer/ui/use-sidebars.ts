@@ -35,57 +35,60 @@ export interface Sidebars {
 }
 
 export function useSidebars(): Sidebars {
-  const [settings, choose] = useSettings();
+  const [settings, changeSettings] = useSettings();
   const groupsFit = useMediaQuery(GROUPS_QUERY);
   const isWide = useMediaQuery(DETAILS_QUERY);
   const isTile = useChat((state) => state.app.isTile === true);
   const detailsFit = isWide || isTile;
-  const [over, setOver] = useState<'groups' | 'details' | null>(null);
+  const [overlay, setOverlay] = useState<'groups' | 'details' | null>(null);
   const isTouch = useIsTouch();
   const hasGroups = useChat((state) => state.app.groups.length > 0);
-  const isListing = over === 'groups' && !groupsFit && hasGroups;
-  const isDetailing = over === 'details' && !detailsFit;
-  useBackGesture(hasGroups && !groupsFit && !isListing, () => setOver('groups'));
-  useBackGesture(isDetailing, () => setOver((now) => (now === 'details' ? null : now)));
+  const isGroupsOverlayOpen = overlay === 'groups' && !groupsFit && hasGroups;
+  const isDetailsOverlayOpen = overlay === 'details' && !detailsFit;
+  useBackGesture(hasGroups && !groupsFit && !isGroupsOverlayOpen, () => setOverlay('groups'));
+  useBackGesture(isDetailsOverlayOpen, () =>
+    setOverlay((current) => (current === 'details' ? null : current)),
+  );
 
   // In touch mode, close the overlay on any change of selection: a notification or an invite link selects without a tap on the list.
   const selected = useChat(({ app }) => app.selected ?? app.shownInvitation);
   const invite = useChat((state) => state.app.start.invite);
   useEffect(() => {
-    if (isTouch) setOver(null);
+    if (isTouch) setOverlay(null);
   }, [invite, isTouch, selected]);
 
   // Open the group list when its search field is requested, and close it on a jump to a message.
   const wantsSearch = useChat((state) => state.groupListSearch.isFocusRequested);
   useEffect(() => {
-    if (wantsSearch && !groupsFit) setOver('groups');
+    if (wantsSearch && !groupsFit) setOverlay('groups');
   }, [groupsFit, wantsSearch]);
-  const destination = useChat((state) => state.scrollRequest);
+  const scrollRequest = useChat((state) => state.scrollRequest);
   useEffect(() => {
-    if (destination !== null) setOver((now) => (isTouch || now === 'groups' ? null : now));
-  }, [destination, isTouch]);
+    if (scrollRequest !== null)
+      setOverlay((current) => (isTouch || current === 'groups' ? null : current));
+  }, [scrollRequest, isTouch]);
 
-  useListener(over === null ? null : window, 'keydown', (event) => {
+  useListener(overlay === null ? null : window, 'keydown', (event) => {
     // An open dialog closes first.
-    const isBehind = document.querySelector('dialog[open]') !== null;
-    if (event.key === 'Escape' && !isBehind) setOver(null);
+    const hasDialog = document.querySelector('dialog[open]') !== null;
+    if (event.key === 'Escape' && !hasDialog) setOverlay(null);
   });
 
   return {
-    closeOverlay: () => setOver(null),
-    isCovering: isTouch && (isListing || isDetailing),
+    closeOverlay: () => setOverlay(null),
+    isCovering: isTouch && (isGroupsOverlayOpen || isDetailsOverlayOpen),
     isStacked: isTile && !isWide,
     groups: {
-      shown: groupsFit || over === 'groups',
+      shown: groupsFit || overlay === 'groups',
       over: !groupsFit,
-      toggle: () => setOver(over === 'groups' ? null : 'groups'),
+      toggle: () => setOverlay(overlay === 'groups' ? null : 'groups'),
     },
     details: {
-      shown: detailsFit ? settings.statusPanel : over === 'details',
+      shown: detailsFit ? settings.statusPanel : overlay === 'details',
       over: !detailsFit,
       toggle: () => {
-        if (detailsFit) choose({ statusPanel: !settings.statusPanel });
-        else setOver(over === 'details' ? null : 'details');
+        if (detailsFit) changeSettings({ statusPanel: !settings.statusPanel });
+        else setOverlay(overlay === 'details' ? null : 'details');
       },
     },
   };

@@ -20,14 +20,14 @@ export function DeviceDialogs() {
   const returnTo = useChat(({ dialog }) =>
     dialog?.kind === 'devices' ? dialog.returnTo : undefined,
   );
-  const isAsked = useChat(({ app }) => app.devices?.offer?.kind === 'asking');
+  const awaitsConfirmation = useChat(({ app }) => app.devices?.offer?.kind === 'asking');
   const hasRequest = useChat(({ app }) => (app.devices?.request ?? null) !== null);
   const show = useEffectEvent(() => {
     if (kind !== 'devices') openDialog({ kind: 'devices' });
   });
   useEffect(() => {
-    if (isAsked) show();
-  }, [isAsked]);
+    if (awaitsConfirmation) show();
+  }, [awaitsConfirmation]);
   const close = (): void => openDialog(returnTo === undefined ? null : { kind: returnTo });
   const hasOffer = useChat(({ app }) => (app.devices?.offer ?? null) !== null);
   const onOfferEnded = useEffectEvent(() => {
@@ -36,12 +36,12 @@ export function DeviceDialogs() {
   useEffect(() => {
     if (!hasOffer) onOfferEnded();
   }, [hasOffer]);
-  const giveUp = (): void => {
+  const cancel = (): void => {
     if (hasRequest) void endLinking();
     close();
   };
   return (
-    <OnDemand onClose={giveUp}>
+    <OnDemand onClose={cancel}>
       {kind === 'devices' && <DevicesDialog onClose={close} />}
       {(hasRequest || kind === 'link-device') && <LinkDialog onClose={close} />}
     </OnDemand>
@@ -49,7 +49,7 @@ export function DeviceDialogs() {
 }
 
 /** The section of the settings that leads to the list. */
-export function DevicesSetting() {
+export function DevicesSettingsSection() {
   const { openDialog } = useActions();
   return (
     <fieldset className="settings-part">

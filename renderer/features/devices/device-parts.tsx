@@ -47,7 +47,7 @@ export function LeftOutGroups({ groups }: { readonly groups: readonly LeftOutGro
 }
 
 /** The pairing number that both devices show, in two halves. */
-export function LinkNumber({ number }: { readonly number: string }) {
+export function PairingNumber({ number }: { readonly number: string }) {
   return (
     <output className="device-number">
       {number.slice(0, 3)} {number.slice(3)}

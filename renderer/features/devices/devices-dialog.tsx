@@ -33,19 +33,19 @@ export function DevicesDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={t.devices.title} onClose={onClose}>
       <ul className="device-list" aria-label={t.devices.title}>
-        {list.map((each) => (
-          <DeviceRow key={each.id} device={each} onRetire={() => setRetiring(each.id)} />
+        {list.map((listed) => (
+          <DeviceRow key={listed.id} device={listed} onRetire={() => setRetiring(listed.id)} />
         ))}
       </ul>
       <LeftOutGroups groups={leftOut} />
-      <Overview devices={devices} onRetire={setRetiring} />
+      <DeviceActions devices={devices} onRetire={setRetiring} />
       <RecoverySection />
     </Dialog>
   );
 }
 
 /** The actions below the device list, or the progress of moving away from this device. */
-function Overview(props: {
+function DeviceActions(props: {
   readonly devices: DevicesView;
   readonly onRetire: (id: DeviceId) => void;
 }) {

@@ -10,7 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
-import { LinkNumber } from './device-parts.tsx';
+import { PairingNumber } from './device-parts.tsx';
 
 export function LinkDialog({ onClose }: { readonly onClose: () => void }) {
   const { endLinking } = useActions();
@@ -82,7 +82,7 @@ function Step({ onEnd, request }: StepProps) {
       return (
         <>
           <ProgressLine words={request.number === null ? texts.connecting : texts.confirm} />
-          {request.number !== null && <LinkNumber number={request.number} />}
+          {request.number !== null && <PairingNumber number={request.number} />}
           {request.isSilent && (
             <p className="dialog-note" role="alert">
               {texts.silent}

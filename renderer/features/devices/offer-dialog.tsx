@@ -11,7 +11,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { QrCode } from '../../ui/qr-code.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
-import { deviceName, LeftOutGroups, LinkNumber } from './device-parts.tsx';
+import { deviceName, LeftOutGroups, PairingNumber } from './device-parts.tsx';
 
 interface OfferProps {
   readonly devices: DevicesView;
@@ -46,8 +46,8 @@ function Predecessors({
   const { endLinking } = useActions();
   const kind = list.at(-1)?.kind ?? 'computer';
   if (kind === 'computer') return null;
-  const silent = list.slice(1, -1).filter((device) => device.kind === kind && !device.isOnline);
-  return silent.map((device) => (
+  const offline = list.slice(1, -1).filter((device) => device.kind === kind && !device.isOnline);
+  return offline.map((device) => (
     <div key={device.id} className="dialog-note">
       <p>{t.devices.offer.replaces(deviceName(device))}</p>
       <Button onClick={() => void endLinking().then(() => onRetire(device.id))}>
@@ -87,7 +87,7 @@ function Step({ devices, offer, onRetire }: OfferProps) {
       return (
         <>
           <p role="alert">{texts.compare(deviceName(offer))}</p>
-          <LinkNumber number={number} />
+          <PairingNumber number={number} />
           <div className="dialog-actions">
             {end(texts.no)}
             <Button look="soft" onClick={() => void confirmDevice({ number })}>
@@ -162,7 +162,7 @@ function PhoneCode(props: {
           {choices.map((route) => (
             <ToggleField
               key={route}
-              oneOf="route"
+              radioGroup="route"
               label={texts.routes[route]}
               checked={route === props.route}
               onChange={() => void offerPairingLink({ route })}

@@ -38,13 +38,13 @@ export function RetireDialog(props: {
         {texts.body} {device.openInvites > 0 && texts.invites(device.openInvites)}
       </p>
       {suspects.length > 0 && <p>{texts.suspects}</p>}
-      {suspects.map((each) => (
+      {suspects.map((suspect) => (
         <ToggleField
-          key={each.id}
-          label={deviceName(each)}
-          hint={deviceFacts(each)}
-          checked={isTicked(each)}
-          onChange={(isOn) => setTicks({ ...ticks, [each.id]: isOn })}
+          key={suspect.id}
+          label={deviceName(suspect)}
+          hint={deviceFacts(suspect)}
+          checked={isTicked(suspect)}
+          onChange={(isOn) => setTicks({ ...ticks, [suspect.id]: isOn })}
         />
       ))}
     </ConfirmDialog>

@@ -41,9 +41,9 @@ export function GroupAvatar({
 }) {
   const { name, picture, ref } = group;
   const groups = useChat(({ app }) => app.groups);
-  const inOrigin = useChat(({ app }) => pictureAddressOf(directChatOf(app, ref)));
+  const partnerPicture = useChat(({ app }) => pictureAddressOf(directChatOf(app, ref)));
   const url = useLoadableUrl(
-    picture === undefined ? inOrigin : attachmentUrl(ref, picture, ['avatar']),
+    picture === undefined ? partnerPicture : attachmentUrl(ref, picture, ['avatar']),
   );
   const colour = groupColours(groups).get(ref) ?? 0;
   return (

@@ -10,7 +10,7 @@ import { FieldError } from '../../ui/field-error.tsx';
 import './dialogs.css';
 
 /** The count of characters appears when this many are left. */
-const COUNTED_FROM = 100;
+const COUNTER_THRESHOLD = 100;
 
 /** Unsaved descriptions, so that closing the dialog loses none. */
 const drafts = new Map<GroupRef, string>();
@@ -39,7 +39,7 @@ export function DescriptionForm(props: {
   const { problem, run } = useCommand();
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  const left = DESCRIPTION_LENGTH_MAX - Array.from(text.trim()).length;
+  const remaining = DESCRIPTION_LENGTH_MAX - Array.from(text.trim()).length;
   useEffect(() => {
     field.current?.focus();
     field.current?.setSelectionRange(field.current.value.length, field.current.value.length);
@@ -61,17 +61,19 @@ export function DescriptionForm(props: {
         dir="auto"
         rows={4}
         value={text}
-        aria-invalid={left < 0 || undefined}
+        aria-invalid={remaining < 0 || undefined}
         aria-describedby={`${id}-hint`}
         onChange={({ target }) => onChange(target.value)}
       />
-      <p className={left < 0 ? 'field-error' : 'field-hint'} id={`${id}-hint`}>
-        {left <= COUNTED_FROM ? t.groupInfo.remaining(left) : t.groupInfo.descriptionHint}
+      <p className={remaining < 0 ? 'field-error' : 'field-hint'} id={`${id}-hint`}>
+        {remaining <= COUNTER_THRESHOLD
+          ? t.groupInfo.remaining(remaining)
+          : t.groupInfo.descriptionHint}
       </p>
       <FieldError message={problem} />
       <div className="dialog-actions">
         <Button onClick={end}>{t.common.cancel}</Button>
-        <Button look="primary" disabled={left < 0} onClick={() => void save()}>
+        <Button look="primary" disabled={remaining < 0} onClick={() => void save()}>
           {t.common.save}
         </Button>
       </div>

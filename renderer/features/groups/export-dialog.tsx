@@ -12,7 +12,7 @@ import { FieldError } from '../../ui/field-error.tsx';
 import './export-dialog.css';
 import '../../ui/toggle.css';
 
-const FORMS: readonly ExportFormat[] = ['page', 'text', 'json'];
+const FORMATS: readonly ExportFormat[] = ['page', 'text', 'json'];
 
 export function ExportDialog(props: { readonly group: GroupCard; readonly onClose: () => void }) {
   const { group, onClose } = props;
@@ -31,7 +31,7 @@ export function ExportDialog(props: { readonly group: GroupCard; readonly onClos
     <Dialog title={t.export.title(sanitizeLine(group.name))} onClose={onClose}>
       <fieldset className="settings-part" disabled={isWriting}>
         <legend className="sr-only">{t.export.as}</legend>
-        {FORMS.map((value) => (
+        {FORMATS.map((value) => (
           <label key={value} className="option">
             <input
               type="radio"

@@ -52,7 +52,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
     app.groups.some(({ isFetching, state }) => isFetching === true || state === 'opening'),
   );
   const Title = isScreen ? 'h1' : 'strong';
-  const adding = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
+  const addLabel = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(over);
   function choose(ref: GroupCard['ref'] | null): void {
@@ -67,14 +67,14 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
       className="groups"
       data-over={over}
       aria-label={t.groups.title}
-      onKeyDown={moveInList}
+      onKeyDown={onListKeyDown}
     >
       <header className="groups-head">
         <Title>{isScreen && isUpdating ? t.mailbox.fetching : 'Lockstep'}</Title>
         <IconButton
           Icon={Plus}
-          label={adding}
-          title={tooltipWithShortcut(adding, 'new-group')}
+          label={addLabel}
+          title={tooltipWithShortcut(addLabel, 'new-group')}
           aria-current={isAdding ? 'page' : undefined}
           onClick={() => choose(null)}
         />
@@ -119,8 +119,12 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
   return (
     <div className="groups-scroller">
       <ul className="groups-list" hidden={invitations.length + listed.length === 0}>
-        {invitations.map((one) => (
-          <InvitationLine key={one.chat} invitation={one} onChoose={() => onChoose(one.chat)} />
+        {invitations.map((invitation) => (
+          <InvitationLine
+            key={invitation.chat}
+            invitation={invitation}
+            onChoose={() => onChoose(invitation.chat)}
+          />
         ))}
         {listed.map(lineOf)}
       </ul>
@@ -135,7 +139,7 @@ function ListContent({ onChoose }: { readonly onChoose: (group: GroupCard['ref']
 }
 
 /** The arrow keys step from the search field through the groups and hits. Enter in the field opens the first. */
-function moveInList(event: KeyboardEvent<HTMLElement>): void {
+function onListKeyDown(event: KeyboardEvent<HTMLElement>): void {
   const { altKey, currentTarget, key, target } = event;
   if (altKey) return;
   const lines = '.group, .groups-archive, .listed';
@@ -186,7 +190,8 @@ function GroupLine(props: {
 }) {
   const { group, isSelected } = props;
   const { early, newest, trouble } = group;
-  const sentAt = newest?.sentAt ?? early?.findLast((one) => one.kind === 'greeting')?.sentAt;
+  const sentAt =
+    newest?.sentAt ?? early?.findLast((message) => message.kind === 'greeting')?.sentAt;
   const today = useToday();
   const muted = hasReducedNotifications(group);
   const unread = useChat((state) => unreadIn(state, group));
@@ -230,7 +235,7 @@ function GroupLine(props: {
               {(group.hasDraft || hasFiles) && !isSelected && (
                 <span className="group-draft">{t.groups.draft}</span>
               )}
-              <GroupWords group={group} />
+              <GroupPreview group={group} />
               {unread > 0 && group.mentions > 0 && (
                 <span className="group-calls" title={t.groups.called}>
                   @<span className="sr-only"> {t.groups.calledAloud}</span>
@@ -266,7 +271,7 @@ function GroupLine(props: {
 }
 
 /** The group's error, or else its last message. Text in the opposite direction is truncated at the other side. */
-function GroupWords({ group }: { readonly group: GroupCard }) {
+function GroupPreview({ group }: { readonly group: GroupCard }) {
   const { early, isDirect, name, ref, state, trouble } = group;
   const first = useChat(({ app }) => directChatOf(app, ref)?.texts.at(-1));
   const own = early?.at(-1);
@@ -275,7 +280,7 @@ function GroupWords({ group }: { readonly group: GroupCard }) {
     : first && { ...first, author: name, isSelf: false };
   const newest = group.newest ?? beforeAdmission ?? null;
   if (trouble !== null || newest === null) {
-    const words = isDirect && state === 'joining' ? t.groups.noMessages : stateOf(state);
+    const words = isDirect && state === 'joining' ? t.groups.noMessages : describeState(state);
     return <span className="group-line">{trouble === null ? words : sanitizeLine(trouble)}</span>;
   }
   return (
@@ -288,7 +293,7 @@ function GroupWords({ group }: { readonly group: GroupCard }) {
   );
 }
 
-function stateOf(state: GroupCard['state']): string {
+function describeState(state: GroupCard['state']): string {
   if (state === 'opening') return t.cards.opening;
   return state === 'joining' ? t.joining.waiting : t.groups.noMessages;
 }

@@ -19,7 +19,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupCard, GroupRef } from '../../../shared/ipc/contract.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import type { DialogState as OpenedDialog } from '../../store/chat-state.ts';
+import type { DialogState } from '../../store/chat-state.ts';
 import { isOnlyAdmin, otherMembersPresence, removerName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
@@ -36,7 +36,10 @@ import { ownMemberOf } from '../../../shared/persons.ts';
 import type { NotificationLevel } from '../../../shared/mute.ts';
 
 /** Group actions that open a dialog first. */
-type GroupQuestion = Exclude<Extract<OpenedDialog, { readonly group: GroupRef }>['kind'], 'export'>;
+type GroupDialogKind = Exclude<
+  Extract<DialogState, { readonly group: GroupRef }>['kind'],
+  'export'
+>;
 
 export function GroupMenu({ group }: { readonly group: GroupCard }) {
   const Icon = useIsTouch() ? EllipsisVertical : Ellipsis;
@@ -95,7 +98,7 @@ export function GroupMenuItems(props: {
 function GroupItems({ group }: { readonly group: GroupCard }) {
   const { ref } = group;
   const { openDialog, selectGroup } = useActions();
-  const ask = (kind: GroupQuestion | 'export') => openDialog({ kind, group: ref });
+  const open = (kind: GroupDialogKind | 'export') => openDialog({ kind, group: ref });
   const isSelected = useChat((state) => state.app.selected === ref);
   const { exports } = useCapabilities();
   const canImport = useChat((state) => isCommandEnabled(state, 'import'));
@@ -103,15 +106,15 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
   const askToLeave = (): void => {
     // The dialog's warnings need the members, which the window knows for the selected group only.
     if (!isSelected) void selectGroup({ group: ref });
-    ask('leave-group');
+    open('leave-group');
   };
   return (
     <>
       {isOpen && group.isDirect !== true && (
-        <MenuItem Icon={PenLine} label={t.group.rename} onClick={() => ask('name-group')} />
+        <MenuItem Icon={PenLine} label={t.group.rename} onClick={() => open('name-group')} />
       )}
       {isOpen && isSelected && (
-        <MenuItem Icon={UserPen} label={t.group.changeName} onClick={() => ask('name-self')} />
+        <MenuItem Icon={UserPen} label={t.group.changeName} onClick={() => open('name-self')} />
       )}
       {isSelected && canImport && (
         <MenuItem
@@ -121,7 +124,7 @@ function GroupItems({ group }: { readonly group: GroupCard }) {
         />
       )}
       {isOpen && exports && (
-        <MenuItem Icon={Download} label={t.group.export} onClick={() => ask('export')} />
+        <MenuItem Icon={Download} label={t.group.export} onClick={() => open('export')} />
       )}
       <MenuItem
         Icon={LogOut}
@@ -137,7 +140,7 @@ const CHOICES: readonly (NotificationLevel | null)[] = [null, 'all', 'calls', 'o
 
 function NotificationsMenu({ group: { notificationLevel, ref } }: { readonly group: GroupCard }) {
   const { setNotificationLevel } = useActions();
-  const general = useChat(({ app }) => app.settings.notifications);
+  const appLevel = useChat(({ app }) => app.settings.notifications);
   const missing = use(MissingNotificationPermission);
   if (missing !== null) {
     const { action, body } = missing;
@@ -148,7 +151,7 @@ function NotificationsMenu({ group: { notificationLevel, ref } }: { readonly gro
       </Menu.Item>
     );
   }
-  const Icon = (notificationLevel ?? general) === 'all' ? Bell : BellOff;
+  const Icon = (notificationLevel ?? appLevel) === 'all' ? Bell : BellOff;
   return (
     <Submenu label={t.settings.notifications} icon={<Icon size={16} aria-hidden />}>
       <Menu.RadioGroup
@@ -166,7 +169,7 @@ function NotificationsMenu({ group: { notificationLevel, ref } }: { readonly gro
               <Check size={16} aria-hidden />
             </Menu.RadioItemIndicator>
             {choice === null
-              ? t.group.likeSettings(t.settings.notify[general])
+              ? t.group.likeSettings(t.settings.notify[appLevel])
               : t.settings.notify[choice]}
           </Menu.RadioItem>
         ))}
@@ -175,15 +178,16 @@ function NotificationsMenu({ group: { notificationLevel, ref } }: { readonly gro
   );
 }
 
+/** The dialog that renames a group, renames the user in it, or leaves it. */
 export function GroupDialog(props: {
   readonly group: GroupCard;
-  readonly question: GroupQuestion;
+  readonly kind: GroupDialogKind;
   readonly onClose: () => void;
 }) {
-  const { group, onClose, question } = props;
+  const { group, onClose, kind } = props;
   const { renameGroup, renameSelf } = useActions();
   const ownName = useChat(({ status }) => ownMemberOf(status)?.name ?? '');
-  switch (question) {
+  switch (kind) {
     case 'name-group':
       return (
         <NameDialog
@@ -213,7 +217,7 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
   const { leaveGroup } = useActions();
   // Null until the group's selection has taken effect.
   const status = useChat((state) => (state.app.selected === group.ref ? state.status : null));
-  const company = status === null ? 'here' : otherMembersPresence(status);
+  const othersPresence = status === null ? 'here' : otherMembersPresence(status);
   const isRemoved = removerName(status) !== null;
   const isOnOtherDevices = useChat(({ app }) =>
     app.devices?.list.some(
@@ -231,10 +235,12 @@ function LeaveDialog(props: { readonly group: GroupCard; readonly onClose: () =>
       onConfirm={() => void leaveGroup({ group: group.ref })}
       onClose={onClose}
     >
-      <p>{company === 'none' ? t.leaving.last : texts.body}</p>
-      {company !== 'none' && status !== null && isOnlyAdmin(status) && <p>{t.leaving.onlyAdmin}</p>}
-      {company !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
-      {company === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}
+      <p>{othersPresence === 'none' ? t.leaving.last : texts.body}</p>
+      {othersPresence !== 'none' && status !== null && isOnlyAdmin(status) && (
+        <p>{t.leaving.onlyAdmin}</p>
+      )}
+      {othersPresence !== 'none' && isOnOtherDevices === true && <p>{t.devices.leavesAll}</p>}
+      {othersPresence === 'away' && !isRemoved && <p>{t.leaving.unheard}</p>}
     </ConfirmDialog>
   );
 }

@@ -24,9 +24,9 @@ import { JoinByAddress } from './join-code.tsx';
 import { LocationQuestion } from './location-question.tsx';
 import { DiscoverableToggle } from './nearby.tsx';
 import { OpenInvites } from './open-invites.tsx';
-import { PageCode, PhoneLimit, SiteCode } from './phone-invite.tsx';
+import { LanQrCode, NoPhoneInviteNote, SiteQrCode } from './phone-invite.tsx';
 import { PreviewPrompt } from './preview-prompt.tsx';
-import { TrustLine } from './trust-line.tsx';
+import { InviteAccessHint } from './invite-access-hint.tsx';
 import { useInviteLocation } from './use-invite-location.ts';
 import { defaultInviteTerms, type OwnInvite, useInvites } from './use-invites.ts';
 import './invite-dialog.css';
@@ -105,22 +105,24 @@ function Invitation({
   const anywhere = useChat((state) => state.status?.anywhere ?? 'off');
   // Repeat the clock skew notice, because this dialog covers its banner and skew matters most for invites.
   const clock = useChat(({ warning }) => (warning?.code === 'CLOCK' ? warning.message : null));
-  const works =
+  const isUsable =
     own !== null &&
     (reach !== 'elsewhere' ||
       isMailLink(own.link) ||
       isReachableFromInternet(seedsIn(own.link), self.id, anywhere));
   return (
     <>
-      {reach === 'here' && works && <PageCode link={own.link} />}
-      {reach === 'elsewhere' && own !== null && <PhoneLimit link={own.link} onHere={onHere} />}
+      {reach === 'here' && isUsable && <LanQrCode link={own.link} />}
+      {reach === 'elsewhere' && own !== null && (
+        <NoPhoneInviteNote link={own.link} onHere={onHere} />
+      )}
       {clock !== null && (
         <p className="dialog-note" role="alert">
           {clock}
         </p>
       )}
-      {works && <PreviewPrompt link={own.link} />}
-      {works && (
+      {isUsable && <PreviewPrompt link={own.link} />}
+      {isUsable && (
         <ShareableInvite
           reach={reach}
           invite={own}
@@ -132,11 +134,15 @@ function Invitation({
           }}
         />
       )}
-      {reach === 'elsewhere' && own !== null && <SiteCode link={own.link} />}
-      {works && isMailLink(own.link) && <OfflineJoinOptions link={own.link} isNext={isCopied} />}
-      {own !== null && !works && <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />}
+      {reach === 'elsewhere' && own !== null && <SiteQrCode link={own.link} />}
+      {isUsable && isMailLink(own.link) && (
+        <OfflineJoinOptions link={own.link} isInviteCopied={isCopied} />
+      )}
+      {own !== null && !isUsable && (
+        <InternetUnreachableWarning isBlocked={anywhere === 'blocked'} />
+      )}
       {reach === 'here' && <DiscoverableToggle />}
-      <InviteOptions of={invites} reach={reach} first={works && <LinkField link={own.link} />}>
+      <InviteOptions of={invites} reach={reach} first={isUsable && <LinkField link={own.link} />}>
         {reach === 'elsewhere' && <JoinByAddress />}
         <div className="invite-others">
           <Button onClick={() => openDialog({ kind: 'diagnostics' })}>{t.diagnostics.title}</Button>
@@ -254,7 +260,7 @@ function CopyButton(props: {
         {copied === 'yes' && (isLanOnlyLink(link) ? t.invite.copiedNear : t.invite.copied)}
         {copied === 'failed' && t.invite.notCopied}
       </p>
-      <TrustLine invite={invite} />
+      <InviteAccessHint invite={invite} />
     </div>
   );
 }

@@ -37,8 +37,8 @@ export function TermsLine(props: {
             label={t.invite.people}
             chosen={uses}
             choices={USES}
-            describe={(each) =>
-              isPartlyUsed && each === uses ? t.invite.usesLeft(each) : t.invite.uses(each)
+            describe={(count) =>
+              isPartlyUsed && count === uses ? t.invite.usesLeft(count) : t.invite.uses(count)
             }
             onChoose={(chosen) => change({ uses: chosen })}
           />,
@@ -46,7 +46,7 @@ export function TermsLine(props: {
             label={t.invite.time}
             chosen={until}
             choices={[...DAYS.map((days) => now + days * DAY_MS), 0]}
-            describe={(each) => describeTerms({ until: each, uses }, now).time}
+            describe={(time) => describeTerms({ until: time, uses }, now).time}
             onChoose={(chosen) => change({ until: chosen })}
           />,
         )}
@@ -60,10 +60,10 @@ function Choice(props: ComponentProps<typeof Select<number>>) {
   const { chosen, choices: offered, describe } = props;
   const words = describe(chosen);
   // Two times on the same day have the same label, so list only one.
-  const others = offered.filter((each) => describe(each) !== words);
+  const others = offered.filter((choice) => describe(choice) !== words);
   const isOffered = others.length < offered.length;
   const all = isOffered
-    ? offered.map((each) => (others.includes(each) ? each : chosen))
+    ? offered.map((choice) => (others.includes(choice) ? choice : chosen))
     : [chosen, ...offered];
   return <Select {...props} isInSentence choices={all} />;
 }

@@ -18,7 +18,7 @@ export function NearbyGroups(props: {
   /** Called if the name is empty: members could not tell who is asking. */
   readonly onRefuse: (error: FormError) => void;
   /** Enter in the surrounding form sends the request if exactly one group is listed. */
-  readonly takesEnter?: boolean;
+  readonly submitsOnEnter?: boolean;
 }) {
   const name = props.name.trim();
   const { askToJoinNearby, searchNearby } = useActions();
@@ -47,7 +47,7 @@ export function NearbyGroups(props: {
       </Button>
     );
   }
-  const isDefault = props.takesEnter === true && groups.length === 1;
+  const isDefault = props.submitsOnEnter === true && groups.length === 1;
   return (
     <section className="nearby" aria-label={t.nearby.title}>
       <h2 className="section-title">{t.nearby.title}</h2>

@@ -5,13 +5,13 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { isSiteLink } from '../../text/invite-link.ts';
 import { Button } from '../../ui/button.tsx';
 
-/** `isNext`: the invitation has been copied. */
+/** Once the invitation is copied, adding a phone becomes the primary action. */
 export function OfflineJoinOptions({
-  isNext,
+  isInviteCopied,
   link,
 }: {
   readonly link: string;
-  readonly isNext: boolean;
+  readonly isInviteCopied: boolean;
 }) {
   const { offerPairingLink, openDialog } = useActions();
   const isOffered = useChat(
@@ -29,7 +29,7 @@ export function OfflineJoinOptions({
     <div className="invite-hosts">
       <h3 className="field-label">{t.mailbox.invite.nextStep}</h3>
       <p>{t.mailbox.invite.anyTime}</p>
-      <Button look={isNext ? 'primary' : 'plain'} onClick={add}>
+      <Button look={isInviteCopied ? 'primary' : 'plain'} onClick={add}>
         <Smartphone size={16} aria-hidden />
         {t.mailbox.invite.addPhone}
       </Button>

@@ -16,7 +16,7 @@ import { InviteOptions, Newcomers } from './invite-dialog.tsx';
 import { InviteInProgress } from './invite-reach.tsx';
 import { TermsLine } from './invite-terms.tsx';
 import { PreviewPrompt } from './preview-prompt.tsx';
-import { TrustLine } from './trust-line.tsx';
+import { InviteAccessHint } from './invite-access-hint.tsx';
 import { type OwnInvite, useInvites } from './use-invites.ts';
 import './page-invite-dialog.css';
 
@@ -99,7 +99,7 @@ function ShareButton({
         <Icon size={16} aria-hidden />
         {canShare ? t.browser.invite.share : t.invite.copy}
       </Button>
-      <TrustLine invite={invite} outcome={isCopied === null ? null : outcome} />
+      <InviteAccessHint invite={invite} outcome={isCopied === null ? null : outcome} />
       <PreviewPrompt link={link} />
     </div>
   );

@@ -15,15 +15,15 @@ import { SiteField } from '../settings/site-field.tsx';
 import './phone-invite.css';
 
 /** The QR code for phones on the same LAN. */
-export function PageCode({ link }: { readonly link: string }) {
+export function LanQrCode({ link }: { readonly link: string }) {
   const listens = useChat((state) => state.app.capabilities.listens);
   return listens && addressScopeOf(seedsIn(link)) !== 'computer' ? (
-    <ServedCode link={link} />
+    <ServedPageQrCode link={link} />
   ) : null;
 }
 
 /** Mounting this component starts the web server that serves the browser peer. */
-function ServedCode({ link }: { readonly link: string }) {
+function ServedPageQrCode({ link }: { readonly link: string }) {
   const { servePage } = useActions();
   const [page, setPage] = useState<Result<string, PeerError> | null>(null);
   // `link` changes whenever this computer's address does, and the URL of the served page then changes too.
@@ -34,7 +34,7 @@ function ServedCode({ link }: { readonly link: string }) {
 }
 
 /** The QR code for phones outside the LAN, which need the static site and the mailbox. */
-export function SiteCode({ link }: { readonly link: string }) {
+export function SiteQrCode({ link }: { readonly link: string }) {
   return (
     isSiteLink(link) &&
     isMailLink(link) && (
@@ -47,7 +47,7 @@ export function SiteCode({ link }: { readonly link: string }) {
 }
 
 /** Says that the site or the mailbox is missing, and offers alternatives. */
-export function PhoneLimit({
+export function NoPhoneInviteNote({
   link,
   onHere,
 }: {

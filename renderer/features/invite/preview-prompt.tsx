@@ -27,17 +27,17 @@ export function PreviewPrompt({ link }: { readonly link: string }) {
     (state) => mayEditInfo(state.status) && previewKindOf(state) === 'empty',
   );
   // The invite dialog's element, while the editor is open above it. Closing the editor focuses it, because saving removes the button.
-  const [below, setBelow] = useState<HTMLElement | null>(null);
-  useEffect(() => () => below?.focus(), [below]);
+  const [inviteDialog, setInviteDialog] = useState<HTMLElement | null>(null);
+  useEffect(() => () => inviteDialog?.focus(), [inviteDialog]);
   return (
     <>
       {isOffered && isMailLink(link) && (
-        <Button onClick={({ currentTarget }) => setBelow(currentTarget.closest('dialog'))}>
+        <Button onClick={({ currentTarget }) => setInviteDialog(currentTarget.closest('dialog'))}>
           {t.mailbox.invite.welcome}
         </Button>
       )}
-      {below !== null && group !== undefined && (
-        <DescriptionDialog key={group} group={group} onClose={() => setBelow(null)} />
+      {inviteDialog !== null && group !== undefined && (
+        <DescriptionDialog key={group} group={group} onClose={() => setInviteDialog(null)} />
       )}
     </>
   );

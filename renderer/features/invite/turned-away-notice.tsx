@@ -39,7 +39,7 @@ function Notice() {
   const texts = t.invite.turnedAway;
   const who = texts.who(names, people.length - names.length);
 
-  async function makeRoom(): Promise<void> {
+  async function copyNewInvite(): Promise<void> {
     setStep('making');
     const made = await makeInvite(defaultInviteTerms());
     // In a browser, leave the copying to the invite dialog: it builds the full URL, and a browser may write to the clipboard
@@ -53,12 +53,12 @@ function Notice() {
     openDialog({ kind: 'invite' });
   }
 
-  const why = people.every((one) => one.why === 'expired') ? 'expired' : 'used';
+  const why = people.every((person) => person.why === 'expired') ? 'expired' : 'used';
   return (
     <NoticeBanner kind="turned-away" Icon={UserX} role="status">
       <p>{step === 'copied' ? texts.copied(who) : texts[why](who, people.length)}</p>
       {step !== 'copied' && (
-        <Button disabled={step === 'making'} onClick={() => void makeRoom()}>
+        <Button disabled={step === 'making'} onClick={() => void copyNewInvite()}>
           {texts.makeRoom}
         </Button>
       )}

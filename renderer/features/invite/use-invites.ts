@@ -49,7 +49,7 @@ export function useInvites() {
       const made = await makeInvite(terms);
       setProblem(made.ok ? null : made.error.message);
       if (made.ok) {
-        const wider = [...uncopied.current.values()].filter((one) => isNarrower(terms, one));
+        const wider = [...uncopied.current.values()].filter((invite) => isNarrower(terms, invite));
         for (const { key } of wider) uncopied.current.delete(key);
         uncopied.current.set(made.value.key, made.value);
         // Load the new invite before revoking the old ones, so that the dialog always shows an invite and its selects keep the focus.

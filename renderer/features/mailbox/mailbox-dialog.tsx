@@ -13,7 +13,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
-import { MailboxStanding } from './mailbox-section.tsx';
+import { MailboxSummary } from './mailbox-section.tsx';
 import { adminNames, explainMailbox, isMailboxAvailable, mayChooseRelays } from './use-mailbox.ts';
 import './mailbox.css';
 
@@ -30,7 +30,7 @@ export function MailboxDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog title={t.mailbox.title} onClose={onClose}>
       <div className="mailbox-standing" role="status">
-        <MailboxStanding status={status} />
+        <MailboxSummary status={status} />
         {mailbox !== undefined && mailbox.unposted > 0 && (
           <p>{t.mailbox.unposted(mailbox.unposted)}</p>
         )}

@@ -20,7 +20,7 @@ export function MailboxSection({ status }: { readonly status: PeerStatus }) {
       <h2 className="section-title" id={title}>
         {t.mailbox.title}
       </h2>
-      <MailboxStanding status={status} />
+      <MailboxSummary status={status} />
       <Button look="link" onClick={() => openDialog({ kind: 'mailbox' })}>
         {t.mailbox.settings}
       </Button>
@@ -28,7 +28,7 @@ export function MailboxSection({ status }: { readonly status: PeerStatus }) {
   );
 }
 
-export function MailboxStanding({ status }: { readonly status: PeerStatus }) {
+export function MailboxSummary({ status }: { readonly status: PeerStatus }) {
   const { key: self, mailbox, members } = status;
   const unreachable = members
     .filter(
@@ -37,13 +37,13 @@ export function MailboxStanding({ status }: { readonly status: PeerStatus }) {
     .map(({ key }) => deviceName(status, key));
   return (
     <>
-      <p>{t.mailbox.standing[standingOf(mailbox)]}</p>
+      <p>{t.mailbox.standing[summaryKindOf(mailbox)]}</p>
       {unreachable.length > 0 && <p>{t.mailbox.unreachable(unreachable)}</p>}
     </>
   );
 }
 
-function standingOf(mailbox: MailboxStatus | undefined): keyof typeof t.mailbox.standing {
+function summaryKindOf(mailbox: MailboxStatus | undefined): keyof typeof t.mailbox.standing {
   if (mailbox === undefined) return 'off';
   if (mailbox.state === 'opted-out') return 'out';
   return hasUsableRelay(mailbox) ? 'on' : 'down';

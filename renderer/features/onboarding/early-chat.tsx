@@ -23,7 +23,7 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
   const chat = useChat(shownDirectChat);
   const card = useChat(({ app }) => selectedGroup(app));
   const phase = useChat((state) => state.phase);
-  const hostNote = use(HostHint);
+  const hostHint = use(HostHint);
   const isTouch = useIsTouch();
   const name = sanitizeLine(card?.name ?? chat?.name ?? '');
   const isEmpty = (chat?.texts.length ?? 0) === 0 && card?.early === undefined;
@@ -58,10 +58,10 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
               <EarlyMessages />
             </div>
           </div>
-          {card === undefined && chat && <Question {...chat} />}
+          {card === undefined && chat && <InvitationAnswers {...chat} />}
           {phase.kind === 'joining' && (
             <>
-              {phase.mail === 'posted' && hostNote}
+              {phase.mail === 'posted' && hostHint}
               <EarlyComposer phase={phase} />
             </>
           )}
@@ -72,7 +72,7 @@ export function EarlyChat({ sides }: { readonly sides: Sidebars }) {
 }
 
 /** Stands in place of the composer until the user has answered the invitation. */
-function Question({ chat, group, name: sent }: DirectChatView) {
+function InvitationAnswers({ chat, group, name: sent }: DirectChatView) {
   const { answerChatInvitation } = useActions();
   const title = useChat(({ app }) => app.groups.find(({ ref }) => ref === group)?.name ?? '');
   const { problem, run } = useCommand();

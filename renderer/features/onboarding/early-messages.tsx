@@ -9,7 +9,7 @@ import { TEXT_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { ok } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import { COLOURS, GREY, preferredColourOf } from '../../store/colours.ts';
+import { COLOUR_COUNT, GUEST_COLOUR, preferredColourOf } from '../../store/colours.ts';
 import { shownDirectChat } from '../../store/direct.ts';
 import { groupTitle, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -66,7 +66,7 @@ export function EarlyMessages() {
   const rows: EarlyRowProps[] = [
     ...theirs.map((text) => ({ ...text, face: chat ?? self, tick: null })),
     ...others.map(({ name, sentAt, text, who }) => {
-      const face = { name, colour: GREY };
+      const face = { name, colour: GUEST_COLOUR };
       return { face, guest: who, sentAt, text, tick: null };
     }),
     ...own.map((message, index): EarlyRowProps =>
@@ -82,10 +82,15 @@ export function EarlyMessages() {
   ];
   if (others.length > 0) rows.sort((a, b) => (a.sentAt ?? TIME_MAX) - (b.sentAt ?? TIME_MAX));
   if (preview !== undefined && intro !== undefined) {
-    const face = { name: intro.name, colour: intro.colour % COLOURS };
+    const face = { name: intro.name, colour: intro.colour % COLOUR_COUNT };
     const pinned = pinnedIntroTexts(preview);
     rows.unshift(
-      ...intro.texts.map((one) => ({ ...one, face, tick: null, isPinned: pinned.has(one.text) })),
+      ...intro.texts.map((message) => ({
+        ...message,
+        face,
+        tick: null,
+        isPinned: pinned.has(message.text),
+      })),
     );
   }
   const lastOwn = rows.findLastIndex(({ tick }) => tick !== null);
@@ -199,9 +204,9 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
         ) : (
           <p aria-live="polite">
             {wantsFiles ? (
-              <TextOnly />
+              <TextOnlyHint />
             ) : (
-              !wantsInvitation && phase.mail === undefined && <SayHello />
+              !wantsInvitation && phase.mail === undefined && <GreetingHint />
             )}
           </p>
         )}
@@ -210,12 +215,12 @@ export function EarlyComposer({ phase }: { readonly phase: JoiningPhase }) {
   );
 }
 
-function TextOnly() {
+function TextOnlyHint() {
   const group = useChat(({ app }) => selectedGroup(app));
   return t.joining.early.textOnly(group?.isDirect === true ? sanitizeLine(group.name) : '');
 }
 
-function SayHello() {
+function GreetingHint() {
   const hasWritten = useChat((state) => selectEarlyMessages(state) !== undefined);
   const isDirect = useChat(({ app }) => selectedGroup(app)?.isDirect === true);
   return hasWritten || isDirect ? null : t.joining.early.invite;

@@ -21,19 +21,19 @@ export type InviteParseResult =
   | { readonly kind: 'refused'; readonly message: string };
 
 interface InvitationFieldProps extends FieldsProps {
-  readonly reading: InviteParseResult;
+  readonly parsed: InviteParseResult;
   /** The link is valid and was prefilled rather than typed, so only its summary is shown. */
-  readonly isGiven: boolean;
+  readonly isPrefilled: boolean;
   /** The card's heading has the summary. */
-  readonly isInHead: boolean;
+  readonly isSummaryInHeading: boolean;
 }
 
 export function InvitationField(props: InvitationFieldProps) {
-  const { change, errorAt, form, isGiven, isInHead, reading } = props;
-  const refused = reading.kind === 'refused' ? <span>{reading.message}</span> : undefined;
+  const { change, errorAt, form, isPrefilled, isSummaryInHeading, parsed } = props;
+  const refused = parsed.kind === 'refused' ? <span>{parsed.message}</span> : undefined;
   return (
     <>
-      {!isGiven && (
+      {!isPrefilled && (
         <Field
           label={t.invitation.label}
           value={form.invite}
@@ -42,10 +42,10 @@ export function InvitationField(props: InvitationFieldProps) {
           onChange={(invite) => change({ invite })}
         />
       )}
-      {reading.kind === 'read' && !isInHead && errorAt('invite') === undefined && (
+      {parsed.kind === 'read' && !isSummaryInHeading && errorAt('invite') === undefined && (
         <>
-          <Found invite={reading.invite} hasName={form.name.trim() !== ''} />
-          <InvitedPeople people={reading.invite.people} />
+          <InviteSummary invite={parsed.invite} hasName={form.name.trim() !== ''} />
+          <InvitedPeople people={parsed.invite.people} />
         </>
       )}
     </>
@@ -53,9 +53,9 @@ export function InvitationField(props: InvitationFieldProps) {
 }
 
 /** Privacy hint for an invite that uses the DHT, or a warning for one that works on a single network only. */
-export function ReachHint({ reading }: { readonly reading: InviteParseResult }) {
-  if (reading.kind !== 'read') return null;
-  const { seeds, usesMailbox } = reading.invite;
+export function ReachHint({ parsed }: { readonly parsed: InviteParseResult }) {
+  if (parsed.kind !== 'read') return null;
+  const { seeds, usesMailbox } = parsed.invite;
   if (usesMailbox === true) {
     const dht = seeds.some(isDhtAddress) ? [t.invitation.elsewhere] : [];
     const words = [...dht, t.mailbox.invite.privacy, t.mailbox.serversSee];
@@ -73,14 +73,14 @@ export function ReachHint({ reading }: { readonly reading: InviteParseResult }) 
  */
 export function LocalPageHint(props: {
   readonly link: string;
-  readonly reading: InviteParseResult;
+  readonly parsed: InviteParseResult;
 }) {
-  const { link, reading } = props;
-  if (reading.kind !== 'read' || addressScopeOf([`${location.hostname}:80`]) !== 'network')
+  const { link, parsed } = props;
+  if (parsed.kind !== 'read' || addressScopeOf([`${location.hostname}:80`]) !== 'network')
     return null;
-  const by = sanitizeLine(reading.invite.by);
+  const by = sanitizeLine(parsed.invite.by);
   const isOnSite =
-    reading.invite.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
+    parsed.invite.usesMailbox === true && /^https?:/.test(link) && isInviteLink(link);
   return (
     <>
       <p className="start-note">{t.phones.onlyHere(by)}</p>
@@ -98,7 +98,7 @@ export function LocalPageHint(props: {
   );
 }
 
-function Found({
+function InviteSummary({
   hasName,
   invite,
 }: {
@@ -129,17 +129,17 @@ function Found({
 }
 
 /** Parses the link in the field; stale responses are ignored. */
-export function useInvite(link: string): InviteParseResult {
+export function useParsedInvite(link: string): InviteParseResult {
   const { beginLinking, readInvite } = useActions();
-  const [reading, setReading] = useState<InviteParseResult>({ kind: 'none' });
+  const [parsed, setParsed] = useState<InviteParseResult>({ kind: 'none' });
   useEffect(() => {
     let current = true;
-    setReading({ kind: 'none' });
+    setParsed({ kind: 'none' });
     if (link === '') return undefined;
     void readInvite({ link }).then((answer) => {
       if (!current) return;
       if (!answer.ok && answer.error.code === 'DEVICE_LINK') void beginLinking({ link });
-      setReading(
+      setParsed(
         answer.ok
           ? { kind: 'read', invite: answer.value }
           : { kind: 'refused', message: answer.error.message },
@@ -149,5 +149,5 @@ export function useInvite(link: string): InviteParseResult {
       current = false;
     };
   }, [link, beginLinking, readInvite]);
-  return reading;
+  return parsed;
 }

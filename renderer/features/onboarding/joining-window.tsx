@@ -37,7 +37,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
   const title = useChat(groupTitle);
   const group = useChat(({ app }) => selectedGroup(app));
   const isTouch = useIsTouch();
-  const hostNote = use(HostHint);
+  const hostHint = use(HostHint);
   const isByMail = phase.mail !== undefined && phase.mail !== 'refused';
   return (
     <div className="window">
@@ -49,7 +49,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
             <h1 className="header-title">
               <bdi>{title}</bdi>
             </h1>
-            <p className="header-words joining-state">{stateOf(phase)}</p>
+            <p className="header-words joining-state">{describeState(phase)}</p>
           </div>
         </header>
         <main className="window-main">
@@ -69,7 +69,7 @@ export function JoiningWindow(props: { readonly phase: JoiningPhase; readonly si
               <EarlyMessages />
             </div>
           </div>
-          {isByMail && phase.mail !== 'checking' && hostNote}
+          {isByMail && phase.mail !== 'checking' && hostHint}
           <EarlyComposer phase={phase} />
         </main>
       </div>
@@ -90,7 +90,7 @@ function GroupIntro({ phase }: { readonly phase: JoiningPhase }) {
   );
 }
 
-function stateOf(phase: JoiningPhase): string {
+function describeState(phase: JoiningPhase): string {
   if (needsInvitation(phase)) return t.joining.needsInvitation;
   if (phase.mail === undefined) return t.joining.waiting;
   // Say “fetching” until the relays have been read, because a welcome may already be stored on them.
@@ -159,18 +159,18 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
 function Advice({ phase }: { readonly phase: JoiningPhase }) {
   if (phase.isForbidden === true) {
     return (
-      <Head sign={<DoorClosed size={24} />} title={t.browser.forbiddenTitle}>
+      <AdviceHeading sign={<DoorClosed size={24} />} title={t.browser.forbiddenTitle}>
         {t.browser.forbidden}
-      </Head>
+      </AdviceHeading>
     );
   }
   if (phase.mail === 'refused')
     return <NeedsNewInvite by={inviterIn(phase)} {...t.mailbox.joining.ended} />;
   if (phase.hint === null) {
     return (
-      <Head sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
+      <AdviceHeading sign={<LoaderCircle className="spinner" size={24} />} title={t.joining.title}>
         {t.joining.body}
-      </Head>
+      </AdviceHeading>
     );
   }
   if (isForOtherNetwork(phase))
@@ -180,7 +180,7 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
   return <NoAnswer phase={phase} />;
 }
 
-function Head(props: {
+function AdviceHeading(props: {
   readonly sign: ReactNode;
   readonly title: string;
   readonly children: string;
@@ -201,15 +201,15 @@ function Head(props: {
 function NoAnswer({ phase }: { readonly phase: JoiningPhase }) {
   return (
     <>
-      <Head sign={<Clock size={24} />} title={t.joining.waiting}>
+      <AdviceHeading sign={<Clock size={24} />} title={t.joining.waiting}>
         {adviceFor(phase)}
-      </Head>
+      </AdviceHeading>
       <div className="joining-buttons">
         {!isStuck(phase) && <Reminder phase={phase} />}
         <DiagnosticsButton />
       </div>
       {/* Advise waiting unless the address is wrong, in which case waiting cannot help. */}
-      {(!isStuck(phase) || phase.isLocalProblem === true) && <Meanwhile />}
+      {(!isStuck(phase) || phase.isLocalProblem === true) && <BackgroundJoinHint />}
     </>
   );
 }
@@ -219,9 +219,9 @@ function NeedsNewInvite(props: typeof t.mailbox.joining.ended & { readonly by: s
   const { ask, by, toSend, body } = props;
   return (
     <>
-      <Head sign={<DoorClosed size={24} />} title={t.joining.needsInvitation}>
+      <AdviceHeading sign={<DoorClosed size={24} />} title={t.joining.needsInvitation}>
         {body(by)}
-      </Head>
+      </AdviceHeading>
       <ShareTextButton recipientName={by} label={ask} text={toSend} />
     </>
   );
@@ -235,10 +235,10 @@ function DiagnosticsButton() {
 }
 
 /** Says whether joining continues after the window closes, and offers to start the app at login. */
-function Meanwhile() {
-  const { goesOnClosed } = useStayingOnline();
+function BackgroundJoinHint() {
+  const { runsWhenClosed } = useStayingOnline();
   const { runsInBackground } = useCapabilities();
-  const onDesktop = goesOnClosed ? t.joining.mayClose : t.joining.mayMinimise;
+  const onDesktop = runsWhenClosed ? t.joining.mayClose : t.joining.mayMinimise;
   const { title, body } = runsInBackground ? onDesktop : t.browser.keepOpen;
   return (
     <div className="joining-next">

@@ -29,7 +29,7 @@ import {
   type InviteParseResult,
   LocalPageHint,
   ReachHint,
-  useInvite,
+  useParsedInvite,
 } from './invitation-field.tsx';
 import { InvitedHead } from './invited-head.tsx';
 import { StartChoice } from './start-choice.tsx';
@@ -37,8 +37,8 @@ import {
   bindField,
   defaultStartForm,
   type FieldsProps,
-  readJoin,
-  readStart,
+  parseJoinForm,
+  parseStartForm,
   type StartFormValues,
   type StartMode,
 } from './start-form.ts';
@@ -65,21 +65,21 @@ export function StartCard(props: StartCardProps) {
   const { mode } = form;
   const attempt = useAttempt(start.error);
   const { error } = attempt;
-  const reading = useInvite(mode === 'invite' ? form.invite.trim() : '');
-  const [opened, setOpened] = useState('');
+  const parsed = useParsedInvite(mode === 'invite' ? form.invite.trim() : '');
+  const [revealedInvite, setRevealedInvite] = useState('');
   const isUntouched =
-    start.invite !== '' && form.invite === start.invite && opened !== start.invite;
-  const isGiven =
-    mode === 'invite' && isUntouched && reading.kind !== 'refused' && error?.field !== 'invite';
-  const head = headOf(start, mode, isGiven);
-  const named = isGiven && !listens ? namedInviteOf(reading) : null;
-  const root = useCardFocus(`${mode} ${isGiven}`, error);
+    start.invite !== '' && form.invite === start.invite && revealedInvite !== start.invite;
+  const isPrefilled =
+    mode === 'invite' && isUntouched && parsed.kind !== 'refused' && error?.field !== 'invite';
+  const head = headOf(start, mode, isPrefilled);
+  const named = isPrefilled && !listens ? namedInviteOf(parsed) : null;
+  const root = useCardFocus(`${mode} ${isPrefilled}`, error);
 
   const fields: FieldsProps = {
     form,
     change: (part) => {
       onType({ ...typed, mode, ...part });
-      attempt.forget();
+      attempt.clearError();
     },
     errorAt: (field) =>
       error !== null && error.field === field ? (
@@ -100,13 +100,18 @@ export function StartCard(props: StartCardProps) {
           <StartChoice {...fields} onRefuse={attempt.refuse} />
         ) : (
           <form className="start-form" noValidate onSubmit={(event) => attempt.submit(event, form)}>
-            {mode === 'invite' && !isGiven && discovers && (
+            {mode === 'invite' && !isPrefilled && discovers && (
               <NearbyGroups name={form.name} onRefuse={attempt.refuse} />
             )}
-            <ModeFields {...fields} reading={reading} isGiven={isGiven} isInHead={named !== null} />
-            {listens && <ReachHint reading={reading} />}
-            <SubmitButton busy={attempt.busy} label={buttonFor(mode, reading)} />
-            {!listens && <LocalPageHint link={form.invite.trim()} reading={reading} />}
+            <ModeFields
+              {...fields}
+              parsed={parsed}
+              isPrefilled={isPrefilled}
+              isSummaryInHeading={named !== null}
+            />
+            {listens && <ReachHint parsed={parsed} />}
+            <SubmitButton busy={attempt.busy} label={submitLabelFor(mode, parsed)} />
+            {!listens && <LocalPageHint link={form.invite.trim()} parsed={parsed} />}
             {listens && <AdvancedFields {...fields} version={start.version} />}
           </form>
         )}
@@ -114,7 +119,7 @@ export function StartCard(props: StartCardProps) {
       <OtherModes
         mode={mode}
         onChoose={(other) => fields.change({ mode: other })}
-        onAnother={isGiven ? () => setOpened(start.invite) : null}
+        onAnother={isPrefilled ? () => setRevealedInvite(start.invite) : null}
       />
     </main>
   );
@@ -127,10 +132,10 @@ function useForm(start: StartView, typed: Partial<StartFormValues>): StartFormVa
   return useCapabilities().startsGroups ? form : { ...form, mode: 'invite' };
 }
 
-/** The card's heading. `isGiven`: the invite link was prefilled. */
-function headOf({ isCopied }: StartView, mode: StartMode | null, isGiven: boolean) {
-  const { title, body } = t.start[isGiven ? 'invited' : (mode ?? 'first')];
-  return { title, body: isGiven && isCopied ? t.invitation.copied : body };
+/** The card's heading. */
+function headOf({ isCopied }: StartView, mode: StartMode | null, isPrefilled: boolean) {
+  const { title, body } = t.start[isPrefilled ? 'invited' : (mode ?? 'first')];
+  return { title, body: isPrefilled && isCopied ? t.invitation.copied : body };
 }
 
 function StartHead({ title, body }: ReturnType<typeof headOf>) {
@@ -144,9 +149,9 @@ function StartHead({ title, body }: ReturnType<typeof headOf>) {
 }
 
 /** The invite, if it names a group that the user is not in yet. */
-function namedInviteOf(reading: InviteParseResult): InviteLinkInfo | null {
-  if (reading.kind !== 'read') return null;
-  const { invite } = reading;
+function namedInviteOf(parsed: InviteParseResult): InviteLinkInfo | null {
+  if (parsed.kind !== 'read') return null;
+  const { invite } = parsed;
   return invite.known === null && sanitizeLine(invite.name) !== '' ? invite : null;
 }
 
@@ -168,8 +173,8 @@ function SubmitButton({
 }
 
 /** The submit button's label, which for an invite repeats the group's name. */
-function buttonFor(mode: StartMode, reading: InviteParseResult): Parts<ReactNode> {
-  const name = reading.kind === 'read' ? sanitizeLine(reading.invite.name) : '';
+function submitLabelFor(mode: StartMode, parsed: InviteParseResult): Parts<ReactNode> {
+  const name = parsed.kind === 'read' ? sanitizeLine(parsed.invite.name) : '';
   return name === '' ? [t.start[mode].button] : t.invitation.join(<bdi>{name}</bdi>);
 }
 
@@ -306,17 +311,17 @@ function useAttempt(fromMain: FormError | null) {
   function submit(event: FormEvent, form: StartFormValues): void {
     event.preventDefault();
     if (form.mode === 'start') {
-      const read = readStart(form);
+      const read = parseStartForm(form);
       if (read.ok) void settle(startGroup(read.value));
       else setError(read.error);
     } else {
-      const read = readJoin(form);
+      const read = parseJoinForm(form);
       if (read.ok) void settle(joinGroup(read.value));
       else setError(read.error);
     }
   }
 
-  return { error, busy, submit, refuse: setError, forget: () => setError(null) };
+  return { error, busy, submit, refuse: setError, clearError: () => setError(null) };
 }
 
 function ErrorText(props: { readonly error: FormError; readonly onPort: (port: number) => void }) {

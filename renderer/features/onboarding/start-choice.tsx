@@ -29,7 +29,7 @@ export function StartChoice(
       {isAnyNear && (
         <form className="start-form" onSubmit={(event) => event.preventDefault()}>
           <Field label={t.start.name} {...bindField(props, 'name')} />
-          <NearbyGroups name={form.name} onRefuse={onRefuse} takesEnter />
+          <NearbyGroups name={form.name} onRefuse={onRefuse} submitsOnEnter />
         </form>
       )}
       {!isAsking &&

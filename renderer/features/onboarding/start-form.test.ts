@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { FormField, StartView } from '../../../shared/ipc/contract.ts';
 import { startView } from '../../testing/samples.ts';
-import { defaultStartForm, readJoin, readStart } from './start-form.ts';
+import { defaultStartForm, parseJoinForm, parseStartForm } from './start-form.ts';
 import type { StartFormValues, StartMode } from './start-form.ts';
 
 const form: StartFormValues = {
@@ -13,7 +13,7 @@ const form: StartFormValues = {
 const identity = { id: null, name: 'Ann', host: '0.0.0.0', port: 6001 };
 
 test('the default values are valid', () => {
-  expect(readStart(defaultStartForm(startView(), false))).toEqual({
+  expect(parseStartForm(defaultStartForm(startView(), false))).toEqual({
     ok: true,
     value: { ...identity, groupName: '' },
   });
@@ -51,12 +51,12 @@ describe('identity', () => {
     [{ port: 'x' }, 'port'],
   ];
   test.each(cases)('refuses %j at its field', (part, field) => {
-    expect(readStart({ ...form, ...part })).toMatchObject({ ok: false, error: { field } });
+    expect(parseStartForm({ ...form, ...part })).toMatchObject({ ok: false, error: { field } });
   });
 
   test('trims surrounding whitespace', () => {
     const typed = { name: ' Ann ', id: ' 4711 ', host: ' 0.0.0.0 ', groupName: ' Lab ' };
-    expect(readStart({ ...form, ...typed })).toEqual({
+    expect(parseStartForm({ ...form, ...typed })).toEqual({
       ok: true,
       value: { ...identity, id: 4711, groupName: 'Lab' },
     });
@@ -71,30 +71,33 @@ describe('joining', () => {
     '[::1]:6001',
     '7:[fe80::1]:6001',
   ])('accepts the seed %s', (seed) => {
-    expect(readJoin({ ...form, seed, code: ' k ' })).toEqual({
+    expect(parseJoinForm({ ...form, seed, code: ' k ' })).toEqual({
       ok: true,
       value: { ...identity, seed, invite: '', code: 'k' },
     });
   });
 
   test('accepts an address with spaces around dots and colons', () => {
-    const read = readJoin({ ...form, seed: ' 10. 0.0.1 : 6001 ' });
+    const read = parseJoinForm({ ...form, seed: ' 10. 0.0.1 : 6001 ' });
     expect(read).toMatchObject({ value: { seed: '10.0.0.1:6001' } });
   });
 
   test.each(['', 'host', 'host:', ':6001', 'a b:1', '::1:6001', 'x:host:1', 'h:0', 'h:65536'])(
     'refuses the seed %j at its field',
     (seed) => {
-      expect(readJoin({ ...form, seed })).toMatchObject({ ok: false, error: { field: 'seed' } });
+      expect(parseJoinForm({ ...form, seed })).toMatchObject({
+        ok: false,
+        error: { field: 'seed' },
+      });
     },
   );
 
   test('joining by invite requires the link, and ignores seed and code', () => {
     const invited = { ...form, mode: 'invite', code: 'k' } as const;
-    expect(readJoin({ ...invited, invite: ' lockstep://x ' })).toEqual({
+    expect(parseJoinForm({ ...invited, invite: ' lockstep://x ' })).toEqual({
       ok: true,
       value: { ...identity, seed: '', invite: 'lockstep://x', code: '' },
     });
-    expect(readJoin(invited)).toMatchObject({ ok: false, error: { field: 'invite' } });
+    expect(parseJoinForm(invited)).toMatchObject({ ok: false, error: { field: 'invite' } });
   });
 });

@@ -87,14 +87,14 @@ function initialMode({ error, invite }: StartView, isInGroup: boolean): StartMod
 }
 
 /** The request to create a group, or the first invalid field. */
-export function readStart(form: StartFormValues): Result<StartForm, FormError> {
+export function parseStartForm(form: StartFormValues): Result<StartForm, FormError> {
   const groupName = form.groupName.trim();
   if (isTooLong(groupName)) return refuse('groupName', t.form.nameTooLong);
-  const identity = readIdentity(form);
+  const identity = parseIdentity(form);
   return identity.ok ? ok({ ...identity.value, groupName }) : identity;
 }
 
-function readIdentity(form: StartFormValues): Result<NewIdentity, FormError> {
+function parseIdentity(form: StartFormValues): Result<NewIdentity, FormError> {
   const name = form.name.trim();
   if (name === '') return refuse('name', t.form.nameMissing);
   if (isTooLong(name)) return refuse('name', t.form.nameTooLong);
@@ -114,8 +114,8 @@ function readIdentity(form: StartFormValues): Result<NewIdentity, FormError> {
 }
 
 /** The request to join a group, or the first invalid field. */
-export function readJoin(form: StartFormValues): Result<JoinForm, FormError> {
-  const identity = readIdentity(form);
+export function parseJoinForm(form: StartFormValues): Result<JoinForm, FormError> {
+  const identity = parseIdentity(form);
   if (!identity.ok) return identity;
   if (form.mode === 'invite') {
     const invite = form.invite.trim();

@@ -11,13 +11,13 @@ import { useListing } from './use-listing.ts';
 
 export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const { bookmarkMessage, getBookmarks, openMessage } = useActions();
-  const ask = useCallback((limit: number) => getBookmarks({ limit }), [getBookmarks]);
-  const { listing, showMore } = useListing(ask, BOOKMARKS_MAX);
-  const home = useRef<HTMLDivElement>(null);
+  const load = useCallback((limit: number) => getBookmarks({ limit }), [getBookmarks]);
+  const { listing, showMore } = useListing(load, BOOKMARKS_MAX);
+  const container = useRef<HTMLDivElement>(null);
   const isEmpty = listing?.messages.length === 0 && listing.unreadable.length === 0;
   return (
     <Dialog title={t.bookmarks.title} onClose={onClose}>
-      <div ref={home} className="bookmarks">
+      <div ref={container} className="bookmarks">
         <p className="listing-note">{t.bookmarks.hint}</p>
         {listing?.isComplete === false && <p className="listing-note">{t.search.stillReading}</p>}
         {isEmpty && listing.isComplete && (
@@ -45,7 +45,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
                   const next = (
                     line?.nextElementSibling ?? line?.previousElementSibling
                   )?.querySelector('button');
-                  (next ?? home.current?.closest('dialog'))?.focus();
+                  (next ?? container.current?.closest('dialog'))?.focus();
                   void bookmarkMessage({ group, message: id, isOn: false });
                 }}
               />

@@ -8,11 +8,11 @@ import { useListing } from './use-listing.ts';
 
 export function GroupHits({ query }: { readonly query: string }) {
   const { openMessage, searchAllGroups } = useActions();
-  const ask = useCallback(
+  const load = useCallback(
     (limit: number) => searchAllGroups({ query, limit }),
     [searchAllGroups, query],
   );
-  const { isCurrent, listing, showMore } = useListing(ask, GROUP_HITS_MAX);
+  const { isCurrent, listing, showMore } = useListing(load, GROUP_HITS_MAX);
   return (
     <div aria-busy={!isCurrent}>
       <p className="listing-note" role="status">

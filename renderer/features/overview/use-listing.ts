@@ -4,42 +4,44 @@ import type { MessageListing } from '../../../shared/ipc/overview.ts';
 import { useChat } from '../../store/store-context.tsx';
 
 /** Page size, in messages. */
-const PAGE = 50;
+const PAGE_SIZE = 50;
 
 /** Delay before asking again while a group is being indexed. */
-const AGAIN_MS = 1_000;
+const RETRY_MS = 1_000;
 
-/** `ask` must be memoised; a new function restarts at the first page. The previous listing stays until the next arrives. */
-export function useListing(ask: (limit: number) => Promise<MessageListing>, max: number) {
+/** `load` must be memoised; a new function restarts at the first page. The previous listing stays until the next arrives. */
+export function useListing(load: (limit: number) => Promise<MessageListing>, max: number) {
   const version = useChat(({ app }) => app.listingVersion);
   const groupCount = useChat(({ app }) => app.groups.length);
-  const [wanted, setWanted] = useState({ ask, limit: PAGE });
+  const [wanted, setWanted] = useState({ load, limit: PAGE_SIZE });
   const [answer, setAnswer] = useState<{
-    readonly ask: unknown;
+    readonly load: unknown;
     readonly listing: MessageListing;
   } | null>(null);
   const [round, setRound] = useState(0);
-  const limit = wanted.ask === ask ? wanted.limit : PAGE;
+  const limit = wanted.load === load ? wanted.limit : PAGE_SIZE;
 
   useEffect(() => {
     let isWanted = true;
     let timer: number | undefined;
-    void ask(limit).then((listing) => {
+    void load(limit).then((listing) => {
       if (!isWanted) return;
-      setAnswer({ ask, listing });
-      if (!listing.isComplete) timer = window.setTimeout(() => setRound(round + 1), AGAIN_MS);
+      setAnswer({ load, listing });
+      if (!listing.isComplete) timer = window.setTimeout(() => setRound(round + 1), RETRY_MS);
     });
     return () => {
       isWanted = false;
       clearTimeout(timer);
     };
-  }, [ask, groupCount, limit, round, version]);
+  }, [load, groupCount, limit, round, version]);
 
   const canShowMore = answer?.listing.hasMore === true && limit < max;
   return {
     listing: answer?.listing ?? null,
-    /** False while `listing` is still the result of an earlier `ask`. */
-    isCurrent: answer?.ask === ask,
-    showMore: canShowMore ? () => setWanted({ ask, limit: Math.min(max, limit + PAGE) }) : null,
+    /** False while `listing` is still the result of an earlier `load`. */
+    isCurrent: answer?.load === load,
+    showMore: canShowMore
+      ? () => setWanted({ load, limit: Math.min(max, limit + PAGE_SIZE) })
+      : null,
   };
 }

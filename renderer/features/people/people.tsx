@@ -38,13 +38,13 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
     return <p className="details-note">{t.cards.opening}</p>;
   }
   // A removed member receives no presence from the others.
-  if (health.kind === 'removed') return <SituationBox health={health} />;
+  if (health.kind === 'removed') return <HealthBox health={health} />;
   // Touch mode hides this line while it would only name the leader.
   const repeatsHeader = health.headline === health.label && (isTouch || health.detail === '');
   return (
     <>
-      {(!repeatsHeader || health.progress !== null) && <SituationBox health={health} />}
-      <Everybody
+      {(!repeatsHeader || health.progress !== null) && <HealthBox health={health} />}
+      <Members
         key={group}
         status={status}
         areOthersOffline={OTHERS_OFFLINE_KINDS.has(health.kind)}
@@ -53,13 +53,13 @@ export function PeopleTab({ health }: { readonly health: GroupHealth | null }) {
   );
 }
 
-function Everybody(props: { readonly status: PeerStatus; readonly areOthersOffline: boolean }) {
+function Members(props: { readonly status: PeerStatus; readonly areOthersOffline: boolean }) {
   const { areOthersOffline, status } = props;
   const { openDialog } = useActions();
   const isTouch = useIsTouch();
   const [query, setQuery] = useState('');
   const title = useId();
-  const areLost = useChat(
+  const hasLostVoters = useChat(
     (state) => state.app.capabilities.startsGroups && lostVoters(state, Date.now()).length > 0,
   );
   const { offline, online } = peopleOf(status);
@@ -88,7 +88,7 @@ function Everybody(props: { readonly status: PeerStatus; readonly areOthersOffli
               {t.people.others}
             </h2>
             <PeopleList people={found.offline} aria-labelledby={title} />
-            {areLost && areOthersOffline && (
+            {hasLostVoters && areOthersOffline && (
               <Button
                 look="link"
                 className="people-go-on"
@@ -158,7 +158,7 @@ function PeopleList(
   );
 }
 
-function SituationBox({ health }: { readonly health: GroupHealth }) {
+function HealthBox({ health }: { readonly health: GroupHealth }) {
   const { detail, headline, progress, tone } = health;
   return (
     <div className="situation" data-tone={tone}>
@@ -222,11 +222,11 @@ function PersonHints({ person }: { readonly person: Person }) {
   const now = useMinute();
   const lastSeen = useChat((state) => describeLastSeen(state, key, now));
   const hasIds = useChat(({ status }) => status !== null && hasTypedIds(status));
-  const belonging = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
+  const membership = isUninvited ? t.people.uninvited : isAdmin ? t.people.admin : '';
   const namesake = useChat(({ status }) => describeNamesake(status, key));
   const state = isOnline ? t.status.online : lastSeen;
   // Touch mode omits the peer id to save space; the status panel shows the ids that matter.
-  const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, belonging, namesake];
+  const lines = [useIsTouch() || !hasIds ? '' : t.status.id(id), state, membership, namesake];
   const notes = lines.filter((note) => note !== '');
   return <span className="person-note">{notes.join(' · ')}</span>;
 }

@@ -27,15 +27,18 @@ export function PersonActivity({ who }: { readonly who: PersonKey }) {
   const conversation = useChat((state) => state.conversation);
   // The search finds only final messages.
   const pending = lastMessage(conversation, ({ author, seq }) => author === who && seq === null);
-  const said = pending?.content ?? last;
+  const lastContent = pending?.content ?? last;
   const sentAt = (pending ?? last)?.sentAt ?? 0;
   const today = useToday();
   return (
     <>
       {joinedAt !== null && <p>{t.person.joined(formatSince(joinedAt, today))}</p>}
-      {said?.kind === 'text' && (
+      {lastContent?.kind === 'text' && (
         <p>
-          {t.person.wroteLast(formatSince(sentAt, today), messagePreviewOf(messageSummaryOf(said)))}
+          {t.person.wroteLast(
+            formatSince(sentAt, today),
+            messagePreviewOf(messageSummaryOf(lastContent)),
+          )}
         </p>
       )}
     </>

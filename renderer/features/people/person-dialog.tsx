@@ -16,7 +16,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useIsTouch } from '../../ui/touch/touch-context.ts';
-import { WriteTo } from '../direct/write-to.tsx';
+import { DirectChatButton } from '../direct/direct-chat-button.tsx';
 import { MemberPortrait } from '../group-info/member-portrait.tsx';
 import { PersonActivity } from './person-activity.tsx';
 import { RemovalDialog } from './removal-dialog.tsx';
@@ -46,7 +46,7 @@ export function PersonDialog(props: { readonly who: PersonKey; readonly onClose:
   return (
     <Dialog title={name} onClose={onClose}>
       <MemberPortrait who={who} />
-      <WriteTo status={status} who={who} name={name} onClose={onClose} />
+      <DirectChatButton status={status} who={who} name={name} onClose={onClose} />
       <Facts member={member} name={name} />
       <ReplacePrompt member={member} onReplace={setRemoving} />
       {problem !== null && <p role="alert">{problem}</p>}
@@ -98,7 +98,7 @@ function Facts({ member, name }: { readonly member: MemberDevice; readonly name:
   const isVerified = useChat((state) => state.verifiedKeys.includes(key));
   const isTouch = useIsTouch();
   const online =
-    status === null ? undefined : peopleOf(status).online.find((one) => one.key === key);
+    status === null ? undefined : peopleOf(status).online.find((person) => person.key === key);
   const route = online === undefined ? '' : describeRoute(status, online);
   const inviter = isOwnPerson(status, invitedBy)
     ? t.person.invitedByYou

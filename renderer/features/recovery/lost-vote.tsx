@@ -7,6 +7,7 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { NoticeBanner } from '../../ui/banner.tsx';
 
+/** Whether no quorum is possible without the user's retired devices, and this app can fork the group. */
 export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
   if (status === null || status.established || status.diverged || status.progress !== null)
     return false;
@@ -14,13 +15,13 @@ export function needsRetiredVote({ app, phase, status }: ChatState): boolean {
     return false;
   const { id, lists, members } = status;
   const retired = members.filter(
-    (one) => one.retired === true && personKeyOf(one) === personKeyOf(status),
+    (member) => member.retired === true && personKeyOf(member) === personKeyOf(status),
   );
   if (retired.length === 0 || retired.some(({ key }) => key === status.key)) return false;
   // Check for a quorum in the best case, with every voter online except the retired devices.
   const peers = lists
     .flat()
-    .filter((voter) => !retired.some((one) => one.id === voter))
+    .filter((voter) => !retired.some((device) => device.id === voter))
     .map((voter) => ({ id: voter, connected: true, suspected: false }));
   return lists.length > 0 && !viewQuorum({ id, lists, peers }).isQuorum;
 }

@@ -8,16 +8,16 @@ import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
-import { Uncovered } from './recovery-section.tsx';
+import { UncoveredGroups } from './recovery-section.tsx';
 
-export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
+export function MakeRecoveryFileDialog({ onClose }: { readonly onClose: () => void }) {
   const { keepRecoveryFile, makeRecoveryFile } = useActions();
   const recovery = useChat(({ app }) => app.recovery);
   const [made, setMade] = useState<NewRecoveryFile | null>(null);
   const { isBusy, problem, run } = useCommand();
   // Discard an unsaved recovery file when the dialog unmounts.
   useEffect(() => () => void keepRecoveryFile({ isKept: false }), [keepRecoveryFile]);
-  if (made !== null) return <Words file={made} onClose={onClose} />;
+  if (made !== null) return <PassphraseDialog file={made} onClose={onClose} />;
   if (recovery === undefined) return null;
 
   const texts = t.recovery;
@@ -28,7 +28,7 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
       <p>
         {coverable.length > 0 ? texts.wouldOpen(coverable.map(sanitizeLine)) : texts.nothingToOpen}
       </p>
-      <Uncovered groups={uncovered} />
+      <UncoveredGroups groups={uncovered} />
       <p className="field-hint">{texts.olderApps}</p>
       {(file !== null || hasOtherFiles) && <p className="dialog-note">{texts.replaces}</p>}
       {problem !== null && <p role="alert">{problem}</p>}
@@ -45,7 +45,7 @@ export function MakeDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function Words({
+function PassphraseDialog({
   file,
   onClose,
 }: {

@@ -27,7 +27,9 @@ export function RecoverySection() {
           ? texts.offer
           : texts.opens(formatDated(file.madeAt), file.opens.map(sanitizeLine))}
       </p>
-      <Uncovered groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)} />
+      <UncoveredGroups
+        groups={uncovered.filter(({ name }) => file?.opens.includes(name) !== true)}
+      />
       <div className="recovery-buttons">
         {coverable.length > 0 && (
           <Button onClick={() => openDialog({ kind: 'recovery' })}>
@@ -52,7 +54,7 @@ export function RecoverySection() {
   );
 }
 
-export function Uncovered({ groups }: { readonly groups: readonly UncoveredGroup[] }) {
+export function UncoveredGroups({ groups }: { readonly groups: readonly UncoveredGroup[] }) {
   const texts = t.recovery.uncovered;
   const alone = groups.filter(({ why }) => why === 'alone').map(({ name }) => sanitizeLine(name));
   const lines = groups.flatMap((group) =>

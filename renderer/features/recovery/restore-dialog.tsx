@@ -14,32 +14,32 @@ import { FileInput } from '../../ui/file-input.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 import './recovery.css';
 
-interface Chosen {
+interface ChosenFile {
   readonly name: string;
   readonly bytes: Uint8Array;
 }
 
-interface Unlocked {
+interface UnlockedFile {
   readonly file: Uint8Array;
   readonly words: string;
   readonly preview: RecoveryPreview;
 }
 
 export function RestoreDialog({ onClose }: { readonly onClose: () => void }) {
-  const [chosen, setChosen] = useState<Chosen | null>(null);
-  const [unlocked, setUnlocked] = useState<Unlocked | null>(null);
+  const [chosen, setChosen] = useState<ChosenFile | null>(null);
+  const [unlocked, setUnlocked] = useState<UnlockedFile | null>(null);
   if (unlocked !== null) return <Confirmation {...unlocked} onClose={onClose} />;
   return (
     <Dialog title={t.recovery.restore.title} onClose={onClose}>
       <FileChoice chosen={chosen} onChoose={setChosen} />
-      {chosen !== null && <WordsForm file={chosen.bytes} onUnlock={setUnlocked} />}
+      {chosen !== null && <PassphraseForm file={chosen.bytes} onUnlock={setUnlocked} />}
     </Dialog>
   );
 }
 
 function FileChoice(props: {
-  readonly chosen: Chosen | null;
-  readonly onChoose: (chosen: Chosen | null) => void;
+  readonly chosen: ChosenFile | null;
+  readonly onChoose: (chosen: ChosenFile | null) => void;
 }) {
   const { chosen, onChoose } = props;
   const { readRecoveryFile } = useActions();
@@ -68,12 +68,12 @@ function FileChoice(props: {
   );
 }
 
-function WordsForm({
+function PassphraseForm({
   file,
   onUnlock,
 }: {
   readonly file: Uint8Array;
-  readonly onUnlock: (unlocked: Unlocked) => void;
+  readonly onUnlock: (unlocked: UnlockedFile) => void;
 }) {
   const { readRecoveryFile } = useActions();
   const [words, setWords] = useState('');
@@ -117,7 +117,7 @@ function Confirmation({
   onClose,
   preview,
   words,
-}: Unlocked & { readonly onClose: () => void }) {
+}: UnlockedFile & { readonly onClose: () => void }) {
   const { restoreFromFile } = useActions();
   const [retires, setRetires] = useState(true);
   const { problem, run } = useCommand();

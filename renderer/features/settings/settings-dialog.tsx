@@ -18,7 +18,7 @@ import { MissingNotificationPermission } from './notification-permission.ts';
 import { SettingToggle } from './setting-toggle.tsx';
 import { SiteField } from './site-field.tsx';
 import { StayingOnline } from './staying-online.tsx';
-import { DevicesSetting } from '../devices/device-dialogs.tsx';
+import { DevicesSettingsSection } from '../devices/device-dialogs.tsx';
 import './settings-dialog.css';
 
 const NOTIFICATIONS: readonly Settings['notifications'][] = ['all', 'calls', 'off'];
@@ -28,7 +28,7 @@ const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
   const [settings, choose] = useSettings();
   const hasGroup = useChat((state) => state.status !== null);
-  const can = useCapabilities();
+  const capabilities = useCapabilities();
   return (
     <Dialog title={t.settings.title} onClose={onClose}>
       <fieldset className="settings-part">
@@ -40,7 +40,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           chosen={settings.theme}
           onChoose={(theme) => choose({ theme })}
         />
-        {can.setsSpellingAndZoom && (
+        {capabilities.setsSpellingAndZoom && (
           <div className="settings-choice">
             <Select
               label={t.settings.textSize}
@@ -63,8 +63,8 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           />
         </div>
       </fieldset>
-      <DevicesSetting />
-      {can.notifies && (
+      <DevicesSettingsSection />
+      {capabilities.notifies && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.notifications}</legend>
           <NotificationChoices />
@@ -79,7 +79,7 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           hint={t.settings.showHint}
         />
       </fieldset>
-      {(can.setsSpellingAndZoom || can.fetchesLinkPreviews) && (
+      {(capabilities.setsSpellingAndZoom || capabilities.fetchesLinkPreviews) && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.writing}</legend>
           <SettingToggle name="spelling" label={t.settings.spelling} />
@@ -90,8 +90,8 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
           />
         </fieldset>
       )}
-      {can.runsInBackground && <StayingOnline />}
-      {can.discovers && (
+      {capabilities.runsInBackground && <StayingOnline />}
+      {capabilities.discovers && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.computer}</legend>
           <SettingToggle name="nearby" label={t.settings.nearby} hint={t.settings.nearbyHint} />
@@ -99,20 +99,20 @@ export function SettingsDialog({ onClose }: { readonly onClose: () => void }) {
         </fieldset>
       )}
       <DiskUsageSection />
-      {hasGroup && can.listens && (
+      {hasGroup && capabilities.listens && (
         <fieldset className="settings-part">
           <legend className="section-title">{t.settings.group}</legend>
           <InternetJoinToggle />
           <BrowsersToggle />
         </fieldset>
       )}
-      <Technical />
+      <TechnicalSettings />
     </Dialog>
   );
 }
 
 /** The technical settings. In touch mode they are collapsed, and include the protocol switch and the mailbox section. */
-function Technical() {
+function TechnicalSettings() {
   const status = useChat((state) => state.status);
   const sharing = (
     <SettingToggle

@@ -6,42 +6,43 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
 
-const STEPS = ['window', 'background', 'computer', 'always'] as const;
+const LEVELS = ['window', 'background', 'computer', 'always'] as const;
 
-type Step = (typeof STEPS)[number];
+type Level = (typeof LEVELS)[number];
 
+/** The level that the settings amount to, and the ways to change it. */
 export function useStayingOnline() {
   const { chooseSettings, hasTray } = useActions();
   const settings = useChat((state) => state.app.settings);
   // Without a system tray, closing the window quits the app.
   const lacksTray = useAsyncValue(hasTray) === false;
-  const goesOnClosed = settings.alwaysOn === true || (settings.keepRunning && !lacksTray);
-  const step = stepOf(settings, goesOnClosed);
-  const endsClosed = lacksTray || (step === 'computer' && !goesOnClosed);
+  const runsWhenClosed = settings.alwaysOn === true || (settings.keepRunning && !lacksTray);
+  const level = levelOf(settings, runsWhenClosed);
+  const quitsWhenClosed = lacksTray || (level === 'computer' && !runsWhenClosed);
   return {
-    step,
+    level,
     /** Explains the third level, or warns that closing the window still quits the app. */
-    computerHint: endsClosed ? t.online.endsClosed : t.online.steps.computer.hint,
+    computerHint: quitsWhenClosed ? t.online.endsClosed : t.online.steps.computer.hint,
     /** The app keeps running when its window is closed. */
-    goesOnClosed,
+    runsWhenClosed,
     lacksTray,
-    choose: (next: Step) => chooseSettings(withStep(settings, next)),
-    startByHand: () => chooseSettings({ ...settings, startAtLogin: false }),
+    choose: (next: Level) => chooseSettings(withLevel(settings, next)),
+    disableStartAtLogin: () => chooseSettings({ ...settings, startAtLogin: false }),
   };
 }
 
-function stepOf({ alwaysOn, startAtLogin }: Settings, goesOnClosed: boolean): Step {
+function levelOf({ alwaysOn, startAtLogin }: Settings, runsWhenClosed: boolean): Level {
   if (alwaysOn === true) return 'always';
   if (startAtLogin) return 'computer';
-  return goesOnClosed ? 'background' : 'window';
+  return runsWhenClosed ? 'background' : 'window';
 }
 
-function withStep(settings: Settings, step: Step): Settings {
-  if (step === 'always') return { ...settings, alwaysOn: true };
+function withLevel(settings: Settings, level: Level): Settings {
+  if (level === 'always') return { ...settings, alwaysOn: true };
   return {
     ...settings,
-    keepRunning: step !== 'window',
-    startAtLogin: step === 'computer',
+    keepRunning: level !== 'window',
+    startAtLogin: level === 'computer',
     // Preserve null, which means that the always-on explanation has not been shown yet.
     alwaysOn: settings.alwaysOn === null ? null : false,
   };
@@ -49,24 +50,24 @@ function withStep(settings: Settings, step: Step): Settings {
 
 /** All levels, for the settings dialog. */
 export function StayingOnline() {
-  const { choose, computerHint, lacksTray, step: chosen } = useStayingOnline();
+  const { choose, computerHint, lacksTray, level: chosen } = useStayingOnline();
   const { noTray, steps, title } = t.online;
-  const hintOf = (step: Step): string => {
-    if (step === 'background' && lacksTray) return noTray;
-    return step === 'computer' ? computerHint : steps[step].hint;
+  const hintOf = (level: Level): string => {
+    if (level === 'background' && lacksTray) return noTray;
+    return level === 'computer' ? computerHint : steps[level].hint;
   };
   return (
     <fieldset className="settings-part">
       <legend className="section-title">{title}</legend>
-      {STEPS.map((step) => (
+      {LEVELS.map((level) => (
         <ToggleField
-          key={step}
-          oneOf="online"
-          label={steps[step].name}
-          hint={hintOf(step)}
-          checked={chosen === step}
-          disabled={step === 'background' && lacksTray}
-          onChange={() => choose(step)}
+          key={level}
+          radioGroup="online"
+          label={steps[level].name}
+          hint={hintOf(level)}
+          checked={chosen === level}
+          disabled={level === 'background' && lacksTray}
+          onChange={() => choose(level)}
         />
       ))}
     </fieldset>
@@ -77,15 +78,15 @@ export function StayingOnline() {
  * A one-click toggle for the third level, shown while the user waits for other members. Not needed in an always-on app.
  */
 export function StartAtLoginToggle(props: { readonly label: string; readonly hint?: string }) {
-  const { choose, computerHint, startByHand, step } = useStayingOnline();
+  const { choose, computerHint, disableStartAtLogin, level } = useStayingOnline();
   const { runsInBackground } = useCapabilities();
-  if (step === 'always' || !runsInBackground) return null;
+  if (level === 'always' || !runsInBackground) return null;
   return (
     <ToggleField
       label={props.label}
       hint={props.hint ?? computerHint}
-      checked={step === 'computer'}
-      onChange={(checked) => (checked ? choose('computer') : startByHand())}
+      checked={level === 'computer'}
+      onChange={(checked) => (checked ? choose('computer') : disableStartAtLogin())}
     />
   );
 }

@@ -21,10 +21,10 @@ import { InfoBar } from '../group-info/info-bar.tsx';
 import { FileServerPrompt } from '../mailbox/file-server-prompt.tsx';
 import { MailboxPrompt } from '../mailbox/mailbox-prompt.tsx';
 import { NowPlaying } from '../media/now-playing.tsx';
-import { RecoveryPrompt } from '../recovery/recovery-entries.tsx';
+import { RecoveryPrompt } from '../recovery/recovery-banners.tsx';
 import { SearchPanel } from '../search/search-panel.tsx';
-import { AlwaysOnLine } from '../status/always-on-line.tsx';
-import { DayAndNightPrompt } from '../status/day-and-night-prompt.tsx';
+import { AlwaysOnPrompt } from '../status/always-on-prompt.tsx';
+import { AlwaysOnForPhonesPrompt } from '../status/always-on-for-phones-prompt.tsx';
 import { TopicBar } from '../topics/topic-bar.tsx';
 import { TouchHeader } from './touch-header.tsx';
 import { useIsOffline, useIsHostGone } from './connection-notice.tsx';
@@ -59,13 +59,13 @@ export function ChatWindow(props: {
   const isRemoved = removerName(status) !== null;
   const { hidesElections, language, protocol } = useChat((state) => state.app.settings);
   const partnerSeen = useChat((state) => describePartnerLastSeen(state, minute));
-  const hostNote = use(HostHint);
-  const now = useMemo(
+  const hostHint = use(HostHint);
+  const currentHealth = useMemo(
     () => (status === null ? null : describeGroupHealth(status, partnerSeen)),
     // oxlint-disable-next-line react/exhaustive-deps -- The texts in the result depend on `language`.
     [language, partnerSeen, status],
   );
-  const health = useDelayedValue(now, healthDisplayDelay);
+  const health = useDelayedValue(currentHealth, healthDisplayDelay);
   useBackGesture(isSearching, endSearch);
   const hint = useComposerHint(health);
   return (
@@ -93,13 +93,13 @@ export function ChatWindow(props: {
           {isClosed && !isSelecting && <p className="topic-closed">{t.topics.isClosed}</p>}
           {!isRemoved && (
             <>
-              <AlwaysOnLine health={health} />
+              <AlwaysOnPrompt health={health} />
               <MailboxPrompt key={phase.origin} />
               <FileServerPrompt key={`files ${phase.origin}`} />
-              <DayAndNightPrompt />
+              <AlwaysOnForPhonesPrompt />
               <RecoveryPrompt />
               <IsChatLeft value={sides.isCovering && sides.groups.over && sides.groups.shown}>
-                {hostNote}
+                {hostHint}
               </IsChatLeft>
               <Composer key={topic} hint={hint} />
             </>

@@ -24,7 +24,7 @@ export function DetailsPanel(props: {
   const isTouch = useIsTouch();
   const isScreen = isTouch && props.over;
   const title = useChat(groupTitle);
-  const hasHood = useChat(({ app }) => !isTouch || app.settings.protocol);
+  const hasProtocolTab = useChat(({ app }) => !isTouch || app.settings.protocol);
   const side = useModalFocus(props.over);
   return (
     <aside
@@ -50,7 +50,7 @@ export function DetailsPanel(props: {
           <Tabs.Tab className="tab" value="lists">
             {t.lists.title}
           </Tabs.Tab>
-          {hasHood && (
+          {hasProtocolTab && (
             <Tabs.Tab className="tab" value="hood">
               {t.hood.title}
             </Tabs.Tab>
@@ -62,7 +62,7 @@ export function DetailsPanel(props: {
         <Tabs.Panel className="details-body" value="lists">
           <OpenLists />
         </Tabs.Panel>
-        {hasHood && (
+        {hasProtocolTab && (
           <Tabs.Panel className="details-body" value="hood" keepMounted>
             {isTouch && <OwnStatus />}
             <UnderTheHood />

@@ -51,7 +51,7 @@ const SIMPLE_DIALOGS = {
     default: (await import('../group-info/pins-dialog.tsx')).PinsDialog,
   })),
   recovery: lazy(async () => ({
-    default: (await import('../recovery/make-dialog.tsx')).MakeDialog,
+    default: (await import('../recovery/make-dialog.tsx')).MakeRecoveryFileDialog,
   })),
   restore: lazy(async () => ({
     default: (await import('../recovery/restore-dialog.tsx')).RestoreDialog,
@@ -102,7 +102,7 @@ function OpenDialog() {
       const group = groups.find(({ ref }) => ref === dialog.group);
       if (group === undefined) return null;
       if (dialog.kind === 'export') return <ExportDialog group={group} onClose={close} />;
-      return <GroupDialog group={group} question={dialog.kind} onClose={close} />;
+      return <GroupDialog group={group} kind={dialog.kind} onClose={close} />;
     }
     case 'forward':
       return <ForwardDialog {...dialog} onClose={close} />;

@@ -19,7 +19,7 @@ import { ConnectionNotice } from './connection-notice.tsx';
 export function Notices({ health }: { readonly health: GroupHealth | null }) {
   const warning = useChat((state) => state.warning);
   const forkedBy = useChat(({ phase }) => (phase.kind === 'open' ? phase.forkedBy : undefined));
-  const by = useChat(({ status }) =>
+  const forkerName = useChat(({ status }) =>
     forkedBy === undefined ? null : knownAuthorName(status, forkedBy),
   );
   /** Other members are online on this branch, so following the fork would leave them behind. */
@@ -48,7 +48,7 @@ export function Notices({ health }: { readonly health: GroupHealth | null }) {
       )}
       {forkedBy !== undefined && (
         <NoticeBanner kind="forked" role="alert">
-          <p>{hasOthersOnBranch ? t.fork.beside(by) : t.fork.without(by)}</p>
+          <p>{hasOthersOnBranch ? t.fork.beside(forkerName) : t.fork.without(forkerName)}</p>
           <Button onClick={() => void forkGroup({ how: 'follow' })}>{t.fork.comeAlong}</Button>
         </NoticeBanner>
       )}
@@ -85,8 +85,8 @@ function StaleNotice() {
 /** Reports a list's last seat being taken, or the user moving up in it, since the list may be scrolled out of view. */
 function ListNoticeBanner() {
   const { dismissListNotice, goTo } = useActions();
-  const news = useChat((state) => state.listNotice);
-  if (news === null) return null;
+  const notice = useChat((state) => state.listNotice);
+  if (notice === null) return null;
 
   function show(seq: number): void {
     dismissListNotice();
@@ -95,8 +95,8 @@ function ListNoticeBanner() {
 
   return (
     <NoticeBanner kind="turn" Icon={ListChecks} className="notice-news" role="status">
-      <p>{describeListNotification(news.event, news.question)}</p>
-      <Button onClick={() => show(news.seq)}>{t.lists.show}</Button>
+      <p>{describeListNotification(notice.event, notice.question)}</p>
+      <Button onClick={() => show(notice.seq)}>{t.lists.show}</Button>
       <DismissButton onClick={dismissListNotice} />
     </NoticeBanner>
   );

@@ -6,7 +6,7 @@ import type { PeerView } from '../../../shared/model.ts';
 import { type QuorumView, viewQuorum } from '../../../shared/quorum-view.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
-import { nameOf, withId } from '../../store/selectors.ts';
+import { nameOf, nameWithId } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -52,7 +52,7 @@ function ElectionRowsToggle() {
   );
 }
 
-function Part(props: { readonly name: string; readonly children: ReactNode }) {
+function Section(props: { readonly name: string; readonly children: ReactNode }) {
   return (
     <section className="details-part" aria-label={props.name}>
       <h2 className="section-title">{props.name}</h2>
@@ -69,7 +69,7 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
   const wanted = new Set(quorum.wanted);
   const oneIsEnough = quorum.anyOneOf.length > 0;
   return (
-    <Part name={t.hood.quorum}>
+    <Section name={t.hood.quorum}>
       <ul className="dots" data-quorum={quorum.isQuorum}>
         {quorum.members.map((id) => {
           const state = there.has(id) ? 'there' : wanted.has(id) ? 'needed' : 'absent';
@@ -80,7 +80,7 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
               key={id}
               className="dot"
               data-state={state}
-              title={`${withId(status, id)} ${words}`}
+              title={`${nameWithId(status, id)} ${words}`}
             >
               <bdi>{nameOf(status, id)}</bdi>
               <span className="sr-only"> {words}</span>
@@ -95,7 +95,7 @@ function QuorumDots({ status }: { readonly status: PeerStatus }) {
           describeNeed(quorum, status),
         )}
       </p>
-    </Part>
+    </Section>
   );
 }
 
@@ -103,7 +103,7 @@ function describeNeed({ members, voterSets }: QuorumView, status: PeerStatus): s
   if (voterSets.length > 1) return t.hood.neededOfBoth;
   const needed = Math.floor(members.length / 2) + 1;
   if (members.length % 2 === 1) return t.hood.needed(needed);
-  return t.hood.neededOr(needed, needed - 1, withId(status, Math.max(...members)));
+  return t.hood.neededOr(needed, needed - 1, nameWithId(status, Math.max(...members)));
 }
 
 function Facts({ status }: { readonly status: PeerStatus }) {
@@ -111,7 +111,7 @@ function Facts({ status }: { readonly status: PeerStatus }) {
   return (
     <dl className="facts">
       <StatusRow name={t.hood.epoch}>
-        <span className="mono" title={t.hood.ledBy(withId(status, epochLeader))}>
+        <span className="mono" title={t.hood.ledBy(nameWithId(status, epochLeader))}>
           {t.count(number)}
         </span>
       </StatusRow>
@@ -134,10 +134,12 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
   const text = `${status.hash.slice(0, SHORT_HASH)} at #${status.commit}`;
   if (status.commit === 0) return null;
   return (
-    <Part name={t.hood.fingerprint}>
+    <Section name={t.hood.fingerprint}>
       <div className="fingerprint">
         <p className="mono" title={status.hash}>
-          <span className="fingerprint-hash">{grouped(status.hash.slice(0, SHORT_HASH))}</span>{' '}
+          <span className="fingerprint-hash">
+            {inGroupsOfFive(status.hash.slice(0, SHORT_HASH))}
+          </span>{' '}
           <span className="fingerprint-at">{t.hood.fingerprintAt(status.commit)}</span>
         </p>
         <IconButton
@@ -153,11 +155,11 @@ function HistoryFingerprint({ status }: { readonly status: PeerStatus }) {
         />
       </div>
       <p className="details-note">{t.hood.fingerprintHint}</p>
-    </Part>
+    </Section>
   );
 }
 
-function grouped(hash: string): string {
+function inGroupsOfFive(hash: string): string {
   return hash.replace(/(.{5})(?=.)/g, '$1 ');
 }
 
@@ -165,15 +167,15 @@ function grouped(hash: string): string {
 function Connections({ status }: { readonly status: PeerStatus }) {
   if (status.peers.length === 0) return null;
   return (
-    <Part name={t.hood.connections}>
+    <Section name={t.hood.connections}>
       <dl className="facts">
         {status.peers.map((peer) => (
-          <StatusRow key={peer.id} name={withId(status, peer.id)}>
+          <StatusRow key={peer.id} name={nameWithId(status, peer.id)}>
             {describeLatency(peer)}
           </StatusRow>
         ))}
       </dl>
-    </Part>
+    </Section>
   );
 }
 

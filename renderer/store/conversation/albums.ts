@@ -86,7 +86,7 @@ function tileOf(index: number, count: number, first: ShownRow): AlbumTile {
   };
 }
 
-/** Only an album's first picture may have a caption or be a reply. */
+/** Whether a picture continues the album of the row above. Only an album's first picture may have a caption or be a reply. */
 export function joinsAlbum(row: ShownRow, above: ShownRow): boolean {
   return (
     isPicture(row) &&

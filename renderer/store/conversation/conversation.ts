@@ -112,10 +112,11 @@ export function withChange(
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
 }
 
+/** Stores final rows in their pages, and evicts pages if the cache is full. */
 export function withRows(conversation: ConversationState, rows: readonly Row[]): ConversationState {
   if (rows.length === 0) return conversation;
   const pages = new Map(conversation.pages);
-  const newestIn = new Map(conversation.latestTimeByPage);
+  const latestTimeByPage = new Map(conversation.latestTimeByPage);
   const copied = new Map<number, (Row | undefined)[]>();
   for (const row of rows) {
     const page = pageOf(row.rowIndex);
@@ -126,9 +127,10 @@ export function withRows(conversation: ConversationState, rows: readonly Row[]):
       pages.set(page, slots);
     }
     slots[(row.rowIndex - 1) % PAGE_SIZE] = row;
-    if (row.kind !== 'joined') newestIn.set(page, Math.max(newestIn.get(page) ?? 0, row.sentAt));
+    if (row.kind !== 'joined')
+      latestTimeByPage.set(page, Math.max(latestTimeByPage.get(page) ?? 0, row.sentAt));
   }
-  return withPagesEvicted({ ...conversation, pages, latestTimeByPage: newestIn });
+  return withPagesEvicted({ ...conversation, pages, latestTimeByPage });
 }
 
 /** Adds or moves pending messages; those that are already final stay final. */
@@ -198,10 +200,10 @@ function withPagesEvicted(conversation: ConversationState): ConversationState {
   const { pages } = conversation;
   if (pages.size <= PAGES_MAX) return conversation;
   const end = pageOf(conversation.rowCount);
-  const here = pageOf(Math.max(conversation.viewport, 1));
+  const viewportPage = pageOf(Math.max(conversation.viewport, 1));
   const nearest = [...pages.keys()].sort((a, b) => distance(a) - distance(b));
   function distance(page: number): number {
-    return Math.min(Math.abs(page - here), Math.abs(page - end));
+    return Math.min(Math.abs(page - viewportPage), Math.abs(page - end));
   }
   const kept = new Set(nearest.slice(0, PAGES_MAX));
   return { ...conversation, pages: new Map([...pages].filter(([page]) => kept.has(page))) };

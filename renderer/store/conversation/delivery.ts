@@ -107,8 +107,8 @@ function wasBroadcast(
 
 function isOnlyDevice(status: PeerStatus): boolean {
   return (
-    status.members.filter((one) => !isFormerMember(one) && isOwnPerson(status, one.key)).length ===
-    1
+    status.members.filter((member) => !isFormerMember(member) && isOwnPerson(status, member.key))
+      .length === 1
   );
 }
 

@@ -24,20 +24,20 @@ import type { PeerStatus } from '../../../shared/status/peer.ts';
 const SCAN_ROWS_MAX = 1_000;
 
 /** Index of each page's rows by id. Safe to cache, because pages are immutable. */
-const idsOfPages = new WeakMap<RowPage, ReadonlyMap<MessageId, Row>>();
+const rowsByIdCache = new WeakMap<RowPage, ReadonlyMap<MessageId, Row>>();
 
-function idsIn(page: RowPage): ReadonlyMap<MessageId, Row> {
-  const known = idsOfPages.get(page);
+function rowsByIdIn(page: RowPage): ReadonlyMap<MessageId, Row> {
+  const known = rowsByIdCache.get(page);
   if (known !== undefined) return known;
-  const made = new Map(page.flatMap((row) => (row === undefined ? [] : [[row.id, row] as const])));
-  idsOfPages.set(page, made);
-  return made;
+  const index = new Map(page.flatMap((row) => (row === undefined ? [] : [[row.id, row] as const])));
+  rowsByIdCache.set(page, index);
+  return index;
 }
 
 /** The final row with this id, if it is loaded. */
 export function loadedRow({ pages }: ConversationState, id: MessageId): Row | undefined {
   for (const page of pages.values()) {
-    const row = idsIn(page).get(id);
+    const row = rowsByIdIn(page).get(id);
     if (row !== undefined) return row;
   }
   return undefined;
@@ -72,8 +72,8 @@ export function adjacentPicture(
   const from = rowIndexOf(conversation, id);
   if (from === null) return null;
   const last = totalRowCount(conversation);
-  for (let away = 1; away <= SCAN_ROWS_MAX; away += 1) {
-    const rowIndex = from + away * step;
+  for (let distance = 1; distance <= SCAN_ROWS_MAX; distance += 1) {
+    const rowIndex = from + distance * step;
     if (rowIndex < 1 || rowIndex > last) return null;
     const row = rowAt(conversation, rowIndex);
     if (isText(row) && /^(?:picture|video)$/.test(row.content.file?.media ?? '')) return row.id;
@@ -150,6 +150,7 @@ function forwardedOf(row: TextRow, status: PeerStatus | null): ForwardedMessage 
   };
 }
 
+/** The last signed text near the end that satisfies `isWanted`. */
 export function lastMessage(
   conversation: ConversationState,
   isWanted: (message: TextRow) => boolean,

@@ -93,6 +93,7 @@ export function totalRowCount({ foldedPending, rowCount }: ConversationState): n
   return rowCount + foldedPending.rows.length;
 }
 
+/** The row to display at a position: final, pending, or a placeholder if it is not loaded. */
 export function rowAt(conversation: ConversationState, rowIndex: RowIndex): ShownRow {
   const { foldedPending, rowCount } = conversation;
   if (rowIndex > rowCount) {
@@ -100,7 +101,7 @@ export function rowAt(conversation: ConversationState, rowIndex: RowIndex): Show
     if (pending === undefined) return PLACEHOLDER;
     const state =
       pending.provisionalSeq === null && pending.isDetached !== true ? 'pending' : 'handed-on';
-    return messageIn(pending, { state, seq: null, protocol: null });
+    return toMessageRow(pending, { state, seq: null, protocol: null });
   }
   const stored = finalRowAt(conversation, rowIndex);
   return stored === undefined ? PLACEHOLDER : withPendingChanges(conversation, stored);
@@ -222,16 +223,16 @@ function toShownRow(row: Row, stored: Row): MessageRow | SystemRow {
     case 'hidden':
     case 'unknown': {
       const finalList = stored.kind === 'text' ? stored.list : undefined;
-      return messageIn(row, { state: 'final', seq, protocol, ...(finalList && { finalList }) });
+      return toMessageRow(row, { state: 'final', seq, protocol, ...(finalList && { finalList }) });
     }
     default:
       return { kind: 'system', id, seq, sentAt, protocol, content: row };
   }
 }
 
-function messageIn(
+function toMessageRow(
   content: PendingMessageRow | Extract<Row, Pick<MessageRowContent, 'kind'>>,
-  standing: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'finalList'>,
+  progress: Pick<MessageRow, 'state' | 'seq' | 'protocol' | 'finalList'>,
 ): MessageRow {
   const { arrivedAt, author, id, sentAt, topic } = content;
   return {
@@ -242,7 +243,7 @@ function messageIn(
     content,
     ...(topic !== undefined && { topic }),
     ...(arrivedAt !== undefined && { arrivedAt }),
-    ...standing,
+    ...progress,
   };
 }
 
@@ -256,23 +257,23 @@ export function latestTimestampsAbove(
   { from, to, until }: { readonly from: RowIndex; readonly to: RowIndex; readonly until: number },
 ): readonly number[] {
   const { latestTimeByPage, rowCount } = conversation;
-  const writtenAt = (rowIndex: RowIndex): number => {
+  const timeAt = (rowIndex: RowIndex): number => {
     const time = calendarTimeAt(conversation, rowIndex);
     return time < until ? time : 0;
   };
   const page = pageOf(Math.max(1, Math.min(from, rowCount)));
   // `latestTimeByPage` ignores join rows. A join's time is capped by the row after it, so only a join that ends the previous page can be later than
   // all the other rows above. Start with that page's last row.
-  let newest = page === 0 ? 0 : writtenAt(page * PAGE_SIZE);
-  for (const [other, there] of latestTimeByPage) {
+  let newest = page === 0 ? 0 : timeAt(page * PAGE_SIZE);
+  for (const [other, latest] of latestTimeByPage) {
     if (other >= page) continue;
-    if (there < until) newest = Math.max(newest, there);
-    else for (const rowIndex of rowIndexesOn(other)) newest = Math.max(newest, writtenAt(rowIndex));
+    if (latest < until) newest = Math.max(newest, latest);
+    else for (const rowIndex of rowIndexesOn(other)) newest = Math.max(newest, timeAt(rowIndex));
   }
   const found: number[] = [];
   for (let rowIndex = page * PAGE_SIZE + 1; rowIndex <= to; rowIndex += 1) {
     if (rowIndex >= from) found.push(newest);
-    newest = Math.max(newest, writtenAt(rowIndex));
+    newest = Math.max(newest, timeAt(rowIndex));
   }
   return found;
 }

@@ -56,6 +56,7 @@ export function moveBand(
   return band;
 }
 
+/** Leaves a band open-ended if it reaches the last row, and otherwise trims its start to one span. */
 function bounded(band: { readonly from: number; readonly to: number }, count: number): Band {
   if (band.to >= count) return { from: band.from, to: null };
   const from = Math.max(band.from, band.to - BAND_SPAN + 1);

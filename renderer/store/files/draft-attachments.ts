@@ -44,6 +44,7 @@ export interface VoiceRecording extends DraftScope {
 /** The public arrow-function members of {@link DraftAttachments}, which the store spreads into its actions. */
 export type DraftAttachmentActions = Omit<DraftAttachments, 'start'>;
 
+/** Keeps the store's `draftAttachments`: probes each file, persists it, and hands it to the {@link FileSender}. */
 export class DraftAttachments {
   readonly #store: StateStore;
   readonly #metadataById = new Map<number, Promise<AttachmentMetadata>>();
@@ -60,7 +61,7 @@ export class DraftAttachments {
       requests,
       store,
       metadataOf: (id) => this.#metadataById.get(id),
-      update: (id, part) => this.#put(id, part),
+      update: (id, part) => this.#update(id, part),
       detach: (id) => this.#detach(id),
     });
   }
@@ -94,8 +95,12 @@ export class DraftAttachments {
     this.#store.setFields({ discardedRecording: discarded });
 
   /** Attaches files to a group's draft, by default the selected group's. Many files need confirmation, unless `isConfirmed`. */
-  readonly attachFiles = (all: readonly File[], wanted?: GroupRef, isConfirmed = false): void => {
-    const group = wanted ?? this.#store.getState().app.selected;
+  readonly attachFiles = (
+    all: readonly File[],
+    targetGroup?: GroupRef,
+    isConfirmed = false,
+  ): void => {
+    const group = targetGroup ?? this.#store.getState().app.selected;
     if (group === null) return;
     const files = all.filter(({ size }) => size <= FILE_BYTES_MAX);
     if (files.length < all.length) this.#store.showWarning(t.files.tooLarge);
@@ -166,8 +171,8 @@ export class DraftAttachments {
   }
 
   /** Attaches a recording to its group's draft, for playback and sending. */
-  readonly keepRecording = (sound: VoiceRecording): DraftAttachment => {
-    const recorded = this.#recording(sound);
+  readonly keepRecording = (recording: VoiceRecording): DraftAttachment => {
+    const recorded = this.#recording(recording);
     this.#add([recorded]);
     return recorded;
   };
@@ -200,11 +205,11 @@ export class DraftAttachments {
 
   /** Removes an attachment, even during its upload. */
   readonly detachFile = (id: number): void => {
-    const own = this.#store.getState().draftAttachments.find((file) => file.id === id);
-    if (own !== undefined) this.#sender.handOnCaption(own);
+    const attachment = this.#store.getState().draftAttachments.find((file) => file.id === id);
+    if (attachment !== undefined) this.#sender.passCaptionToNextFile(attachment);
     this.#detach(id);
-    if (own?.isRecording !== true || own.fileMetadata === null) return;
-    const { fileMetadata, file, group, topic } = own;
+    if (attachment?.isRecording !== true || attachment.fileMetadata === null) return;
+    const { fileMetadata, file, group, topic } = attachment;
     this.#store.setFields({ discardedRecording: { fileMetadata, file, group, topic } });
   };
 
@@ -214,14 +219,14 @@ export class DraftAttachments {
   }
 
   /** Sends all of the draft's attachments, the first with the text. Returns the text if it was not sent, else an empty string. */
-  readonly sendFiles = (words: Caption): Promise<string> => {
+  readonly sendFiles = (caption: Caption): Promise<string> => {
     const state = this.#store.getState();
     const group = state.app.selected;
-    if (group === null) return Promise.resolve(words.text);
+    if (group === null) return Promise.resolve(caption.text);
     const files = state.draftAttachments.filter(
       (file) => isDraftShown(state, file) && file.uploadedBytes === null,
     );
-    return this.#sender.send(draftScopeIn(state, group), files, words);
+    return this.#sender.send(draftScopeIn(state, group), files, caption);
   };
 
   #attach(
@@ -234,7 +239,7 @@ export class DraftAttachments {
     this.#metadataById.set(id, fileMetadata);
     // A failure is reported when the file is sent.
     fileMetadata.then(
-      (known) => this.#put(id, { fileMetadata: known }),
+      (known) => this.#update(id, { fileMetadata: known }),
       () => undefined,
     );
     const flags = { isUnchanged: false, isLost: false, isRecording: false };
@@ -246,7 +251,7 @@ export class DraftAttachments {
     this.#store.setFields({ draftAttachments: files });
   }
 
-  #put(id: number, part: Partial<DraftAttachment>): void {
+  #update(id: number, part: Partial<DraftAttachment>): void {
     this.#change((file) => (file.id === id ? { ...file, ...part } : file));
   }
 }

@@ -87,25 +87,25 @@ export class DraftAttachmentStorage {
    */
   async #copy({ file: { file, group, id }, key }: Stored): Promise<void> {
     for (let at = 0; at < file.size && this.#stored.has(id); at += FILE_CHUNK_BYTES) {
-      const piece = await file
+      const chunk = await file
         .slice(at, at + FILE_CHUNK_BYTES)
         .arrayBuffer()
         .catch(() => null);
-      if (piece === null) return;
-      if (!(await this.#requests.addToDraftFile({ group, key, bytes: new Uint8Array(piece) })))
+      if (chunk === null) return;
+      if (!(await this.#requests.addToDraftFile({ group, key, bytes: new Uint8Array(chunk) })))
         return;
     }
   }
 
   async #read({ group, key, name, size, type }: StoredDraftFile): Promise<File | null> {
-    const pieces: Blob[] = [];
+    const chunks: Blob[] = [];
     for (let at = 0; at < size; at += FILE_CHUNK_BYTES) {
-      const piece = await this.#requests.readDraftFile({ group, key, at });
-      if (piece === null) return null;
+      const chunk = await this.#requests.readDraftFile({ group, key, at });
+      if (chunk === null) return null;
       // Blobs are stored outside the JavaScript heap.
-      pieces.push(new Blob([piece as Uint8Array<ArrayBuffer>]));
+      chunks.push(new Blob([chunk as Uint8Array<ArrayBuffer>]));
     }
-    const file = new File(pieces, name, { type });
+    const file = new File(chunks, name, { type });
     return file.size === size ? file : null;
   }
 

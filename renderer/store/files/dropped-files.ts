@@ -22,16 +22,17 @@ export function droppedFilesIn({ items }: DataTransfer): Transferred {
 /** The files of a paste. Spreadsheet cells and rich text may include a rendered image; then the text wins. */
 export function pastedFilesIn(clipboard: DataTransfer): Transferred {
   const { files, hasFolder } = droppedFilesIn(clipboard);
-  const isDrawn = files.length > 0 && files.every(({ name }) => name === PASTED_IMAGE_NAME);
-  if (isDrawn && !isAboutPicture(clipboard)) return { files: [], hasFolder: false };
-  return { files: files.map(named), hasFolder };
+  const isOnlyPastedImage =
+    files.length > 0 && files.every(({ name }) => name === PASTED_IMAGE_NAME);
+  if (isOnlyPastedImage && !textOnlyNamesImage(clipboard)) return { files: [], hasFolder: false };
+  return { files: files.map(withPastedName), hasFolder };
 }
 
 /** A URL of any scheme, a path, or the image's bare name. */
 const ADDRESS = /^(?:[a-z][a-z\d+.-]*:\/\/\S+|(?:data|blob):\S+|(?:.*[/\\])?image\.png)$/i;
 
 /** Whether the clipboard's text, if any, merely names its image: by URL, or by the text of its tag. */
-function isAboutPicture(clipboard: DataTransfer): boolean {
+function textOnlyNamesImage(clipboard: DataTransfer): boolean {
   const text = clipboard.getData('text/plain').trim();
   const html = clipboard.getData('text/html');
   if (text === '') return true;
@@ -45,7 +46,7 @@ export function isImageUrlOnly(transfer: DataTransfer): boolean {
   return !transfer.types.includes('Files') && /<img\s/i.test(transfer.getData('text/html'));
 }
 
-function named(file: File): File {
+function withPastedName(file: File): File {
   if (file.name !== PASTED_IMAGE_NAME) return file;
   return new File([file], t.files.pasted(formatForName(Date.now())), { type: file.type });
 }

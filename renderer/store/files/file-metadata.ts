@@ -37,7 +37,7 @@ export function recordingMetadata(name: string, wave: Uint8Array): AttachmentMet
 }
 
 /** A picture with more pixels is sent as a plain file: decoding it would exceed the renderer's memory budget. */
-const DECODED_MAX = 100_000_000;
+const DECODED_PIXELS_MAX = 100_000_000;
 const LOSSY_QUALITY = 0.92;
 
 interface Prepared {
@@ -57,22 +57,23 @@ const reduced = new WeakMap<
 
 export async function probeAttachment(file: File): Promise<AttachmentMetadata> {
   const { body, metadata, name } = await prepare(file);
-  const other = { ...plainFileMetadata({ name }), metadata };
+  const asPlainFile = { ...plainFileMetadata({ name }), metadata };
   const probed = await probe(sourceOf(body));
-  if (probed.media === 'file') return other;
-  if (probed.media !== 'picture') return { ...other, ...(await probePlayableMedia(body, probed)) };
-  if (!isDecodable(probed)) return other;
+  if (probed.media === 'file') return asPlainFile;
+  if (probed.media !== 'picture')
+    return { ...asPlainFile, ...(await probePlayableMedia(body, probed)) };
+  if (!isDecodable(probed)) return asPlainFile;
   try {
     // Applies the Exif orientation.
     const picture = await createImageBitmap(body);
     const { height, width } = picture;
     const thumbnail = await createThumbnail(picture);
     picture.close();
-    if (Math.max(width, height) > PIXELS_MAX) return other;
-    return { ...other, media: 'picture', width, height, thumbnail };
+    if (Math.max(width, height) > PIXELS_MAX) return asPlainFile;
+    return { ...asPlainFile, media: 'picture', width, height, thumbnail };
   } catch {
     // The picture is corrupt, but can still be sent as a plain file.
-    return other;
+    return asPlainFile;
   }
 }
 
@@ -164,7 +165,7 @@ async function uprightWebp(webp: Blob): Promise<Blob | null> {
 }
 
 function isDecodable(size: Size | null | undefined): boolean {
-  return size !== null && size !== undefined && size.width * size.height <= DECODED_MAX;
+  return size !== null && size !== undefined && size.width * size.height <= DECODED_PIXELS_MAX;
 }
 
 /** Matches the extension to the content type, since other programs rely on it. */

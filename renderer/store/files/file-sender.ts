@@ -25,7 +25,7 @@ export type Caption = Pick<Sending, 'replyTo' | 'text'>;
 
 const NO_CAPTION: Caption = { text: '', replyTo: null };
 
-/** An app that still runs this long after it began to unload goes on, as after a cancelled logout. */
+/** If the app still runs this long after it began to unload, the unloading was cancelled, as by an aborted logout. */
 const UNLOAD_MS = 10_000;
 
 type OutgoingFile = DraftAttachment & { readonly sending: Sending };
@@ -65,8 +65,8 @@ export class FileSender {
     this.#unloadingUntil = performance.now() + UNLOAD_MS;
   }
 
-  /** Call it before the user's removal of a file: its caption is stored with the next file of its batch. */
-  handOnCaption({ group, id, sending }: DraftAttachment): void {
+  /** Moves a file's caption to the next file of its batch. Call it before removing the file. */
+  passCaptionToNextFile({ group, id, sending }: DraftAttachment): void {
     if (sending === null || sending.text === '') return;
     const next = this.#deps.store
       .getState()
@@ -81,11 +81,11 @@ export class FileSender {
     const { group, topic } = scope;
     // Capture the topic now: another may be selected by the time the upload starts.
     const state = this.#deps.store.getState();
-    const where = isDraftShown(state, scope)
+    const topicArg = isDraftShown(state, scope)
       ? topicFor(state, caption.replyTo)
       : topic && { topic };
     const batchSize = hasMailbox(state, group) ? files.length : 0;
-    const shared = { ...where, at: Date.now(), batchSize };
+    const shared = { ...topicArg, at: Date.now(), batchSize };
     const batch = files.map((file, index) => {
       const own = {
         ...(index === 0 ? caption : NO_CAPTION),
@@ -94,7 +94,7 @@ export class FileSender {
       return { ...file, sending: { ...shared, ...own } };
     });
     for (const { id, sending } of batch) this.#deps.update(id, { sending, uploadedBytes: 0 });
-    return this.#enqueue(() => this.#sendAll(group, batch, { ...caption, ...where }, false));
+    return this.#enqueue(() => this.#sendAll(group, batch, { ...caption, ...topicArg }, false));
   }
 
   /** Finishes the sends among the restored files. */
@@ -168,12 +168,12 @@ export class FileSender {
   ): Promise<Result<MessageId, PeerError> | string | null> {
     const { metadataOf, requests, update } = this.#deps;
     const { at: pressedAt, batchSize, wasProbed, ...message } = sending;
-    const seen = await metadataOf(id);
-    if (seen === undefined) return null;
+    const probed = await metadataOf(id);
+    if (probed === undefined) return null;
     // Hold back a file whose metadata could not be stripped, if the user sent it before the warning about that could be shown.
-    if (!wasProbed && seen.metadata === 'kept') return t.files.heldBack(sanitizeLine(file.name));
+    if (!wasProbed && probed.metadata === 'kept') return t.files.heldBack(sanitizeLine(file.name));
     const { metadata: _, ...fileMetadata } =
-      isUnchanged && seen.media === 'picture' ? plainFileMetadata(file) : seen;
+      isUnchanged && probed.media === 'picture' ? plainFileMetadata(file) : probed;
     const body = isUnchanged ? file : await bodyOf(file);
     const isReduced = fileMetadata.media === 'picture' && batchSize > 0;
     const reduced = isReduced ? await reducedPictureOf(file, batchSize) : null;
@@ -181,8 +181,8 @@ export class FileSender {
     if (!begun.ok) return begun;
     for (let at = 0; at < body.size; at += FILE_CHUNK_BYTES) {
       const bytes = new Uint8Array(await body.slice(at, at + FILE_CHUNK_BYTES).arrayBuffer());
-      const taken = await requests.appendToFileImport({ group, bytes });
-      if (!taken.ok) return taken;
+      const appended = await requests.appendToFileImport({ group, bytes });
+      if (!appended.ok) return appended;
       if (metadataOf(id) === undefined) {
         await requests.discardFileImport({ group });
         return null;

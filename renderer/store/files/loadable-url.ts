@@ -32,22 +32,22 @@ export function withLoadableUrl(address: string, load: (url: string) => void): (
   };
 }
 
-interface Shared {
+interface SharedUrl {
   url: string | undefined;
   free: () => void;
   readonly listeners: Set<() => void>;
 }
 
-const shared = new Map<string, Shared>();
+const sharedUrls = new Map<string, SharedUrl>();
 
 function subscribe(address: string, listener: () => void): () => void {
-  const isFirst = !shared.has(address);
-  const entry = shared.get(address) ?? {
+  const isFirst = !sharedUrls.has(address);
+  const entry = sharedUrls.get(address) ?? {
     url: undefined,
     free: () => undefined,
     listeners: new Set(),
   };
-  shared.set(address, entry);
+  sharedUrls.set(address, entry);
   entry.listeners.add(listener);
   if (isFirst) {
     entry.free = withLoadableUrl(address, (url) => {
@@ -59,9 +59,9 @@ function subscribe(address: string, listener: () => void): () => void {
     entry.listeners.delete(listener);
     // Revoke the URL in a microtask: an element that replaces this one has already rendered with the URL, and is about to subscribe.
     queueMicrotask(() => {
-      if (entry.listeners.size > 0 || shared.get(address) !== entry) return;
+      if (entry.listeners.size > 0 || sharedUrls.get(address) !== entry) return;
       entry.free();
-      shared.delete(address);
+      sharedUrls.delete(address);
     });
   };
 }
@@ -77,6 +77,6 @@ export function useLoadableUrl(address: string | null): string | undefined {
       (listener) => (needsBlob ? subscribe(address, listener) : () => undefined),
       [address, needsBlob],
     ),
-    () => (needsBlob ? shared.get(address)?.url : (address ?? undefined)),
+    () => (needsBlob ? sharedUrls.get(address)?.url : (address ?? undefined)),
   );
 }

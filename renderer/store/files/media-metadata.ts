@@ -28,13 +28,13 @@ export async function probePlayableMedia(
   try {
     player.src = address;
     // Not `loadeddata`, which iOS withholds until playback.
-    await next(player, 'loadedmetadata');
+    await nextEvent(player, 'loadedmetadata');
     const { duration, videoHeight: height, videoWidth: width } = player;
     // Chromium skips a video track that it can't decode, and plays the sound without an error.
     if (width === 0) return undecoded ?? { ...FILE, media: 'sound' };
     if (Math.max(width, height) > PIXELS_MAX) return FILE;
     player.currentTime = Math.min(FRAME_AT, duration / 2);
-    await next(player, 'seeked');
+    await nextEvent(player, 'seeked');
     const frame = await createImageBitmap(player);
     const thumbnail = await createThumbnail(frame);
     frame.close();
@@ -47,7 +47,7 @@ export async function probePlayableMedia(
   }
 }
 
-function next(player: HTMLVideoElement, event: 'loadedmetadata' | 'seeked'): Promise<unknown> {
+function nextEvent(player: HTMLVideoElement, event: 'loadedmetadata' | 'seeked'): Promise<unknown> {
   return new Promise((resolve, reject) => {
     player.addEventListener(event, resolve, { once: true });
     player.addEventListener('error', reject, { once: true });

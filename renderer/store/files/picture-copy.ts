@@ -10,9 +10,9 @@ export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
   picture.src = address;
   await picture.decode();
   const { naturalHeight, naturalWidth } = picture;
-  const share = Math.min(1, Math.sqrt(COPIED_PIXELS_MAX / (naturalWidth * naturalHeight)));
+  const scale = Math.min(1, Math.sqrt(COPIED_PIXELS_MAX / (naturalWidth * naturalHeight)));
   const [width, height] = [naturalWidth, naturalHeight].map((side) =>
-    Math.max(1, Math.floor(side * share)),
+    Math.max(1, Math.floor(side * scale)),
   ) as [number, number];
   const context = new OffscreenCanvas(width, height).getContext('2d');
   if (context === null) throw new Error('could not create a 2D canvas context');
@@ -22,10 +22,10 @@ export async function pixelsAt(address: string): Promise<Args<'copyPicture'>> {
   // The native clipboard expects BGRA with premultiplied alpha.
   for (let at = 0; at < data.length; at += 4) {
     const [red, blue] = [data[at] as number, data[at + 2] as number];
-    const cover = (data[at + 3] as number) / 255;
-    data[at] = blue * cover;
-    data[at + 1] = (data[at + 1] as number) * cover;
-    data[at + 2] = red * cover;
+    const alpha = (data[at + 3] as number) / 255;
+    data[at] = blue * alpha;
+    data[at + 1] = (data[at + 1] as number) * alpha;
+    data[at + 2] = red * alpha;
   }
   return { width, height, pixels: new Uint8Array(data.buffer) };
 }

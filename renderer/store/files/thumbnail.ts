@@ -8,7 +8,7 @@ import {
 import { encodeWebp } from './encode-webp.ts';
 
 /** Thumbnail sizes and qualities to try, best first. */
-const TRIES = [THUMBNAIL_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
+const THUMBNAIL_TRIES = [THUMBNAIL_PIXELS_MAX, 192, 128, 96, 64, 32].flatMap((pixels) =>
   [0.7, 0.4, 0.2].map((quality) => ({ pixels, quality })),
 );
 /** Sizes and qualities to try for a reduced picture, best first. */
@@ -25,7 +25,7 @@ export const NO_THUMBNAIL = new Uint8Array(0);
 
 /** The best thumbnail that fits into a record. */
 export async function createThumbnail(picture: ImageBitmap): Promise<Uint8Array> {
-  return (await encodeWithin(picture, TRIES, THUMBNAIL_BYTES_MAX)) ?? NO_THUMBNAIL;
+  return (await encodeWithin(picture, THUMBNAIL_TRIES, THUMBNAIL_BYTES_MAX)) ?? NO_THUMBNAIL;
 }
 
 /** The size limit for the reduced picture of one of `count` pictures that are sent together. */
@@ -44,21 +44,21 @@ export async function createReducedPicture(
 
 async function encodeWithin(
   picture: ImageBitmap,
-  tries: typeof TRIES,
+  tries: typeof THUMBNAIL_TRIES,
   bytesMax: number,
 ): Promise<Uint8Array | null> {
   for (const { pixels, quality } of tries) {
-    const share = Math.min(1, pixels / Math.max(picture.width, picture.height));
+    const scale = Math.min(1, pixels / Math.max(picture.width, picture.height));
     const [width, height] = [picture.width, picture.height].map((side) =>
-      Math.max(1, Math.round(side * share)),
+      Math.max(1, Math.round(side * scale)),
     ) as [number, number];
     const canvas = new OffscreenCanvas(width, height);
     const context = canvas.getContext('2d');
     if (context === null) return null;
     context.imageSmoothingQuality = 'high';
     context.drawImage(picture, 0, 0, width, height);
-    const small = await encodeWebp(canvas, quality);
-    if (small === null || small.length <= bytesMax) return small;
+    const encoded = await encodeWebp(canvas, quality);
+    if (encoded === null || encoded.length <= bytesMax) return encoded;
   }
   return null;
 }

@@ -27,7 +27,7 @@ export function useBackGesture(isOpen: boolean, onBack: () => void): void {
     // Adding the same listener again has no effect.
     window.addEventListener('popstate', onPopState);
     setLayers([...layers, layer]);
-    return () => setLayers(layers.filter((each) => each !== layer));
+    return () => setLayers(layers.filter((other) => other !== layer));
   }, [isActive]);
 }
 

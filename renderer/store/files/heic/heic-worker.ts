@@ -12,7 +12,7 @@ const JPEG_QUALITY = 0.9;
 async function convert(heic: Blob): Promise<Blob | null> {
   const bytes = new Uint8Array(await heic.arrayBuffer());
   const images = new (createLibheif().HeifDecoder)().decode(bytes);
-  const image = images.find((one) => one.is_primary()) ?? images[0];
+  const image = images.find((candidate) => candidate.is_primary()) ?? images[0];
   if (image === undefined) return null;
   // libheif applies crop and rotation, and leaves the colours in the photo's own space.
   const isWide = unlessMalformed(() => isDisplayP3(bytes.subarray(0, HEAD_BYTES))) === true;

@@ -21,7 +21,7 @@ const OFFER_AFTER_MS = 7 * DAY_MS;
 /** An admin on a phone is asked sooner: Safari erases an unused page after seven days, which may leave the group without an admin. */
 const PHONE_ADMIN_AFTER_MS = DAY_MS;
 
-/** An offer that the user lets pass stays for this long, and is then left out until {@link REPEAT_AFTER_MS} has passed. */
+/** An offer that the user ignores stays for this long, and is then hidden until {@link REPEAT_AFTER_MS} has passed. */
 const SHOWN_FOR_MS = HOUR_MS;
 const REPEAT_AFTER_MS = 90 * DAY_MS;
 const SHOWN_AT_KEY = 'lockstep recovery offered';
@@ -46,7 +46,7 @@ function isOffered({ app, status }: ChatState, isTouch: boolean): boolean {
 export function RecoveryPrompt() {
   const isTouch = useIsTouch();
   const hasRoom = useMediaQuery('(min-height: 480px)');
-  const isDue = useChat((state) => isOffered(state, isTouch) && !wasPassedOver());
+  const isDue = useChat((state) => isOffered(state, isTouch) && !wasIgnoredRecently());
   if (!isDue || !hasRoom) return null;
   return (
     <Banner kind="recovery">
@@ -59,7 +59,7 @@ function msSinceShown(): number {
   return Date.now() - Number(tryStorage(() => localStorage.getItem(SHOWN_AT_KEY)));
 }
 
-function wasPassedOver(): boolean {
+function wasIgnoredRecently(): boolean {
   const ms = msSinceShown();
   return ms > SHOWN_FOR_MS && ms < REPEAT_AFTER_MS;
 }
@@ -82,7 +82,7 @@ function RecoveryHint() {
 }
 
 /** Names the groups that have refused a restore. They leave no card in the list. */
-export function RestoreRefusal() {
+export function RestoreRefusedNotice() {
   const { dismissRecoveryNotice } = useActions();
   const refused = useChat(({ app }) => app.recovery?.refused);
   if (refused === undefined || refused.length === 0) return null;

@@ -10,7 +10,7 @@ import { ChatProvider } from '../../store/store-context.tsx';
 import { createFakeBridge } from '../../testing/fake-bridge.ts';
 import { appView, club, keyOf, settings, snapshot } from '../../testing/samples.ts';
 import { Banner } from '../../ui/banner.tsx';
-import { DayAndNightPrompt } from './day-and-night-prompt.tsx';
+import { AlwaysOnForPhonesPrompt } from './always-on-for-phones-prompt.tsx';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
 const NEXT = 'next note';
@@ -29,7 +29,7 @@ async function show(status: Partial<PeerStatus> = {}, app: Partial<AppView> = {}
   await expect.poll(() => chat.store.getState().phase.kind).toBe('open');
   render(
     <ChatProvider chat={chat}>
-      <DayAndNightPrompt />
+      <AlwaysOnForPhonesPrompt />
       <Banner kind="recovery">{NEXT}</Banner>
     </ChatProvider>,
   );

@@ -20,7 +20,7 @@ function isOffered({ app, status }: ChatState): boolean {
   return self?.admin === true && self.invitedBy === undefined;
 }
 
-export function DayAndNightPrompt() {
+export function AlwaysOnForPhonesPrompt() {
   const [, choose] = useSettings();
   if (!useChat(isOffered)) return null;
   const answer = (alwaysOn: boolean): void => choose({ alwaysOn });

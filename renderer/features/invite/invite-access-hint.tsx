@@ -7,14 +7,14 @@ import type { OwnInvite } from './use-invites.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 
-/** Such an invite was made while the founder was alone, so its preview keeps the intro. */
+/** Whether this invite admitted the group's first guest. It was then made while the founder was alone, so its preview keeps the intro. */
 function hasAdmittedFirstGuest({ status }: ChatState, { key, maker }: OwnInvite): boolean {
-  const guests = (status?.members ?? []).filter((one) => personKeyOf(one) !== maker);
+  const guests = (status?.members ?? []).filter((member) => personKeyOf(member) !== maker);
   const [first] = guests.toSorted((a, b) => (a.admittedAt ?? 0) - (b.admittedAt ?? 0));
   return first?.invitedWith === key;
 }
 
-export function TrustLine(props: {
+export function InviteAccessHint(props: {
   readonly invite: OwnInvite;
   /** The result of copying, announced before the sentence; null until there is one. */
   readonly outcome?: string | null;

@@ -14,24 +14,24 @@ import { ComposerHint } from '../composer/composer-hint.tsx';
 import { isMailboxOffered } from '../mailbox/mailbox-prompt.tsx';
 import { Banner } from '../../ui/banner.tsx';
 
-export function AlwaysOnLine({ health }: { readonly health: GroupHealth | null }) {
+export function AlwaysOnPrompt({ health }: { readonly health: GroupHealth | null }) {
   const { openDialog } = useActions();
   const [settings, choose] = useSettings();
   const hasUnsent = useChat((state) => state.writtenWhileAlone.size > 0);
   const hasMailbox = useChat((state) => usesMailbox(state.status) || isMailboxOffered(state));
-  const isOfUse =
+  const isUseful =
     settings.alwaysOn === null && health?.kind === 'alone' && hasUnsent && !hasMailbox;
   const { runsInBackground } = useCapabilities();
-  if (!isOfUse || !runsInBackground) return null;
-  const end = () => choose({ alwaysOn: false });
+  if (!isUseful || !runsInBackground) return null;
+  const dismiss = () => choose({ alwaysOn: false });
   return (
     <Banner kind="always-on">
-      <ComposerHint Icon={Plug} onClose={end}>
+      <ComposerHint Icon={Plug} onClose={dismiss}>
         {t.alwaysOn.offer}{' '}
         <Button
           look="link"
           onClick={() => {
-            end();
+            dismiss();
             openDialog({ kind: 'always-on' });
           }}
         >

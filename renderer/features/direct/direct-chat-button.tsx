@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import './direct.css';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
-export function WriteTo(props: {
+export function DirectChatButton(props: {
   readonly status: PeerStatus;
   readonly who: PersonKey;
   readonly name: string;
