@@ -47,9 +47,7 @@ interface AppDiscoveryDeps {
 }
 
 interface PendingInviteRequest {
-  readonly id: number;
-  readonly group: GroupRef;
-  readonly asker: InviteRequester;
+  readonly view: NearbyView['asker'];
   readonly answer: (isAccepted: boolean) => void;
 }
 
@@ -58,7 +56,8 @@ export class AppDiscovery {
   /** The peers that look for members, each with the function that stops its search. */
   readonly #seekers = new Map<DiscoveringPeer, () => void>();
   readonly #visible = new Map<GroupRef, { readonly until: number; readonly hide: () => void }>();
-  #inviteRequests: readonly PendingInviteRequest[] = [];
+  /** By id, the oldest first. */
+  readonly #inviteRequests = new Map<number, PendingInviteRequest>();
   #ownRequest: NearbyView['asked'] = null;
   #abort = new AbortController();
   #nearby: LocalDiscovery | null = null;
@@ -122,24 +121,14 @@ export class AppDiscovery {
   }
 
   view(): NearbyView {
-    const [first] = this.#inviteRequests;
+    const [first] = this.#inviteRequests.values();
+    const groups = this.#nearby?.groups() ?? [];
     return {
-      groups: (this.#nearby?.groups() ?? []).map(({ id, name }) => ({
-        id,
-        name: sanitizeLine(name),
-      })),
+      groups: groups.map(({ id, name }) => ({ id, name: sanitizeLine(name) })),
       search: this.#search,
       asked: this.#ownRequest,
       visible: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
-      asker:
-        first === undefined
-          ? null
-          : {
-              id: first.id,
-              group: first.group,
-              name: sanitizeLine(first.asker.name),
-              number: first.asker.number,
-            },
+      asker: first?.view ?? null,
     };
   }
 
@@ -184,25 +173,22 @@ export class AppDiscovery {
 
   /** Accepts or refuses a pending invite request. */
   answerInviteRequest({ asker, isAccepted }: Args<'answerInviteRequest'>): null {
-    this.#inviteRequests.find(({ id }) => id === asker)?.answer(isAccepted);
+    this.#inviteRequests.get(asker)?.answer(isAccepted);
     return null;
   }
 
   async #decide(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
-    if (
-      this.#inviteRequests.length >= REQUESTS_MAX ||
-      !this.#requestLimit.tryTake(1, performance.now())
-    )
-      return null;
-    this.#lastId += 1;
-    const id = this.#lastId;
-    this.#deps.onInviteRequest(ref, sanitizeLine(asker.name));
+    const isFull = this.#inviteRequests.size >= REQUESTS_MAX;
+    if (isFull || !this.#requestLimit.tryTake(1, performance.now())) return null;
+    const id = ++this.#lastId;
+    const view = { id, group: ref, name: sanitizeLine(asker.name), number: asker.number };
+    this.#deps.onInviteRequest(ref, view.name);
     const isAccepted = await new Promise<boolean>((answer) => {
-      this.#inviteRequests = [...this.#inviteRequests, { id, group: ref, asker, answer }];
+      this.#inviteRequests.set(id, { view, answer });
       void asker.gone.then(() => answer(false));
       this.#deps.onChanged();
     });
-    this.#inviteRequests = this.#inviteRequests.filter((each) => each.id !== id);
+    this.#inviteRequests.delete(id);
     this.#deps.onChanged();
     return isAccepted ? this.#deps.inviteTo(ref) : null;
   }

@@ -3,8 +3,7 @@
  * in another group. If blobs were shared across groups, a member who knows a digest could obtain the file by naming that digest.
  */
 import { t } from '../../shared/i18n/texts.ts';
-import type { Answer, Args } from '../../shared/ipc/requests.ts';
-import { REQUESTS } from '../../shared/ipc/requests.ts';
+import { type Answer, type Args, REQUESTS } from '../../shared/ipc/requests.ts';
 import type { GroupManager } from './group-manager.ts';
 
 export async function forwardFile(
@@ -13,9 +12,7 @@ export async function forwardFile(
 ): Promise<Answer<'forwardFile'>> {
   const source = manager.get(from)?.openGroup ?? null;
   const target = manager.get(to)?.openGroup ?? null;
-  if (source === null || target === null) {
-    return REQUESTS.forwardFile.fallback(t.errors.notOpen);
-  }
+  if (source === null || target === null) return REQUESTS.forwardFile.fallback(t.errors.notOpen);
   const file = await source.queries.fileOf(message);
   const whole = source.files.completeFile(message);
   if (file === null || whole === null) return REQUESTS.forwardFile.fallback(t.files.notHere);

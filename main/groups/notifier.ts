@@ -98,9 +98,10 @@ export class Notifier {
     // With the window focused, the group list already shows what was missed.
     if (isFocused() && (isOnScreen || incoming.isMissed)) return;
     if (incoming.isMissed) {
-      if (this.#missed === null)
-        this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => this.#summarise(0));
-      this.#missed ??= new Map();
+      if (this.#missed === null) {
+        this.#missed = new Map();
+        this.#summariseWhenQuiet(this.#missed, 0);
+      }
       this.#missed.set(incoming.message, incoming);
       return;
     }
@@ -140,31 +141,29 @@ export class Notifier {
 
   /** Notifies of an invite request from the local network. */
   onInviteRequest(ref: GroupRef, title: string, name: string): void {
-    const { isFocused, settings, show } = this.#deps;
-    const { notifications, previews } = settings();
-    if (isFocused() || notifications === 'off') return;
-    const body = t.nearby.wantsIn(previews ? name : t.common.somebody, sanitizeLine(title));
-    this.#shown.delete(ref);
-    show({ title, body, group: ref, message: null, isSummary: false });
+    if (this.#deps.isFocused()) return;
+    const who = this.#deps.settings().previews ? name : t.common.somebody;
+    this.#showNotice(ref, title, t.nearby.wantsIn(who, sanitizeLine(title)));
   }
 
   /** Notifies of an invitation to a direct chat, which has come through the group `ref`. */
   onChatInvitation(ref: GroupRef, name: string): void {
-    const { isFocused, settings, show } = this.#deps;
-    const { notifications, previews } = settings();
-    if (isFocused() || notifications === 'off') return;
-    const body = t.direct.wantsToWrite(previews ? sanitizeLine(name) : t.common.somebody);
-    this.#shown.delete(ref);
-    show({ title: 'Lockstep', body, group: ref, message: null, isSummary: false });
+    if (this.#deps.isFocused()) return;
+    const who = this.#deps.settings().previews ? sanitizeLine(name) : t.common.somebody;
+    this.#showNotice(ref, 'Lockstep', t.direct.wantsToWrite(who));
   }
 
   /** Notifies that the user has been admitted to a group. `title` is empty if the group's name is unknown. */
   onAdmitted(ref: GroupRef, title: string): void {
-    const { isFocused, isSelected, settings, show } = this.#deps;
-    if ((isFocused() && isSelected(ref)) || settings().notifications === 'off') return;
-    const words = { title: title === '' ? 'Lockstep' : sanitizeLine(title), body: t.joining.isIn };
+    if (this.#deps.isFocused() && this.#deps.isSelected(ref)) return;
+    this.#showNotice(ref, title === '' ? 'Lockstep' : sanitizeLine(title), t.joining.isIn);
+  }
+
+  /** Shows a notification that is about no message, unless notifications are off. */
+  #showNotice(ref: GroupRef, title: string, body: string): void {
+    if (this.#deps.settings().notifications === 'off') return;
     this.#shown.delete(ref);
-    show({ ...words, group: ref, message: null, isSummary: false });
+    this.#deps.show({ title, body, group: ref, message: null, isSummary: false });
   }
 
   /** Clears a group's notifications because the user has read it, on this device or on another. */
@@ -210,16 +209,12 @@ export class Notifier {
   }
 
   /** Shows the summary once missed messages stop arriving; a long catch-up takes a while. */
-  #summarise(before: number): void {
-    const missed = this.#missed;
-    if (missed === null) return;
-    const { size } = missed;
-    if (size > before) {
-      this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => this.#summarise(size));
-      return;
-    }
-    this.#missed = null;
-    if (!this.#deps.isFocused()) this.#show(null, missed);
+  #summariseWhenQuiet(missed: Batch, sizeBefore: number): void {
+    this.#timeouts.after(SUMMARY_DEBOUNCE_MS, () => {
+      if (missed.size > sizeBefore) return this.#summariseWhenQuiet(missed, missed.size);
+      this.#missed = null;
+      if (!this.#deps.isFocused()) this.#show(null, missed);
+    });
   }
 
   /** Shows a group's batch, or for null the summary of all groups. */

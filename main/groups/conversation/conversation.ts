@@ -58,12 +58,7 @@ export type ConversationListener = UnreadTrackerDeps['listener'] &
 export const FIRST_ROW_GENERATION = 1;
 
 /** App-wide counter, so that every row generation has a unique id. */
-let rowGenerations = FIRST_ROW_GENERATION - 1;
-
-function newRowGeneration(): number {
-  rowGenerations += 1;
-  return rowGenerations;
-}
+let nextRowGeneration = FIRST_ROW_GENERATION;
 
 export class Conversation {
   readonly unread: UnreadTracker;
@@ -287,44 +282,30 @@ export class Conversation {
     return known?.author ?? null;
   }
 
-  #onChange({
-    trailingProtocol,
-    isRenumbered,
-    newest,
-    rowCount,
-    rows,
-    seq,
-    topicChange,
-    skipped,
-    listNotices,
-  }: ViewChange): void {
+  #onChange(change: ViewChange): void {
+    const { isRenumbered, newest, rowCount, rows, seq, topicChange, trailingProtocol } = change;
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
     const isNew = isRenumbered || (topicChange === null && this.#topic !== null);
-    const rowGeneration = isNew ? newRowGeneration() : this.#allTopics.rowGeneration;
+    const rowGeneration = isNew ? nextRowGeneration++ : this.#allTopics.rowGeneration;
     const known = isRenumbered ? rows : [...this.#receivedRows, ...rows];
-    this.#allTopics = {
-      rowGeneration,
-      seq,
-      rowCount,
-      trailingProtocol,
-      rows: lastRows(known, rowCount),
-    };
-    const lacksLastRow = this.#allTopics.rows.length === 0;
+    const cached = lastRows(known, rowCount);
+    this.#allTopics = { rowGeneration, seq, rowCount, trailingProtocol, rows: cached };
+    const lacksLastRow = cached.length === 0;
     this.#receivedRows = lacksLastRow
       ? known.filter(({ rowIndex }) => rowIndex > rowCount - CACHED_ROWS_MAX)
-      : this.#allTopics.rows;
+      : cached;
     if (newest?.id !== this.#newest?.id) this.unread.trackNewTexts();
     this.#newest = newest;
     if (topicChange === null) this.#topic = null;
     const update =
       topicChange === null
-        ? { ...this.#allTopics, rows, skipped }
+        ? { ...this.#allTopics, rows, skipped: change.skipped }
         : this.#onTopicChange(topicChange, seq);
     const marks = { missedTo: this.#missedTo, readTo: this.unread.unreadAfterSeq };
     this.#deps.listener.onRowsChanged({ ...update, finalized, ...marks });
-    for (const notice of listNotices) this.#deps.listener.onListNotice(notice);
+    for (const notice of change.listNotices) this.#deps.listener.onListNotice(notice);
     this.unread.recountSoon();
     this.#onProjected();
   }
@@ -334,15 +315,9 @@ export class Conversation {
     const { isRenumbered, isShifted, rowCount, rows, skipped, topic } = change;
     const before = isRenumbered ? null : this.#topic;
     const known = before === null || isShifted ? rows : [...before.rows, ...rows];
-    const rowGeneration = before?.rowGeneration ?? newRowGeneration();
-    this.#topic = {
-      rowGeneration,
-      topic,
-      seq,
-      rowCount,
-      trailingProtocol: null,
-      rows: lastRows(known, rowCount),
-    };
+    const rowGeneration = before?.rowGeneration ?? nextRowGeneration++;
+    const cached = lastRows(known, rowCount);
+    this.#topic = { rowGeneration, topic, seq, rowCount, trailingProtocol: null, rows: cached };
     return { ...this.#topic, rows, skipped, ...(isShifted && { isShifted }) };
   }
 }

@@ -88,7 +88,7 @@ export class IncomingMessages {
 
   async #reportText(row: PendingMessageRow & { readonly kind: 'text' }): Promise<void> {
     const { author, id: message, re, sentAt } = row;
-    const { isBehind, selfPerson } = this.#deps;
+    const { isBehind, listener, selfPerson } = this.#deps;
     // Age alone is not enough, because the author's clock may be slow.
     const isMissed = isBehind() && wallNow() - sentAt > MISSED_AFTER_MS;
     let isMention = isMentioned(row, selfPerson);
@@ -102,14 +102,6 @@ export class IncomingMessages {
       this.#conversation.unread.trackMention(message);
     const text = messageSummaryOf(row);
     const isInOtherTopic = !this.#conversation.showsTopic(row.topic);
-    this.#deps.listener.onUnread({
-      author,
-      message,
-      sentAt,
-      text,
-      isMention,
-      isMissed,
-      isInOtherTopic,
-    });
+    listener.onUnread({ author, message, sentAt, text, isMention, isMissed, isInOtherTopic });
   }
 }

@@ -219,23 +219,20 @@ export class UnreadTracker {
 
   /** Marks a topic's pending messages as read. `ReadState` persists the read position for its final ones. */
   markReadIn(topic: TopicId): void {
-    const read = this.#source.pending.folded.messages
-      .filter((message) => message.topic === topic)
-      .map(({ id }) => id);
+    const { pending } = this.#source;
+    const inTopic = pending.folded.messages.filter((message) => message.topic === topic);
     // Keep the ids that were read earlier: those messages may have become final in a topic that the user has not viewed since.
     const earlier = [...this.#readIds];
-    const final = earlier.filter((id) => !this.#source.pending.has(id)).slice(-UNREAD_MAX);
-    this.#readIds = new Set([
-      ...final,
-      ...earlier.filter((id) => this.#source.pending.has(id)),
-      ...read,
-    ]);
+    const final = earlier.filter((id) => !pending.has(id)).slice(-UNREAD_MAX);
+    const stillPending = earlier.filter((id) => pending.has(id));
+    this.#readIds = new Set([...final, ...stillPending, ...inTopic.map(({ id }) => id)]);
     this.recountSoon();
   }
 
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
-    const { query } = this.#source.view();
+    const { pending, view } = this.#source;
+    const { query } = view();
     const { topics, ...readState } = this.#deps.topicReadState();
     const criteria = {
       after: this.unreadAfterSeq,
@@ -243,9 +240,7 @@ export class UnreadTracker {
       sentAfter: this.#deps.readAsGuestUntil,
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
-      except: [...this.#readIds].filter(
-        (id) => !this.#source.pending.has(id) || this.#source.pending.isFinal(id),
-      ),
+      except: [...this.#readIds].filter((id) => !pending.has(id) || pending.isFinal(id)),
       ...readState,
     };
     const topic = this.#source.topic();

@@ -1,5 +1,5 @@
 /**
- * The draft of one topic: the composer's text, plus submitted messages that the peer has not accepted (stored durably) yet. Both are
+ * The draft of one topic, or of a group's view of all topics: the composer's text, plus submitted messages that the peer has not accepted (stored durably) yet. Both are
  * persisted, so that they reappear in the composer after a crash or quit. An accepted message is removed from the draft; a rejected one
  * returns to the composer.
  */
@@ -7,14 +7,13 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { TopicId } from '../../../shared/model.ts';
 import type { SettingsStore } from '../settings/settings-store.ts';
 
-/** The draft of one topic, or of a group's view of all topics. */
 export class ComposerDraft {
   readonly #drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>;
   readonly #group: GroupRef;
   readonly #topic: TopicId | undefined;
   readonly #inFlight: string[] = [];
   /** Rejected texts that the composer does not show yet, in order. */
-  #rejected: readonly string[] = [];
+  #rejected: string[] = [];
   #text: string;
 
   constructor(drafts: Pick<SettingsStore, 'draft' | 'saveDraft'>, ref: GroupRef, topic?: TopicId) {
@@ -38,7 +37,7 @@ export class ComposerDraft {
 
   /** Returns an unsent text to the composer, above its current text. */
   restoreUnsent(text: string): void {
-    this.#rejected = [...this.#rejected, text];
+    this.#rejected.push(text);
     this.#save();
   }
 
@@ -51,7 +50,7 @@ export class ComposerDraft {
     this.#save();
     const known = await outcome;
     this.#inFlight.splice(this.#inFlight.indexOf(text), 1);
-    if (!known.ok) this.#rejected = [...this.#rejected, text];
+    if (!known.ok) this.#rejected.push(text);
     this.#save();
     return known;
   }

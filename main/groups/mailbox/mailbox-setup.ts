@@ -48,19 +48,17 @@ export class MailboxSetup {
     const relays =
       own === null
         ? ok(await provider.findWorking([]))
-        : await probeOwnServers(own, RELAY_RULES, provider);
+        : await probeOwnServers(own, RELAY_RULES, (url) => provider.probe(url));
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
-    const chosen = await this.#run(({ mailbox }) =>
-      mailbox.servers.chooseRelays({ relays: relays.value }),
-    );
+    const chosen = await this.#setRelays(relays.value);
     if (chosen.ok && search !== null) void this.#adopt(search);
     return chosen;
   }
 
   switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
     this.#search = null;
-    return this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: [] }));
+    return this.#setRelays([]);
   }
 
   async chooseFileServers({
@@ -75,9 +73,7 @@ export class MailboxSetup {
     const servers =
       own === null
         ? ok(await provider.findFileServers())
-        : await probeOwnServers(own, FILE_SERVER_RULES, {
-            probe: (url) => provider.probeFileServer(url),
-          });
+        : await probeOwnServers(own, FILE_SERVER_RULES, (url) => provider.probeFileServer(url));
     if (!servers.ok) return notReady(servers.error);
     if (servers.value.length === 0) return notReady(t.fileServerErrors.nonePasses);
     return this.#setFileServers(servers.value);
@@ -147,16 +143,12 @@ export class MailboxSetup {
     if (fresh.length === 0 || current.join() !== before.join()) return;
     const dropped = failing.slice(0, fresh.length);
     const next = [...before.filter((url) => !dropped.includes(url)), ...fresh].slice(-RELAYS_MAX);
-    const chosen = await this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays: next }));
+    const chosen = await this.#setRelays(next);
     logger.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
   }
 
   get #status(): PeerStatus['mailbox'] {
     return this.#context.peerHandle?.status().mailbox;
-  }
-
-  get #usesFileServers(): boolean {
-    return (this.#status?.fileServers ?? []).length > 0;
   }
 
   /** Checks the user's permission before the peer does, because probing already contacts servers. */
@@ -176,8 +168,13 @@ export class MailboxSetup {
    */
   async #adopt(search: Promise<readonly string[]>): Promise<void> {
     const servers = await search;
-    if (this.#search === search && servers.length > 0 && !this.#usesFileServers)
+    const usesFileServers = (this.#status?.fileServers ?? []).length > 0;
+    if (this.#search === search && servers.length > 0 && !usesFileServers)
       await this.#setFileServers(servers);
+  }
+
+  #setRelays(relays: readonly string[]): Promise<Result<null, PeerError>> {
+    return this.#run(({ mailbox }) => mailbox.servers.chooseRelays({ relays }));
   }
 
   #setFileServers(servers: readonly string[]): Promise<Result<null, PeerError>> {

@@ -5,7 +5,6 @@ import { FILE_SERVERS_MAX, isFileServerUrl } from '../../../shared/record/file-s
 import { isRelayUrl, RELAYS_MAX } from '../../../shared/record/mailbox.ts';
 import type { ServerProbe } from '../../../shared/status/mailbox.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
-import type { Relays } from '../../peer/network/nostr-relays.ts';
 
 type FailedProbe = ServerProbe & { readonly result: Exclude<ServerProbe['result'], 'keeps'> };
 
@@ -38,7 +37,7 @@ export const FILE_SERVER_RULES: AddressRules = {
 export async function probeOwnServers(
   typed: string,
   rules: AddressRules,
-  provider: Pick<Relays, 'probe'>,
+  probeServer: (url: string) => Promise<ServerProbe>,
 ): Promise<Result<readonly string[], string>> {
   const urlOf = (word: string): string =>
     (word.includes('://') ? word : `${rules.defaultScheme}://${word}`)
@@ -49,7 +48,7 @@ export async function probeOwnServers(
   if (malformed !== undefined) return err(rules.describeMalformed(malformed));
   const urls = [...new Set(words.map(urlOf))];
   if (urls.length > rules.max) return err(t.mailbox.own.tooMany(rules.max));
-  const probes = await Promise.all(urls.map((url) => provider.probe(url)));
+  const probes = await Promise.all(urls.map((url) => probeServer(url)));
   const failed = probes.filter((probe): probe is FailedProbe => probe.result !== 'keeps');
   return failed.length === 0 ? ok(urls) : err(failed.map(rules.describeFailure).join(' '));
 }

@@ -62,10 +62,8 @@ export class ConversationQueries {
   search(args: GroupArgs<'search'>): Promise<Answer<'search'>> {
     const { conversation, peer } = this.#deps;
     const { members, topics = [] } = peer.status();
-    const [names, pendingHidings] = [
-      windowNamesOf(members),
-      pendingHidingsOf(conversation.pending),
-    ];
+    const names = windowNamesOf(members);
+    const pendingHidings = pendingHidingsOf(conversation.pending);
     return conversation.query({ kind: 'search', ...args, names, topics, pendingHidings });
   }
 

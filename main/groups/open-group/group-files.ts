@@ -59,7 +59,7 @@ export class GroupFiles {
     reduced,
     text,
     topic,
-    unlessSentSince = Infinity,
+    unlessSentSince,
     ...attachment
   }: GroupArgs<'sendFile'>): Promise<Answer<'sendFile'>> {
     return catchingDiskErrors(async () => {
@@ -68,15 +68,15 @@ export class GroupFiles {
       if (fileImport === null) return notReady(t.files.notTaken);
       const { size } = fileImport;
       const file = { ...attachment, size, digest: await fileImport.end() };
-      const sent = this.#conversation
-        .ownMessagesSince(unlessSentSince)
-        .find(
-          (own) =>
-            own.file?.digest === file.digest &&
-            own.file.name === file.name &&
-            own.text === text &&
-            own.topic === topic,
-        );
+      const earlier =
+        unlessSentSince === undefined ? [] : this.#conversation.ownMessagesSince(unlessSentSince);
+      const sent = earlier.find(
+        (own) =>
+          own.file?.digest === file.digest &&
+          own.file.name === file.name &&
+          own.text === text &&
+          own.topic === topic,
+      );
       if (sent !== undefined) return ok(sent.id);
       const { messages } = await this.#peer.whenRunning();
       return localised(

@@ -5,16 +5,12 @@ import { type InviteView, isInviteUsable } from '../../../shared/model.ts';
 import { INVITE_GRACE_MS } from '../../../shared/status/mailbox.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { ok } from '../../../shared/util/result.ts';
-import type { Peer } from '../../peer/assembly/peer.ts';
 import { wallNow } from '../../util/clock.ts';
+import { localised } from '../error-text.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 
 export interface GroupInvitesDeps {
   readonly peer: PeerHandle;
-  /** See `OpenGroup.run`. */
-  readonly run: (
-    command: (peer: Peer) => Promise<Answer<'makeInvite'>>,
-  ) => Promise<Answer<'makeInvite'>>;
   /** The URL of the site, which the user may change; null if there is none. */
   readonly site: () => string | null;
 }
@@ -27,8 +23,9 @@ export class GroupInvites {
   }
 
   async makeInvite(terms: GroupArgs<'makeInvite'>): Promise<Answer<'makeInvite'>> {
-    const made = await this.#deps.run(({ membership }) => membership.makeInvite(terms));
-    return made.ok ? ok(this.#withSiteLink(made.value)) : made;
+    const { membership } = await this.#deps.peer.whenRunning();
+    const made = await membership.makeInvite(terms);
+    return made.ok ? ok(this.#withSiteLink(made.value)) : localised(made);
   }
 
   getInvites(): Answer<'getInvites'> {
@@ -54,7 +51,8 @@ export class GroupInvites {
   /** A single-use `lockstep:` invite link that is valid for a day; null if none can be made now. */
   async makeSingleUseLink(): Promise<string | null> {
     const terms = { uses: 1, until: wallNow() + DAY_MS };
-    const made = await this.#deps.run(({ membership }) => membership.makeInvite(terms));
+    const { membership } = await this.#deps.peer.whenRunning();
+    const made = await membership.makeInvite(terms);
     return made.ok ? made.value.link : null;
   }
 

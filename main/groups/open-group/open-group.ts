@@ -11,7 +11,7 @@ import { GroupInvites, type GroupInvitesDeps } from './group-invites.ts';
 import { KeyVerification, type KeyVerificationDeps } from './key-verification.ts';
 
 type OpenGroupDeps = Omit<ConversationQueriesDeps, 'files'> &
-  Omit<GroupInvitesDeps, 'run'> &
+  GroupInvitesDeps &
   KeyVerificationDeps;
 
 export class OpenGroup {
@@ -22,13 +22,13 @@ export class OpenGroup {
   readonly queries: ConversationQueries;
   readonly verification: KeyVerification;
 
-  constructor(options: OpenGroupDeps) {
-    this.peer = options.peer;
-    this.conversation = options.conversation;
-    this.files = new GroupFiles(options.peer, options.conversation);
-    this.invites = new GroupInvites({ ...options, run: (command) => this.run(command) });
-    this.queries = new ConversationQueries({ ...options, files: this.files });
-    this.verification = new KeyVerification(options);
+  constructor(deps: OpenGroupDeps) {
+    this.peer = deps.peer;
+    this.conversation = deps.conversation;
+    this.files = new GroupFiles(deps.peer, deps.conversation);
+    this.invites = new GroupInvites(deps);
+    this.queries = new ConversationQueries({ ...deps, files: this.files });
+    this.verification = new KeyVerification(deps);
   }
 
   /** Loads the conversation, and selects `topic`, unless a fork has dropped it. */

@@ -17,31 +17,26 @@ export function unfinishedFilesWarning(): ClosingQuestion {
 
 /** Null if everything is replicated. The warning names unsent messages before files, since a file is not sent without its message. */
 export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuestion | null {
-  const about = (what: 'files' | 'messages'): readonly [number, readonly string[]] => [
-    groups.reduce((sum, group) => sum + group[what], 0),
-    groups.filter((group) => group[what] > 0).map(({ name }) => sanitizeLine(name)),
-  ];
-  const [messages, files] = [about('messages'), about('files')];
-  const { close, keepRunning, question } = t.closing;
-  if (messages[0] > 0) {
+  const tally = (kind: 'files' | 'messages'): { count: number; names: readonly string[] } => ({
+    count: groups.reduce((sum, group) => sum + group[kind], 0),
+    names: groups.filter((group) => group[kind] > 0).map(({ name }) => sanitizeLine(name)),
+  });
+  const [messages, files] = [tally('messages'), tally('files')];
+  const { close, guests, keepRunning, question } = t.closing;
+  const aboutFiles = files.count > 0 ? t.closing.files.question(files.count, files.names) : null;
+  if (messages.count > 0) {
     const isByMail = groups.every((group) => group.messages === 0 || group.isByMail === true);
-    const words = isByMail ? t.mailbox.closing : t.closing.body;
-    const detail = files[0] > 0 ? `${words} ${t.closing.files.question(...files)}` : words;
-    return { message: question(...messages), detail, buttons: [keepRunning, close(messages[0])] };
-  }
-  const guests = groups.reduce((sum, { unwelcomed = 0 }) => sum + unwelcomed, 0);
-  if (guests > 0) {
-    const { body, question: message } = t.closing.guests;
+    const body = isByMail ? t.mailbox.closing : t.closing.body;
     return {
-      message: message(guests),
-      detail: body,
-      buttons: [keepRunning, t.closing.files.close],
+      message: question(messages.count, messages.names),
+      detail: aboutFiles === null ? body : `${body} ${aboutFiles}`,
+      buttons: [keepRunning, close(messages.count)],
     };
   }
-  if (files[0] === 0) return null;
-  return {
-    message: t.closing.files.question(...files),
-    detail: t.closing.files.body,
-    buttons: [keepRunning, t.closing.files.close],
-  };
+  const buttons: ClosingQuestion['buttons'] = [keepRunning, t.closing.files.close];
+  const guestCount = groups.reduce((sum, { unwelcomed = 0 }) => sum + unwelcomed, 0);
+  if (guestCount > 0) return { message: guests.question(guestCount), detail: guests.body, buttons };
+  return aboutFiles === null
+    ? null
+    : { message: aboutFiles, detail: t.closing.files.body, buttons };
 }

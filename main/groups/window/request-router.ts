@@ -93,10 +93,7 @@ function inApp<Table extends Partial<typeof ipc.REQUESTS>>(
 type HandlerOf<Owner, Table> = (owner: Owner) => NoInfer<HandlersInGroup<Table>>;
 
 function inGroup<Table>(table: Table, handlerOf: HandlerOf<GroupSession, Table>): Route<Table> {
-  return {
-    table,
-    answer: withGroup((session, name, args) => call(handlerOf(session), name, args)),
-  };
+  return { table, answer: withGroup((group, name, args) => call(handlerOf(group), name, args)) };
 }
 
 function inOpenGroup<Table>(table: Table, handlerOf: HandlerOf<OpenGroup, Table>): Route<Table> {

@@ -83,11 +83,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     ...requested
   }: JoinForm): Promise<Result<null, FormError>> {
     if (isDeviceOrPairingLink(invite)) return err(notAnInvitation());
-    const route = joinRouteOf({
-      seeds: seed === '' ? [] : [seed],
-      invite: invite === '' ? null : invite,
-      code: code === '' ? null : code,
-    });
+    const seeds = seed === '' ? [] : [seed];
+    const route = joinRouteOf({ seeds, invite: invite || null, code: code || null });
     if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return ok(null);
     return this.#join(requested, route);
   }

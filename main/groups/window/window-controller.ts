@@ -174,7 +174,7 @@ export class WindowController
     const warning = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
     const snapshot = this.peekSnapshot(ref);
-    return snapshot === null ? null : { ...snapshot, warning: warning };
+    return snapshot === null ? null : { ...snapshot, warning };
   }
 
   /** Returns a group's snapshot without changing any state. It omits the stored error that the user has not seen yet. */

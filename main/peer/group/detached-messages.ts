@@ -175,10 +175,8 @@ export class DetachedMessages implements MessageListener {
     if (isControlRecord(body)) this.#controlBytes += body.length;
     const target = deletedIdIn(body);
     if (target !== null) {
-      this.#deletions.set(
-        target,
-        (this.#deletions.get(target) ?? new Map<PeerKey, Message>()).set(author, message),
-      );
+      const byAuthor = this.#deletions.get(target) ?? new Map<PeerKey, Message>();
+      this.#deletions.set(target, byAuthor.set(author, message));
       if (!this.has(target)) this.#deps.store.erase(message);
     }
     if (this.#erase(target ?? id) && target !== null) this.#needsRewrite = true;

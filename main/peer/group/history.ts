@@ -110,11 +110,8 @@ export class History {
    * bytes.
    */
   async packedEntries(from: Seq): Promise<Uint8Array> {
-    return this.#deps.store.readPacked({
-      from,
-      to: this.#deps.runner.commitIndex,
-      bytesMax: PACKED_READ_BYTES,
-    });
+    const { runner, store } = this.#deps;
+    return store.readPacked({ from, to: runner.commitIndex, bytesMax: PACKED_READ_BYTES });
   }
 
   /** The encoded roots from which the group id is derived; null while the group is unknown. */
@@ -142,12 +139,8 @@ export class History {
     const log = this.#deps.runner.replica?.inspect();
     if (log === undefined) return null;
     const { commitIndex: commit, durablePromised: promised } = log;
-    return {
-      commit,
-      hash: log.entryAt(commit)?.hash,
-      promised,
-      uncommitted: uncommittedInReplica(log),
-    };
+    const hash = log.entryAt(commit)?.hash;
+    return { commit, hash, promised, uncommitted: uncommittedInReplica(log) };
   }
 
   /** The messages that are not final, in order: the log's uncommitted tail first, detached ones last. `isWanted` filters them. */

@@ -84,19 +84,7 @@ export class MemberDescriber {
     return { person, ...link };
   }
 
-  #membershipOf(
-    key: PeerKey,
-  ): Pick<
-    MemberDevice,
-    | 'admin'
-    | 'removed'
-    | 'retired'
-    | 'removedBy'
-    | 'uninvited'
-    | 'invitedBy'
-    | 'invitedWith'
-    | 'admitted'
-  > {
+  #membershipOf(key: PeerKey): Partial<MemberDevice> {
     const roster = this.#deps.group.roster;
     const device = roster.admittedDevices.get(key);
     const removal = roster.removed.get(key);

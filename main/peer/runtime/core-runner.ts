@@ -142,7 +142,7 @@ export class CoreRunner {
     this.#inbox = [];
     for (const input of inbox) replica.step(now, input);
     const ready = replica.takeReady();
-    if (this.#tracer !== null) this.#tracer.trace(inbox, ready);
+    this.#tracer?.trace(inbox, ready);
     this.#persist(ready);
     this.#owner.send(ready);
     for (const read of ready.reads) void this.#read(read);
@@ -204,9 +204,7 @@ export class CoreRunner {
 
   /** After {@link stop}: reports each own message in the queue as dropped or accepted. */
   reportQueuedMessages(): void {
-    const inbox = this.#inbox;
-    this.#inbox = [];
-    for (const input of inbox) {
+    for (const input of this.#inbox.splice(0)) {
       if (input.kind === 'submit') this.#owner.onDropped(input.id);
       else if (input.kind === 'persisted') this.#acceptDurable(input.upTo);
     }

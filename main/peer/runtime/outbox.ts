@@ -41,7 +41,7 @@ export class Outbox {
   readonly #submitted = new Map<MessageId, SendRequest>();
   #queue: { readonly record: RecordRequest; readonly request: SendRequest }[] = [];
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
-  #onDrained: (() => void)[] = [];
+  readonly #onDrained: (() => void)[] = [];
 
   constructor(owner: OutboxOwner) {
     this.#owner = owner;

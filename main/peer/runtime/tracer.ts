@@ -6,7 +6,7 @@ import { truncateToLength } from '../../../shared/markup/truncate.ts';
 import type { Member, ReplicaStatus } from '../../../shared/model.ts';
 import type { Input, Ready } from '../../../shared/protocol/ready.ts';
 import type { Replica } from '../../../shared/protocol/replica.ts';
-import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import type { Entry } from '../../../shared/protocol/types.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { CONTROL_RECORD_SYMBOLS, type ReportedTraceEvent } from '../../../shared/trace/events.ts';
@@ -25,6 +25,9 @@ export type PeerTraceListener = (events: readonly ReportedTraceEvent[]) => void;
 /** The most committed entries in the initial snapshot; a diagram can't show more. */
 const LOG_MAX = 200;
 
+/** When and where an event happened. */
+type Stamp = Pick<ReportedTraceEvent, 'at' | 'peer'>;
+
 interface TracerDeps {
   /** A function, because the id may change until it is bound. */
   readonly self: () => Member;
@@ -39,8 +42,8 @@ export class Tracer {
   #replica: Replica | null = null;
   #nextHealthAt = 0;
 
-  constructor(watched: TracerDeps) {
-    this.#deps = watched;
+  constructor(deps: TracerDeps) {
+    this.#deps = deps;
   }
 
   /** Emits a snapshot of the current state. */
@@ -56,53 +59,42 @@ export class Tracer {
       const entry = inspection.entryAt(seq);
       if (entry !== undefined) log.push(entry);
     }
-    const pending: Message[] = [];
-    for (const id of inspection.pending) {
-      const message = inspection.pendingMessage(id);
-      if (message !== undefined) pending.push(message);
-    }
+    const pending = [...inspection.pending].flatMap((id) => inspection.pendingMessage(id) ?? []);
     const self = this.#deps.self();
-    const [at, peer] = [monotonicNow(), self.id];
+    const stamp = { at: monotonicNow(), peer: self.id };
     const status = replica.status();
-    const beginning = traceStart(
-      self,
-      { log, commitIndex: inspection.commitIndex, pending },
-      readText,
-    );
+    const { commitIndex } = inspection;
     this.#deps.onTrace([
-      { at, peer, ...beginning },
-      ...this.#memberList(status, { at, peer }),
-      { at, peer, kind: 'stands', standing: tracedStatusOf(status) },
+      { ...stamp, ...traceStart(self, { log, commitIndex, pending }, readText) },
+      ...this.#memberList(status, stamp),
+      { ...stamp, kind: 'stands', standing: tracedStatusOf(status) },
     ]);
   }
 
   /** Traces one turn of the replica. */
   trace(inputs: readonly Input[], ready: Ready): void {
-    const now = { at: monotonicNow(), peer: this.#deps.self().id };
-    const events = traceTurn(now, { inputs, ready }, readText);
-    const known = ready.status === null ? [] : this.#memberList(ready.status, now);
-    const all = [...known, ...events, ...this.#health(now)];
+    const stamp = { at: monotonicNow(), peer: this.#deps.self().id };
+    const events = traceTurn(stamp, { inputs, ready }, readText);
+    const known = ready.status === null ? [] : this.#memberList(ready.status, stamp);
+    const all = [...known, ...events, ...this.#health(stamp)];
     if (all.length > 0) this.#deps.onTrace(all);
   }
 
   /** The failure detector's state, throttled. */
-  #health(now: Pick<ReportedTraceEvent, 'at' | 'peer'>): readonly ReportedTraceEvent[] {
-    if (this.#replica === null || now.at < this.#nextHealthAt) return [];
-    this.#nextHealthAt = now.at + HEALTH_SAMPLE_MS;
-    return [{ ...now, ...traceHealth(this.#replica.status()) }];
+  #health(stamp: Stamp): readonly ReportedTraceEvent[] {
+    if (this.#replica === null || stamp.at < this.#nextHealthAt) return [];
+    this.#nextHealthAt = stamp.at + HEALTH_SAMPLE_MS;
+    return [{ ...stamp, ...traceHealth(this.#replica.status()) }];
   }
 
   /** The member list, if it has changed. */
-  #memberList(
-    status: ReplicaStatus,
-    now: Pick<ReportedTraceEvent, 'at' | 'peer'>,
-  ): readonly ReportedTraceEvent[] {
+  #memberList(status: ReplicaStatus, stamp: Stamp): readonly ReportedTraceEvent[] {
     const { members } = this.#deps.extendStatus(status);
     const known = members.map(({ id, key, name }) => ({ id, key, name }));
     const text = JSON.stringify(known);
     if (text === this.#lastMembersJson) return [];
     this.#lastMembersJson = text;
-    return [{ ...now, kind: 'knows', members: known }];
+    return [{ ...stamp, kind: 'knows', members: known }];
   }
 }
 

@@ -61,11 +61,7 @@ export class ForkAnnouncements {
     this.#announcement = null;
     if (reaction === 'forget') return;
     this.#reported.add(by);
-    this.#deps.lifecycle.emit({
-      kind: 'fork-announced',
-      by,
-      followsAutomatically: reaction === 'come-along',
-      roots,
-    });
+    const followsAutomatically = reaction === 'come-along';
+    this.#deps.lifecycle.emit({ kind: 'fork-announced', by, followsAutomatically, roots });
   }
 }

@@ -110,26 +110,16 @@ export function fatalErrorFor(
 }
 
 /** The error that says which of two apps needs an update; null for other refusals. */
-export function versionError({
-  code,
-  by,
-  peer,
-  name,
-  isVerifiedMember,
-}: ConnectionRefused): PeerError | null {
+export function versionError(refused: ConnectionRefused): PeerError | null {
+  const { code, by, peer, name, isVerifiedMember } = refused;
   if (!isVerifiedMember || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
   const isOurs = (code === 'TOO_OLD') === (by === 'them');
   const who = name === '' ? `peer ${peer ?? 'there'}` : name;
   const message = isOurs
     ? `This Lockstep is too old to talk with ${who}. Update it.`
     : `The Lockstep of ${who} is too old to talk with this one. It needs an update.`;
-  return {
-    code: 'VERSION',
-    message,
-    fatal: false,
-    about: who,
-    outdated: isOurs ? 'this' : 'other',
-  };
+  const outdated = isOurs ? 'this' : 'other';
+  return { code: 'VERSION', message, fatal: false, about: who, outdated };
 }
 
 /** `detail` must be a local text: what the other side sends is never shown. */
@@ -160,24 +150,23 @@ export class RefusalHandler {
   }
 
   handle(refused: ConnectionRefused): void {
+    const { lifecycle, runner } = this.#deps;
+    const { by, code, isVerifiedMember, peer } = refused;
     if (isBrowserBanRefusal(refused)) {
-      if (refused.by === 'them') this.#reportBan();
+      if (by === 'them') this.#reportBan();
       return;
     }
-    if (refused.code === 'WAIT') this.#refusedSince = null;
-    else if (refused.isVerifiedMember) this.#refusedSince ??= monotonicNow();
+    if (code === 'WAIT') this.#refusedSince = null;
+    else if (isVerifiedMember) this.#refusedSince ??= monotonicNow();
     const error = this.#isEverySeedWrong(refused)
       ? fatalError('NOT_INVITED')
       : this.#fatalErrorFor(refused);
     const mismatch = versionError(refused);
-    if (error?.code === 'ROLLED_BACK')
-      this.#deps.lifecycle.failAsRolledBack(error, refused.promised);
-    else if (error !== null) this.#deps.lifecycle.fail(error);
+    if (error?.code === 'ROLLED_BACK') lifecycle.failAsRolledBack(error, refused.promised);
+    else if (error !== null) lifecycle.fail(error);
     else if (mismatch !== null) this.#reportVersion(mismatch);
-    else if (refused.code === 'DIVERGED' && refused.by === 'them' && refused.isVerifiedMember) {
-      if (refused.peer !== null)
-        this.#deps.runner.queueAndSchedule({ kind: 'refused-as-diverged', by: refused.peer });
-    }
+    else if (code === 'DIVERGED' && by === 'them' && isVerifiedMember && peer !== null)
+      runner.queueAndSchedule({ kind: 'refused-as-diverged', by: peer });
   }
 
   #reportBan(): void {
@@ -192,11 +181,8 @@ export class RefusalHandler {
     const isInviteInvalid = invite.isInvalid(refused, wallNow());
     const since = this.#refusedSince ?? Infinity;
     const isUnanimous = monotonicNow() - since >= REFUSAL_GRACE_MS;
-    const error = fatalErrorFor(refused, this.#bindingState(), {
-      mayBeFatal,
-      isInviteInvalid,
-      isUnanimous,
-    });
+    const context = { mayBeFatal, isInviteInvalid, isUnanimous };
+    const error = fatalErrorFor(refused, this.#bindingState(), context);
     const until = this.#deps.checkedOptions.invite?.ticket.invite.until;
     if (error?.code !== 'INVITE_EXPIRED' || !isInviteInvalid || until === undefined) return error;
     // The expiry date helps the user to notice a wrong clock.
@@ -211,15 +197,8 @@ export class RefusalHandler {
   #isEverySeedWrong({ address, code, isVerifiedMember, seed }: ConnectionRefused): boolean {
     const { checkedOptions, group } = this.#deps;
     const { invite, seeds } = checkedOptions;
-    if (
-      code !== 'NOT_INVITED' ||
-      isVerifiedMember ||
-      !seed ||
-      invite !== null ||
-      group.knownGroup !== null
-    ) {
-      return false;
-    }
+    if (invite !== null || group.knownGroup !== null) return false;
+    if (code !== 'NOT_INVITED' || isVerifiedMember || !seed) return false;
     this.#wrongSeeds.add(address);
     return this.#wrongSeeds.size >= seeds.length;
   }
@@ -233,12 +212,9 @@ export class RefusalHandler {
 
   /** Reports each version mismatch once, up to a limit, because any holder of an invite can connect under any number of names. */
   #reportVersion(error: PeerError): void {
-    if (
-      this.#reportedVersions.has(error.message) ||
-      this.#reportedVersions.size === VERSION_REPORTS_MAX
-    )
-      return;
-    this.#reportedVersions.add(error.message);
+    const reported = this.#reportedVersions;
+    if (reported.has(error.message) || reported.size === VERSION_REPORTS_MAX) return;
+    reported.add(error.message);
     this.#deps.lifecycle.emit({ kind: 'error', error });
   }
 }

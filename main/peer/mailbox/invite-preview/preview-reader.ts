@@ -4,17 +4,15 @@ import {
   isEmptyInvitePreview,
 } from '../../../../shared/mailbox/invite-preview.ts';
 import type { JoinPush } from '../../../../shared/push/join-push.ts';
-import { type InvitePreview, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
+import type { InvitePreview } from '../../../../shared/status/mailbox.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
 import type { Relays, RelaySubscription } from '../../network/nostr-relays.ts';
+import { ReadProgress } from './read-progress.ts';
 import { openInvitePreview, invitePreviewTagOf } from './sealed-preview.ts';
 
 export class InvitePreviewReader {
   readonly #subscription: RelaySubscription;
-  #onRead: (() => void) | undefined;
-  readonly #read = new Promise<void>((resolve) => {
-    this.#onRead = resolve;
-  });
+  readonly #progress = new ReadProgress();
   #latest: DatedInvitePreview | null = null;
 
   constructor(
@@ -27,12 +25,10 @@ export class InvitePreviewReader {
       authors: [],
       tags: [invitePreviewTagOf(invite.ticket)],
     };
-    const synced = new Set<string>();
-    const isDone = (relay: string): boolean =>
-      synced.has(relay) || isRelayUnavailable(relays.statusOf(relay));
+    const { synced } = this.#progress;
     const check = (): void => {
-      if ((synced.size > 0 && this.#latest !== null) || filter.relays.every(isDone))
-        this.#onRead?.();
+      const hasPreview = synced.size > 0 && this.#latest !== null;
+      if (hasPreview || this.#progress.covers(filter.relays, relays)) this.#progress.finish();
     };
     this.#subscription = relays.subscribe(filter, {
       since: () => 0,
@@ -54,7 +50,7 @@ export class InvitePreviewReader {
 
   /** Resolves once a relay has been read and there is a preview, or no relay is left to read. */
   whenRead(): Promise<void> {
-    return this.#read;
+    return this.#progress.finished;
   }
 
   /** Null while there is nothing to show. */
@@ -69,6 +65,6 @@ export class InvitePreviewReader {
 
   close(): void {
     this.#subscription.close();
-    this.#onRead?.();
+    this.#progress.finish();
   }
 }

@@ -6,7 +6,7 @@ import type { PeerKey } from '../../../../shared/model.ts';
 import { subscriptionIn } from '../../../../shared/push/section.ts';
 import type { Subscription } from '../../../../shared/push/subscription.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
-import { type GuestGreeting, isRelayUnavailable } from '../../../../shared/status/mailbox.ts';
+import type { GuestGreeting } from '../../../../shared/status/mailbox.ts';
 import { DAY_MS, HOUR_MS } from '../../../../shared/util/durations.ts';
 import { Alarm, wallNow } from '../../../util/clock.ts';
 import type { ParsedInviteLink } from '../../keys/invite.ts';
@@ -23,6 +23,7 @@ import {
   rendezvousOf,
   welcomeTagOf,
 } from '../joining/join-request.ts';
+import { ReadProgress } from './read-progress.ts';
 
 /** Older requests are not read. */
 const AGE_MS_MAX = 2 * DAY_MS;
@@ -39,7 +40,6 @@ export interface WaitingGuestsDeps {
 
 /** What a guest's newest join request says. */
 interface Guest {
-  readonly who: PeerKey;
   readonly requestedAt: number;
   readonly rangAt: number;
   readonly welcomeTag: string;
@@ -55,12 +55,8 @@ export class WaitingGuests {
   readonly #guests = new Map<PeerKey, Guest>();
   /** The tags under which a welcome was found. */
   readonly #welcomed = new Set<string | null>();
-  /** The relays that have been read for all of `#filter`. */
-  readonly #synced = new Set<string>();
-  #onRead: (() => void) | undefined;
-  readonly #read = new Promise<void>((resolve) => {
-    this.#onRead = resolve;
-  });
+  /** Counts only the relays that have been read for all of `#filter`. */
+  readonly #progress = new ReadProgress();
   #filter: RelayFilter;
   /** The guests without a welcome; null until the relays have been read. */
   #waiting: readonly Guest[] | null = null;
@@ -80,7 +76,7 @@ export class WaitingGuests {
       },
       served: () => undefined,
       synced: (relay) => {
-        this.#synced.add(relay);
+        this.#progress.synced.add(relay);
         changed();
       },
       changed,
@@ -89,7 +85,7 @@ export class WaitingGuests {
 
   /** Resolves once the relays have been read. */
   whenRead(): Promise<void> {
-    return this.#read;
+    return this.#progress.finished;
   }
 
   get greetings(): readonly GuestGreeting[] {
@@ -110,7 +106,7 @@ export class WaitingGuests {
   close(): void {
     this.#subscription.close();
     this.#alarm.clear();
-    this.#onRead?.();
+    this.#progress.finish();
   }
 
   get #unwelcomed(): readonly Guest[] {
@@ -128,18 +124,13 @@ export class WaitingGuests {
     if (known === undefined && this.#unwelcomed.length >= GUESTS_MAX) return;
     if (who === self || createdAt <= (known?.requestedAt ?? 0)) return;
     if (!isAuthenticRequest(request, invite.ticket.invite.key, author)) return;
+    const { name } = keys.member;
     const greetings = request.greetings.flatMap(({ body, sentAt }) => {
       const payload = payloadOf(body);
       if (payload.kind !== 'text') return [];
-      return {
-        who,
-        name: keys.member.name,
-        text: payload.text,
-        sentAt: Math.min(sentAt, wallNow()),
-      };
+      return { who, name, text: payload.text, sentAt: Math.min(sentAt, wallNow()) };
     });
     this.#guests.set(who, {
-      who,
       requestedAt: createdAt,
       rangAt,
       welcomeTag: welcomeTagOf(invite.groupId, keys.box),
@@ -151,20 +142,18 @@ export class WaitingGuests {
   /** Shows a guest only after the relays have been asked for its welcome. */
   #update(): void {
     const { onChange, relays } = this.#deps;
-    const isDone = (relay: string): boolean =>
-      this.#synced.has(relay) || isRelayUnavailable(relays.statusOf(relay));
-    if (this.#synced.size === 0) return;
+    if (this.#progress.synced.size === 0) return;
     const waiting = this.#unwelcomed;
     const tags = [this.#rendezvous.tag, ...waiting.map(({ welcomeTag }) => welcomeTag)];
     if (tags.every((tag) => this.#filter.tags.includes(tag))) {
-      if (!this.#filter.relays.every(isDone)) return;
+      if (!this.#progress.covers(this.#filter.relays, relays)) return;
       this.#waiting = waiting;
-      this.#onRead?.();
+      this.#progress.finish();
       onChange();
       return;
     }
     this.#filter = { ...this.#filter, tags };
-    this.#synced.clear();
+    this.#progress.synced.clear();
     this.#subscription.update(this.#filter);
   }
 }

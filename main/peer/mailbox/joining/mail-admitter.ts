@@ -8,6 +8,7 @@ import { encodeMailKeys } from '../../../../shared/record/mailbox.ts';
 import { admissionTypeOf, encodeAdmission } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { isUsableWithinGrace, INVITE_GRACE_MS } from '../../../../shared/status/mailbox.ts';
+import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
 import type { GroupParts } from '../../group/parts.ts';
 import type { RelayEvent } from '../../network/nostr-relays.ts';
@@ -20,7 +21,6 @@ import {
   type Rendezvous,
   rendezvousOf,
 } from './join-request.ts';
-import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 
 /** Only this many invites are watched: the newest ones. */
 const INVITES_MAX = 64;
@@ -213,10 +213,8 @@ export class MailAdmitter {
     if (valid.length === 0) return;
     const members = valid.map(({ keys }) => keys.member);
     const context = { self: group.self, personOf: group.personOf, now: wallNow() };
-    const messages = orderBacklog(
-      valid.flatMap(({ greetings }) => greetings),
-      context,
-    );
+    const greetings = valid.flatMap((request) => request.greetings);
+    const messages = orderBacklog(greetings, context);
     // The replica must learn the members' names before the messages, so that the notifications can show them.
     runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'members', members } });
     runner.queueAndSchedule({ kind: 'mail', mail: { kind: 'messages', messages } });

@@ -134,7 +134,7 @@ export class RecordIndex {
     const { group, history } = this.#deps;
     // Signature checks take most of the time, so the size is estimated without them.
     if (bytesOf(this.#recordsOf(message, () => true)) > room) return [];
-    const records = this.#recordsOf(message, history.hasValidSignature);
+    const records = this.#recordsOf(message);
     if (records.length === 0) return [];
     const counts = (one: Message): boolean =>
       group.roster.isMember(one.author) && history.hasEffect(one);
@@ -147,20 +147,17 @@ export class RecordIndex {
 
   /** Null if the message is deleted or hidden. */
   currentContentOf(message: Message): Content | null {
-    return this.#contentOf(
-      message,
-      this.#allStepsOf(message, this.#deps.history.hasValidSignature),
-    );
+    return this.#contentOf(message, this.#allStepsOf(message));
   }
 
-  #allStepsOf(message: Message, hasValidSignature: SignatureCheck): readonly Step[] {
+  #allStepsOf(message: Message, hasValidSignature?: SignatureCheck): readonly Step[] {
     return [
       ...this.#stepsOf(message, (one) => !this.#isDeleted(one), hasValidSignature),
       ...this.#leavers,
     ].sort((a, b) => byLogOrder(a.record, b.record));
   }
 
-  #recordsOf(message: Message, hasValidSignature: SignatureCheck): readonly Message[] {
+  #recordsOf(message: Message, hasValidSignature?: SignatureCheck): readonly Message[] {
     const owner = this.#deps.group.personOf(message.author);
     const steps = this.#allStepsOf(message, hasValidSignature);
     const content = this.#contentOf(message, steps);

@@ -50,12 +50,8 @@ export class RefusalNotices {
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
   post(): void {
     const { group, notices } = this.#deps;
-    if (
-      group.knownGroup === null ||
-      this.#marks.size === 0 ||
-      !this.#rate.tryTake(1, monotonicNow())
-    )
-      return;
+    if (group.knownGroup === null || this.#marks.size === 0) return;
+    if (!this.#rate.tryTake(1, monotonicNow())) return;
     const content = secureRandomBytes(MARKS_MAX * MARK_BYTES);
     content.set(bytesOfHex([...this.#marks].join('')));
     this.#marks.clear();

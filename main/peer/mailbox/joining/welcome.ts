@@ -8,7 +8,6 @@ import { compactionKeyOf, subjectOf } from '../../../../shared/record/context.ts
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import { MAILBOX, REDUCED_PICTURE } from '../../../../shared/record/record-types.ts';
 import { isAdmission, recordTypeOf } from '../../../../shared/record/record.ts';
-import { must } from '../../../../shared/util/assert.ts';
 import type { GroupState } from '../../group/group-state.ts';
 import type { History } from '../../group/history.ts';
 import type { GroupParts } from '../../group/parts.ts';
@@ -131,7 +130,7 @@ async function membershipRecords(
   { commit, pending, who }: Scope,
   room: number,
 ): Promise<readonly Message[]> {
-  const roster = must(group.roster, 'a member has a roster');
+  const { roster } = group;
   const choices = new Set(directories.mail.choices(roster).map(({ id }) => id));
   const latest = new Map<string, Message>();
   const keepLatest = (record: Message): void => {
