@@ -5,13 +5,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readManifest } from './lib/files.mjs';
 import { root } from './lib/paths.mjs';
 import { notesOf } from './lib/release-notes.mjs';
 import { releaseProblems } from './lib/release-preconditions.mjs';
 import { Complaint, runScript } from './lib/terminal.mjs';
 
 runScript(async () => {
-  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { version } = readManifest();
   const changelog = readFileSync(join(root, 'CHANGELOG.md'), 'utf8');
   const problems = releaseProblems({ version, changelog, env: process.env });
   if (problems.length > 0) throw new Complaint(problems.join('\n'));

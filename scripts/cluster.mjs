@@ -124,10 +124,8 @@ async function startServers(kind, folder) {
     throw new Complaint(`A ${kind.replace('-', ' ')} could not listen on ${host}:${port}.`);
   });
   const urls = await Promise.all(starting);
-  writeFileSync(
-    file,
-    `${JSON.stringify({ ports: urls.map((url) => Number(new URL(url).port)) })}\n`,
-  );
+  const ports = urls.map((url) => Number(new URL(url).port));
+  writeFileSync(file, `${JSON.stringify({ ports })}\n`);
   return urls;
 }
 
@@ -158,39 +156,14 @@ function isFree(port) {
 
 /** @param {Plan} plan */
 function peerArguments(plan) {
-  const options = {
-    data: plan.folder,
-    id: plan.id,
-    name: `Peer ${plan.id}`,
-    host,
-    port: plan.port,
-  };
+  const { folder, id, port } = plan;
+  const options = { data: folder, id, name: `Peer ${id}`, host, port };
   return [
     ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]),
     ...plan.seeds.flatMap((seed) => ['--seed', seed]),
     ...plan.relays.flatMap((relay) => ['--mailbox', relay]),
     ...plan.fileServers.flatMap((server) => ['--file-server', server]),
   ];
-}
-
-/**
- * Starts the first peer, waits until it listens, then starts the others, which join through it. A signal at any point
- * ends all peers started so far.
- * @param {readonly Plan[]} plans
- * @param {(plan: Plan) => Child} startOne
- * @returns {Promise<{ children: Child[], ending: AbortSignal }>}
- */
-async function startAll(plans, startOne) {
-  /** @type {Child[]} */
-  const children = [];
-  const ending = endOnSignal(children);
-  for (const plan of plans) {
-    if (ending.aborted) break;
-    const child = startOne(plan);
-    children.push(child);
-    if (plan.id === 1) await untilListening(plan.port, child, ending);
-  }
-  return { children, ending };
 }
 
 /**
@@ -259,13 +232,22 @@ async function runInTerminal(plans) {
 }
 
 /**
+ * Starts the first peer, then the others, which join through it. A signal at any point ends all peers started so far.
  * Runs until all peers have ended. With relays it also waits for a signal or the end of input, since all peers may be
  * away for a while.
  * @param {readonly Plan[]} plans
  * @param {(plan: Plan) => Child} startOne
  */
 async function runPeers(plans, startOne) {
-  const { children, ending } = await startAll(plans, startOne);
+  /** @type {Child[]} */
+  const children = [];
+  const ending = endOnSignal(children);
+  for (const plan of plans) {
+    if (ending.aborted) break;
+    const child = startOne(plan);
+    children.push(child);
+    if (plan.id === 1) await untilListening(plan.port, child, ending);
+  }
   const hasRelays = plans.some(({ relays }) => relays.length > 0);
   if (!hasRelays && hasDisplay()) return void (await Promise.all(children.map(whenEnded)));
   // Opened only now, so that lines piped in early stay buffered until their peer runs.

@@ -7,10 +7,9 @@ import { watch } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './lib/paths.mjs';
 import { openCommand, sayIfUnsandboxed } from './lib/open-app.mjs';
-import { runScript, say } from './lib/terminal.mjs';
+import { Complaint, runScript, say } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
-import { Complaint } from './lib/terminal.mjs';
 
 /** Debounce interval: editors save a file in several writes. */
 const quietMs = 150;

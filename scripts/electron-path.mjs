@@ -3,12 +3,10 @@
  * set-up first if needed.
  */
 import { setUp } from './set-up.mjs';
-import { Complaint, runScript } from './lib/terminal.mjs';
-import { findElectron } from './set-up/electron-runtime.mjs';
+import { runScript } from './lib/terminal.mjs';
+import { requireElectron } from './set-up/electron-runtime.mjs';
 
 runScript(async () => {
   await setUp({ electron: true });
-  const runtime = findElectron();
-  if (runtime === null) throw new Complaint('No Electron is here; run node scripts/set-up.mjs');
-  process.stdout.write(`${runtime.executable}\n`);
+  process.stdout.write(`${requireElectron().executable}\n`);
 });

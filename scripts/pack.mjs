@@ -14,15 +14,16 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readManifest } from './lib/files.mjs';
 import { findInPath, isOnProjectNode, projectNode, root } from './lib/paths.mjs';
 import { packServer } from './lib/pack-server.mjs';
 import { passThrough } from './lib/processes.mjs';
 import { siteAddress } from './lib/site-address.mjs';
 import { notesOf } from './lib/release-notes.mjs';
-import { Complaint, runScript, say, step } from './lib/terminal.mjs';
+import { runScript, say, step } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';
 import { setUp } from './set-up.mjs';
-import { findElectron } from './set-up/electron-runtime.mjs';
+import { requireElectron } from './set-up/electron-runtime.mjs';
 import { installSystemPackages } from './set-up/system-libraries.mjs';
 
 const unpackedOnly = process.argv.includes('--dir');
@@ -36,15 +37,11 @@ runScript(async () => {
     say(await step('Packaging', packServer));
     return 0;
   }
-  if (!isOnProjectNode()) {
-    // electron-builder needs a newer Node than a fresh machine may have.
-    await setUp({ electron: true });
-    return passThrough(projectNode, process.argv.slice(1));
-  }
   await setUp({ electron: true });
+  // electron-builder needs a newer Node than a fresh machine may have.
+  if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
   await buildIfStale();
-  const runtime = findElectron();
-  if (runtime === null) throw new Complaint('No Electron is here; run: node scripts/set-up.mjs');
+  const runtime = requireElectron();
   const seven = process.platform === 'linux' && !unpackedOnly ? await findSevenZip() : null;
   if (seven) process.env['ELECTRON_BUILDER_7ZIP_PATH'] ??= seven;
   process.env['ELECTRON_BUILDER_COMPRESSION_LEVEL'] ??= runtime.kind === 'stand-in' ? '1' : '9';
@@ -68,7 +65,6 @@ async function findSevenZip() {
 /** @param {import('./set-up/electron-runtime.mjs').ElectronRuntime} runtime */
 async function pack(runtime) {
   const { build } = await import('electron-builder');
-  const standIn = runtime.kind === 'stand-in';
   const site = siteAddress();
   const addon = 'node_modules/better-sqlite3/build/Release/better_sqlite3.node';
   return build({
@@ -80,13 +76,11 @@ async function pack(runtime) {
       electronVersion: runtime.version,
       ...releases(),
       ...(site !== null && { extraMetadata: { site } }),
-      ...(standIn
-        ? {
-            files: [addon],
-            directories: { output: 'release/not-for-release' },
-            artifactName: 'NOT-FOR-RELEASE-${productName}-${version}-${os}-${arch}.${ext}',
-          }
-        : {}),
+      ...(runtime.kind === 'stand-in' && {
+        files: [addon],
+        directories: { output: 'release/not-for-release' },
+        artifactName: 'NOT-FOR-RELEASE-${productName}-${version}-${os}-${arch}.${ext}',
+      }),
     },
     ...(unpackedOnly
       ? { dir: true }
@@ -98,7 +92,7 @@ async function pack(runtime) {
 function releases() {
   const page = process.env['LOCKSTEP_RELEASES'];
   if (!page) return {};
-  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { version } = readManifest();
   const releaseNotes = notesOf(version, readFileSync(join(root, 'CHANGELOG.md'), 'utf8'));
   return {
     // GitHub's storage serves only one range per request.

@@ -24,14 +24,10 @@ import {
 } from './set-up/native-addon.mjs';
 import { installStandIn } from './set-up/stand-in/electron.mjs';
 import {
-  canInstallPackages,
   installSystemPackages,
   missingDisplayServer,
-  missingInternet,
   missingLibraries,
-  missingDesktop,
-  missingWebKit,
-  missingWine,
+  missingTestPackages,
 } from './set-up/system-libraries.mjs';
 import { installWorkerd, workerdIsMissing } from './set-up/workerd.mjs';
 
@@ -88,10 +84,7 @@ async function isReady(wanted) {
   if (wanted.electron && !runtime) return false;
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) return false;
   if (wanted.displayServer && missingDisplayServer().length > 0) return false;
-  if (wanted.sleep && canInstallPackages() && missingDesktop().length > 0) return false;
-  if (wanted.internet && canInstallPackages() && missingInternet().length > 0) return false;
-  if (wanted.webKit && canInstallPackages() && missingWebKit().length > 0) return false;
-  if (wanted.wine && canInstallPackages() && missingWine().length > 0) return false;
+  if (!missingTestPackages(wanted).next().done) return false;
   if (wanted.workerd && workerdIsMissing()) return false;
   return (await missingAddon(wanted, runtime?.kind === 'stand-in')) === null;
 }
@@ -136,18 +129,8 @@ async function installForWindows(wanted, takesStandIn) {
   const libraries = runtime ? await missingLibraries(runtime.executable) : [];
   const display = wanted.displayServer ? missingDisplayServer() : [];
   await installSystemPackages('show windows', [...libraries, ...display]);
-  if (wanted.sleep && canInstallPackages()) {
-    await installSystemPackages('test a computer that sleeps', missingDesktop());
-  }
-  if (wanted.internet && canInstallPackages()) {
-    await installSystemPackages('simulate the internet', missingInternet());
-  }
-  if (wanted.webKit && canInstallPackages()) {
-    await installSystemPackages('test the page in WebKit', missingWebKit());
-  }
-  if (wanted.wine && canInstallPackages()) {
-    await installSystemPackages('test a peer on Windows', missingWine());
-  }
+  for (const { names, reason } of missingTestPackages(wanted))
+    await installSystemPackages(reason, names);
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) {
     throw new Complaint(
       `Libraries that Electron needs are still missing. See which with: ldd ${runtime.executable}`,

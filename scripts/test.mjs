@@ -14,12 +14,7 @@ runScript(async () => {
   const { values } = readOptions({ options: { long: { type: 'boolean', default: false } } });
   const suite = values.long ? 'long' : 'short';
   const wanted = { electron: true, displayServer: !hasDisplay(), sleep: true, systemNode: true };
-  const ofLongSuite = {
-    internet: values.long,
-    webKit: values.long,
-    wine: values.long,
-    workerd: values.long,
-  };
+  const ofLongSuite = values.long && { internet: true, webKit: true, wine: true, workerd: true };
   await setUp({ ...wanted, ...ofLongSuite, meanwhile: () => buildIfStale(targets) });
   const lines = [];
   /** @type {string[]} */

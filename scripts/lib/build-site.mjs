@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, runnerImport } from 'vite';
+import { readManifest } from './files.mjs';
 import { licencesOfWeb } from './licences.mjs';
 import { nodeModules, root } from './paths.mjs';
 
@@ -47,7 +48,7 @@ export async function buildSite(
     `default-src 'none'; img-src 'self'; base-uri 'none'; form-action 'none'`,
     `script-src ${hashOf(script)}; style-src ${hashOf(style)}`,
   ].join('; ');
-  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { version } = readManifest();
   const startsGroups = relays.length > 0;
   const pages = module.pagesOf({ site, releases, startsGroups, version, script, style, policy });
   rmSync(folder, { recursive: true, force: true });
@@ -58,13 +59,13 @@ export async function buildSite(
   cpSync(join(source, 'pictures'), join(folder, 'pictures'), { recursive: true });
   cpSync(join(root, 'build', 'icons', '256x256.png'), join(folder, 'icon.png'));
   cpSync(join(nodeModules, 'lucide-react', 'LICENSE'), join(folder, 'pictures', 'licence.txt'));
-  cpSync(join(root, 'dist', 'web'), join(folder, BROWSER_PEER_PAGE), { recursive: true });
   const app = join(folder, BROWSER_PEER_PAGE);
+  cpSync(join(root, 'dist', 'web'), app, { recursive: true });
   if (stunServers !== null) addSetting(app, 'stun-servers', stunServers.join() || 'none');
   if (relays.length > 0) addSetting(app, 'relays', relays.join());
   if (fileServers.length > 0) addSetting(app, 'file-servers', fileServers.join());
   if (forwarder !== null) addForwarder(app, forwarder);
-  writeFileSync(join(folder, BROWSER_PEER_PAGE, 'licences.txt'), licencesOfWeb());
+  writeFileSync(join(app, 'licences.txt'), licencesOfWeb());
   cpSync(join(root, 'dist', 'playground', 'index.html'), join(folder, 'playground', 'index.html'));
 }
 

@@ -5,6 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { readIfPresent } from './files.mjs';
 import { root } from './paths.mjs';
 
 /** The source folders of each target. */
@@ -28,7 +29,6 @@ const common = [
   'build/web-peer.ts',
   'scripts/lib/licences.mjs',
 ];
-const stampName = '.built-from';
 const leftOut = /\.(?:test|acceptance)\.tsx?$|\.md$|\.txt$|tsconfig[^/]*\.json$/;
 const foldersLeftOut = new Set(['node_modules', 'testing', 'testdata']);
 
@@ -48,12 +48,17 @@ export const programs = ['main', 'preload', 'renderer', 'web'];
  * @returns {readonly Target[]}
  */
 export function staleTargets(wanted) {
-  return wanted.filter((target) => stampOf(target) !== fingerprint(target));
+  return wanted.filter((target) => readIfPresent(stampFileOf(target)) !== fingerprint(target));
 }
 
 /** @param {Target} target @param {string} builtFrom the fingerprint taken before the build */
 export function markBuilt(target, builtFrom) {
-  writeFileSync(join(root, 'dist', target, stampName), builtFrom);
+  writeFileSync(stampFileOf(target), builtFrom);
+}
+
+/** @param {Target} target */
+function stampFileOf(target) {
+  return join(root, 'dist', target, '.built-from');
 }
 
 /** @param {Target} target */
@@ -66,28 +71,12 @@ export function fingerprint(target) {
   return hash.digest('hex');
 }
 
-/** @param {Target} target */
-function stampOf(target) {
-  try {
-    return readFileSync(join(root, 'dist', target, stampName), 'utf8');
-  } catch {
-    // Never built, or interrupted: stale either way.
-    return null;
-  }
-}
-
 /** @param {string} folder @returns {readonly string[]} */
 function sourcesIn(folder) {
-  const files = readdirSync(join(root, folder), { withFileTypes: true, recursive: true })
+  const isLeftOut = (/** @type {string} */ part) => foldersLeftOut.has(part);
+  return readdirSync(join(root, folder), { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name));
-  return files
-    .filter((file) => !leftOut.test(file))
-    .filter(
-      (file) =>
-        !relative(root, file)
-          .split(sep)
-          .some((part) => foldersLeftOut.has(part)),
-    )
+    .map((entry) => join(entry.parentPath, entry.name))
+    .filter((file) => !leftOut.test(file) && !relative(root, file).split(sep).some(isLeftOut))
     .toSorted();
 }

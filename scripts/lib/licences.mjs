@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readManifest } from './files.mjs';
 import { nodeModules, root } from './paths.mjs';
 
 /** @typedef {{ readonly name: string, readonly version?: string, readonly identifier?: string, readonly text?: string }} Part */
@@ -139,7 +140,7 @@ function bundledIn(target) {
 /** @param {string} name @returns {Part & { readonly text: string }} */
 function ofPackage(name) {
   const folder = join(nodeModules, name);
-  const { license, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  const { license, version } = readManifest(folder);
   const file = name.startsWith('dictionary-') ? 'license' : 'LICENSE';
   return { name, version, identifier: license, text: readFileSync(join(folder, file), 'utf8') };
 }

@@ -83,12 +83,12 @@ async function openSocket() {
  * @returns {Promise<number | null>} the number of the lock file that this process created; null if it did not get the lock
  */
 async function tryTake(folder, self) {
-  const last = lastOf(turnsIn(folder));
+  const last = turnsIn(folder).at(-1) ?? 0;
   if ((await holderOf(folder, last)) !== null) return null;
   const turn = last + 1;
   if (!make(folder, turn, self)) return null;
   const turns = turnsIn(folder);
-  if (lastOf(turns) !== turn) {
+  if (turns.at(-1) !== turn) {
     // `last` was outdated: other processes have already used this number and later ones.
     rmSync(join(folder, String(turn)));
     return null;
@@ -101,11 +101,6 @@ async function tryTake(folder, self) {
 function turnsIn(folder) {
   const names = readdirSync(folder).filter((name) => /^\d+$/.test(name));
   return names.map(Number).toSorted((a, b) => a - b);
-}
-
-/** @param {readonly number[]} turns */
-function lastOf(turns) {
-  return turns.at(-1) ?? 0;
 }
 
 /**
@@ -134,7 +129,7 @@ function make(folder, turn, self) {
  * @param {number} [turn]
  * @returns {Promise<Holder | null>}
  */
-async function holderOf(folder, turn = lastOf(turnsIn(folder))) {
+async function holderOf(folder, turn = turnsIn(folder).at(-1) ?? 0) {
   try {
     const holder = JSON.parse(readFileSync(join(folder, String(turn)), 'utf8'));
     return (await isOpen(holder.socket)) ? holder : null;

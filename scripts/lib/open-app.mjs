@@ -2,11 +2,11 @@
  * Builds the command that starts the app in development: the Electron executable and the switches that this machine
  * needs. A packaged app has its own executable.
  */
-import { readFileSync } from 'node:fs';
-import { findElectron } from '../set-up/electron-runtime.mjs';
+import { requireElectron } from '../set-up/electron-runtime.mjs';
 import { environmentOfApp } from './environment.mjs';
+import { readIfPresent } from './files.mjs';
 import { root } from './paths.mjs';
-import { Complaint, say } from './terminal.mjs';
+import { say } from './terminal.mjs';
 
 /**
  * The command that opens the app with these arguments. Unless `usesPublicRelays`, the app uses only mailbox relays
@@ -16,11 +16,10 @@ import { Complaint, say } from './terminal.mjs';
  * @returns {{ command: string, args: readonly string[], env: NodeJS.ProcessEnv }}
  */
 export function openCommand(appArguments, { usesPublicRelays = false } = {}) {
-  const runtime = findElectron();
-  if (runtime === null) throw new Complaint('No Electron is here; run: node scripts/set-up.mjs');
+  const switches = reasonAgainstSandbox() ? ['--no-sandbox'] : [];
   return {
-    command: runtime.executable,
-    args: [...sandboxSwitches(), root, ...appArguments],
+    command: requireElectron().executable,
+    args: [...switches, root, ...appArguments],
     env: {
       ...environmentOfApp(process.env),
       ...(!usesPublicRelays && {
@@ -37,25 +36,11 @@ export function sayIfUnsandboxed() {
   if (reason) say(`Chromium's sandbox is off: ${reason}`);
 }
 
-function sandboxSwitches() {
-  return reasonAgainstSandbox() ? ['--no-sandbox'] : [];
-}
-
 function reasonAgainstSandbox() {
   if (process.platform !== 'linux') return null;
   if (process.getuid?.() === 0) return 'it refuses to run as root. Use another user for real work.';
   const restricted =
-    kernelSetting('/proc/sys/kernel/apparmor_restrict_unprivileged_userns') === '1' ||
-    kernelSetting('/proc/sys/kernel/unprivileged_userns_clone') === '0';
+    readIfPresent('/proc/sys/kernel/apparmor_restrict_unprivileged_userns') === '1' ||
+    readIfPresent('/proc/sys/kernel/unprivileged_userns_clone') === '0';
   return restricted ? 'this system lets only installed programs make user namespaces.' : null;
-}
-
-/** @param {string} file */
-function kernelSetting(file) {
-  try {
-    return readFileSync(file, 'utf8').trim();
-  } catch {
-    // The kernel has no such restriction.
-    return null;
-  }
 }

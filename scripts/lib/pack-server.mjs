@@ -2,8 +2,9 @@
  * Packs the headless peer as an npm package for servers. The program is bundled; npm fetches its native addons,
  * whose binaries are prebuilt.
  */
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readManifest } from './files.mjs';
 import { licencesOfServer } from './licences.mjs';
 import { root } from './paths.mjs';
 import { runNpm } from './processes.mjs';
@@ -41,21 +42,13 @@ export function makeServerFolder({ hasPage }) {
   for (const page of PAGES) cpSync(join(root, 'docs', page), join(folder, page));
   cpSync(join(root, 'LICENSE'), join(folder, 'LICENSE'));
   writeFileSync(join(folder, 'licences.txt'), licencesOfServer(hasPage));
-  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(description(), null, 2)}\n`);
+  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(serverManifest(), null, 2)}\n`);
   return folder;
 }
 
-/** The package.json of the package. */
-function description() {
-  const {
-    version,
-    description: what,
-    license,
-    author,
-    dependencies,
-    engines,
-    optionalDependencies,
-  } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+function serverManifest() {
+  const { author, dependencies, description, engines, license, optionalDependencies, version } =
+    readManifest();
   // A fallback Node, in case the system's is too old for the SQLite addon: the newest available for each platform.
   const newerNodes = Object.entries(optionalDependencies).map(([name, version]) => {
     return [name, version.split('.')[0]];
@@ -63,7 +56,7 @@ function description() {
   return {
     name: 'lockstep-peer',
     version,
-    description: what,
+    description,
     license,
     author,
     type: 'module',

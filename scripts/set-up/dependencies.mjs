@@ -12,6 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join, relative } from 'node:path';
+import { readManifest } from '../lib/files.mjs';
 import { nodeModules, nodePackage, projectNode, root } from '../lib/paths.mjs';
 import { runNpm, tail } from '../lib/processes.mjs';
 import { Complaint, step } from '../lib/terminal.mjs';
@@ -20,13 +21,9 @@ import { Complaint, step } from '../lib/terminal.mjs';
 
 /** Whether every locked package is installed in its locked version, and the bundled Node is complete. */
 export function dependenciesArePresent() {
-  return packagesArePresent() && existsSync(projectNode);
-}
-
-function packagesArePresent() {
   const wanted = packagesOf(join(root, 'package-lock.json'));
   const installed = packagesOf(join(nodeModules, '.package-lock.json'));
-  if (!wanted || !installed) return false;
+  if (!wanted || !installed || !existsSync(projectNode)) return false;
   return Object.entries(wanted).every(([path, locked]) => {
     if (path === '') return true;
     const found = installed[path];
@@ -52,7 +49,6 @@ export async function installDependencies() {
     // install` changes only what differs.
     const isFinished = packagesOf(join(nodeModules, '.package-lock.json')) !== null;
     await install(root, isFinished ? 'install' : 'ci');
-    requireNodeIn(root);
   });
 }
 
@@ -89,7 +85,7 @@ export async function installForServer() {
   await step('Installing the packages of which the headless peer is made', async () => {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
-    const wanted = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+    const wanted = readManifest();
     const isOfServer = (/** @type {[string, unknown]} */ [name]) => packagesOfServer.includes(name);
     const devDependencies = Object.entries(wanted.devDependencies).filter(isOfServer);
     writeFileSync(
@@ -98,7 +94,6 @@ export async function installForServer() {
     );
     copyFileSync(join(root, 'package-lock.json'), join(folder, 'package-lock.json'));
     await install(folder, 'install');
-    requireNodeIn(folder);
     renameSync(join(folder, 'node_modules'), nodeModules);
     rmSync(folder, { recursive: true });
   });
@@ -130,13 +125,7 @@ async function install(folder, command) {
         'registry cannot be reached: check the network or proxy, then run this again.',
     );
   }
-}
-
-/**
- * Fails if the Node package is missing. npm treats it as optional, because there is one per platform.
- * @param {string} folder
- */
-function requireNodeIn(folder) {
+  // npm treats the Node package as optional, because there is one per platform.
   if (nodePackage === null || existsSync(join(folder, relative(root, projectNode)))) return;
   throw new Complaint(
     'npm has left out the package with Node 24, which it does when a download fails. Check the network or proxy, then ' +

@@ -3,8 +3,9 @@
  * ELECTRON_OVERRIDE_DIST_PATH, the pinned official runtime, and an older stand-in from npm if the official one cannot be
  * downloaded. Choosing never downloads; `installOfficialElectron` does.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { readIfPresent, readManifest } from '../lib/files.mjs';
 import { nodeModules, projectNode } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
 import { Complaint, say, step } from '../lib/terminal.mjs';
@@ -54,29 +55,26 @@ export function findElectron() {
   if (existsSync(official) && versionIn(dist) === pinnedVersion()) {
     return { kind: 'official', executable: official, dist, version: pinnedVersion() };
   }
-  const standIn = standInExecutable();
-  if (standIn === null) return null;
-  return {
-    kind: 'stand-in',
-    executable: standIn,
-    dist: standInFolder(),
-    version: standInVersion,
-  };
+  const executable = standInExecutable();
+  if (executable === null) return null;
+  return { kind: 'stand-in', executable, dist: standInFolder(), version: standInVersion };
+}
+
+/** Like {@link findElectron}, for a caller that can't go on without one. */
+export function requireElectron() {
+  const runtime = findElectron();
+  if (runtime === null) throw new Complaint('No Electron is here; run: node scripts/set-up.mjs');
+  return runtime;
 }
 
 /** The Electron version that releases use. */
 export function pinnedVersion() {
-  return String(JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8')).version);
+  return String(readManifest(packageFolder).version);
 }
 
-/** @param {string} dist */
+/** A custom build may lack the version file. @param {string} dist */
 function versionIn(dist) {
-  try {
-    return readFileSync(join(dist, 'version'), 'utf8').trim().replace(/^v/, '');
-  } catch {
-    // A custom build may lack the version file.
-    return 'unknown';
-  }
+  return readIfPresent(join(dist, 'version'))?.replace(/^v/, '') ?? 'unknown';
 }
 
 /** Installs the official runtime. Returns false if it cannot be downloaded, in which case the stand-in is needed. */

@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { copyFile, cp, mkdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { readManifest } from '../lib/files.mjs';
 import { cacheFolder, machineNode, nodeModules, nodePackage, projectNode } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
 import { Complaint, step } from '../lib/terminal.mjs';
@@ -42,14 +43,9 @@ export function addonIsQuick() {
  * process on the repository's Node.
  */
 export async function systemNodeWantsAddon() {
-  if (await machineNodeSuitsAddon()) return false;
-  return missingCompiler().length === 0 || canInstallPackages();
-}
-
-/** Whether the system's Node can load the prebuilt binary. */
-async function machineNodeSuitsAddon() {
   const { stdout } = await capture(machineNode(), ['-p', 'process.versions.napi']);
-  return Number(stdout) >= nodeApi;
+  const loadsPrebuilt = Number(stdout) >= nodeApi;
+  return !loadsPrebuilt && (missingCompiler().length === 0 || canInstallPackages());
 }
 
 /**
@@ -65,15 +61,20 @@ export async function installAddon(wanted) {
       build === 'quick' ? 'Compiling SQLite' : 'Compiling an optimised SQLite (minutes)';
     await step(title, () => compile(cached, flagsOf[build]));
   }
-  await mkdir(dirname(placed), { recursive: true });
-  await copyFile(cached, `${placed}.${process.pid}`);
-  await rename(`${placed}.${process.pid}`, placed);
+  await copyAtomically(cached, placed);
   await tryLoading();
+}
+
+/** @param {string} source @param {string} target */
+async function copyAtomically(source, target) {
+  await mkdir(dirname(target), { recursive: true });
+  await copyFile(source, `${target}.${process.pid}`);
+  await rename(`${target}.${process.pid}`, target);
 }
 
 /** @param {Build} build */
 function cachedFile(build) {
-  const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
+  const { version } = readManifest(packageFolder);
   const recipe = createHash('sha256').update(readFileSync(join(packageFolder, 'binding.gyp')));
   const hash = recipe.update(compilerFlags + flagsOf[build]).digest('hex');
   const name = ['better-sqlite3', version, process.platform, process.arch, hash.slice(0, 12)];
@@ -103,9 +104,7 @@ async function compile(target, flags) {
           'C++20 compiler, make and Python 3. Install them, then run this again.',
       );
     }
-    await mkdir(dirname(target), { recursive: true });
-    await copyFile(built, `${target}.${process.pid}`);
-    await rename(`${target}.${process.pid}`, target);
+    await copyAtomically(built, target);
   } finally {
     await rm(work, { recursive: true, force: true });
   }

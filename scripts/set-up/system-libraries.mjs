@@ -8,6 +8,8 @@ import { findInPath } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
 import { Complaint, step } from '../lib/terminal.mjs';
 
+/** @typedef {readonly (readonly string[])[]} Packages each with its alternative names, the newest first */
+
 const aptLimitMs = 300_000;
 
 /** Library files that Electron links to, by the Debian package that holds them (newest name first). */
@@ -34,12 +36,12 @@ const always = [
 ];
 /** Standard folders for shared libraries. */
 const libraryFolders = ['x86_64-linux-gnu', 'aarch64-linux-gnu', '.', '../lib64'];
+const pythonModules = '/usr/lib/python3/dist-packages';
 
 /**
- * The packages that provide an executable's missing libraries, each as a list of alternative names. Empty if nothing is
- * missing or the OS is not Linux.
+ * The packages that provide an executable's missing libraries. Empty if nothing is missing or the OS is not Linux.
  * @param {string} executable
- * @returns {Promise<readonly (readonly string[])[]>}
+ * @returns {Promise<Packages>}
  */
 export async function missingLibraries(executable) {
   if (process.platform !== 'linux' || !findInPath('ldd')) return [];
@@ -50,76 +52,88 @@ export async function missingLibraries(executable) {
   return [...known.map(([, names]) => names), ...always];
 }
 
-/** What the tests need to open windows without a display. @returns {readonly (readonly string[])[]} */
-export function missingDisplayServer() {
-  if (process.platform !== 'linux' || findInPath('Xvfb')) return [];
-  return [['xvfb'], ['xauth']];
-}
-
 /**
- * What the tests need to simulate a desktop: the sleep inhibitor, a private D-Bus, and Electron's notification library.
- * Without them some tests are skipped.
- * @returns {readonly (readonly string[])[]}
+ * The packages of the rows whose first cell, which says whether the package is there, is falsy. Empty unless the OS is Linux.
+ * @param {readonly [isPresent: unknown, ...names: string[]][]} rows
+ * @returns {Packages}
  */
-export function missingDesktop() {
+function missingOf(rows) {
   if (process.platform !== 'linux') return [];
-  const modules = '/usr/lib/python3/dist-packages';
-  const names = [];
-  if (!findInPath('systemd-inhibit')) names.push(['systemd']);
-  if (!findInPath('dbus-run-session')) names.push(['dbus-daemon', 'dbus']);
-  if (!existsSync(`${modules}/dbus`)) names.push(['python3-dbus']);
-  if (!existsSync(`${modules}/gi`)) names.push(['python3-gi']);
-  if (!hasLibrary('libnotify.so.4')) names.push(['libnotify4']);
-  return names;
+  return rows.filter(([isPresent]) => !isPresent).map(([, ...names]) => names);
 }
 
-/** The missing packages for the long tests' simulated routers and for Firefox. @returns {readonly (readonly string[])[]} */
-export function missingInternet() {
-  if (process.platform !== 'linux') return [];
-  const names = [];
-  if (!findInPath('ip')) names.push(['iproute2']);
-  if (!findInPath('nft')) names.push(['nftables']);
+/** What the tests need to open windows without a display. */
+export function missingDisplayServer() {
+  return process.platform !== 'linux' || findInPath('Xvfb') ? [] : [['xvfb'], ['xauth']];
+}
+
+/** What the tests need to simulate a desktop: the sleep inhibitor, a private D-Bus, and Electron's notification library. */
+export function missingDesktop() {
+  return missingOf([
+    [findInPath('systemd-inhibit'), 'systemd'],
+    [findInPath('dbus-run-session'), 'dbus-daemon', 'dbus'],
+    [existsSync(`${pythonModules}/dbus`), 'python3-dbus'],
+    [existsSync(`${pythonModules}/gi`), 'python3-gi'],
+    [hasLibrary('libnotify.so.4'), 'libnotify4'],
+  ]);
+}
+
+/** What the long tests need for their simulated routers, and Firefox. */
+function missingInternet() {
   // Ubuntu has Firefox only as a snap.
   const isDebian = /^ID=debian$/m.test(readFileSync('/etc/os-release', 'utf8'));
-  if (isDebian && !findInPath('firefox-esr')) names.push(['firefox-esr']);
-  return names;
+  return missingOf([
+    [findInPath('ip'), 'iproute2'],
+    [findInPath('nft'), 'nftables'],
+    [!isDebian || findInPath('firefox-esr'), 'firefox-esr'],
+  ]);
 }
+
+/** What the long tests need to run the phone's page in WebKit: its WebDriver, Python's bindings for a window, and the plugin with which it records sound. */
+function missingWebKit() {
+  return missingOf([
+    [findInPath('WebKitWebDriver'), 'webkitgtk-webdriver', 'webkit2gtk-driver'],
+    [hasLibrary('girepository-1.0/WebKit2-4.1.typelib'), 'gir1.2-webkit2-4.1'],
+    [existsSync(`${pythonModules}/gi`), 'python3-gi'],
+    [hasLibrary('gstreamer-1.0/libgsttranscode.so'), 'gstreamer1.0-plugins-bad'],
+  ]);
+}
+
+/** What the long tests need to run a peer as a Windows program. */
+function missingWine() {
+  return process.platform === 'linux' && process.arch === 'x64' && !findInPath('wine')
+    ? [['wine'], ['wine64']]
+    : [];
+}
+
+/** By set-up option: packages without which some tests are skipped. */
+const testPackages = /** @type {const} */ ([
+  ['sleep', 'test a computer that sleeps', missingDesktop],
+  ['internet', 'simulate the internet', missingInternet],
+  ['webKit', 'test the page in WebKit', missingWebKit],
+  ['wine', 'test a peer on Windows', missingWine],
+]);
 
 /**
- * What the long tests need to run the phone's page in WebKit: its WebDriver, Python's bindings for a window, and the
- * plugin with which it records sound.
- * @returns {readonly (readonly string[])[]}
+ * Yields the wanted test packages that are missing, if set-up can install them. It is lazy, because installing one set may complete the next.
+ * @param {Partial<Record<(typeof testPackages)[number][0], boolean>>} wanted
  */
-export function missingWebKit() {
-  if (process.platform !== 'linux') return [];
-  const names = [];
-  if (!findInPath('WebKitWebDriver')) names.push(['webkitgtk-webdriver', 'webkit2gtk-driver']);
-  if (!hasLibrary('girepository-1.0/WebKit2-4.1.typelib')) names.push(['gir1.2-webkit2-4.1']);
-  if (!existsSync('/usr/lib/python3/dist-packages/gi')) names.push(['python3-gi']);
-  if (!hasLibrary('gstreamer-1.0/libgsttranscode.so')) names.push(['gstreamer1.0-plugins-bad']);
-  return names;
+export function* missingTestPackages(wanted) {
+  for (const [option, reason, findMissing] of testPackages) {
+    const names = wanted[option] && canInstallPackages() ? findMissing() : [];
+    if (names.length > 0) yield { reason, names };
+  }
 }
 
-/** What the long tests need to run a peer as a Windows program. @returns {readonly (readonly string[])[]} */
-export function missingWine() {
-  const isPossible = process.platform === 'linux' && process.arch === 'x64';
-  return isPossible && !findInPath('wine') ? [['wine'], ['wine64']] : [];
-}
-
-/** What compiling the SQLite addon needs. @returns {readonly (readonly string[])[]} */
+/** What compiling the SQLite addon needs. */
 export function missingCompiler() {
-  if (process.platform !== 'linux') return [];
-  const names = [];
-  if (!findInPath('g++')) names.push(['g++']);
-  if (!findInPath('make')) names.push(['make']);
-  if (!findInPath('python3')) names.push(['python3']);
-  return names;
+  return missingOf(['g++', 'make', 'python3'].map((name) => [findInPath(name), name]));
 }
 
 /**
  * Installs packages, or prints the command that does.
  * @param {string} reason what they are for, as the end of "… needed to"
- * @param {readonly (readonly string[])[]} wanted each a list of names, of which one is enough
+ * @param {Packages} wanted
  */
 export async function installSystemPackages(reason, wanted) {
   if (wanted.length === 0) return;
