@@ -8,37 +8,28 @@
 import './set-up.ts';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { performance } from 'node:perf_hooks';
 import { AppLauncher } from '../e2e/app/electron-app.ts';
 import { Phone } from '../e2e/app/phone.ts';
 import { freePort } from '../e2e/free-port.ts';
 import { lastOf } from '../e2e/long-history.ts';
 import { untilIdle } from '../e2e/usage.ts';
-import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { root } from '../scripts/lib/paths.mjs';
 import { t } from '../shared/i18n/texts.ts';
 import { english } from '../web/peer/i18n/en.ts';
 import { type DistantHost, openDistantHost } from './distant-host.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
 import { FLING_PIXELS, lateShareOf, scrollUp } from './scrolling.ts';
+import { readBenchOptions } from './options.ts';
 
 const LOAD_MAX_MS = 600_000;
 /** Pixels per wheel event: a finger that drags. */
 const DRAG_PIXELS = 40;
 
-const { values } = readOptions({
-  options: {
-    messages: { type: 'string', default: '100000' },
-    with: { type: 'string' },
-    pairs: { type: 'string', default: '3' },
-    only: { type: 'string' },
-  },
+const { messages, pairs, selected, ...values } = readBenchOptions({
+  counts: { messages: 100_000, pairs: 3 },
+  texts: ['with'],
+  parts: ['join', 'open', 'scroll'],
 });
-const parts = ['join', 'open', 'scroll'] as const;
-const messages = wholeNumber('messages', values.messages);
-const pairs = wholeNumber('pairs', values.pairs);
-const only = values.only === undefined ? null : oneOf('only', values.only, parts);
-const selected = (part: (typeof parts)[number]): boolean => only === null || only === part;
 if (values.with !== undefined && !existsSync(join(values.with, 'dist', 'web', 'index.html'))) {
   console.error('--with takes the folder of another checkout that is built.');
   process.exit(2);
@@ -157,7 +148,7 @@ async function compare(sides: readonly [DistantHost, DistantHost]): Promise<void
       return figures;
     });
   }
-  if (only === 'join') return;
+  if (!selected('open') && !selected('scroll')) return;
   const member = async (host: DistantHost): Promise<Phone> => {
     const { phone } = await joinAt(host);
     await loadHistory(phone, host);

@@ -10,22 +10,15 @@ import { inviteClass, Phone, scanCode } from '../e2e/app/phone.ts';
 import { processorMsOfAll } from '../e2e/usage.ts';
 import type { Peer } from '../main/peer/assembly/peer.ts';
 import { pageTransport } from '../main/platform/pages/testing/page-transport.ts';
-import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { payloadOf } from '../shared/record/payload.ts';
 import { percentilesOf, timeOf } from './measure.ts';
 import { startPeer } from './local-peer.ts';
+import { readBenchOptions } from './options.ts';
 
 const ROUNDS = 20;
 const WAIT_MAX_MS = 120_000;
 
-const { values } = readOptions({
-  options: {
-    members: { type: 'string', default: '30' },
-    browsers: { type: 'string', default: '2' },
-  },
-});
-const members = wholeNumber('members', values.members);
-const browsers = wholeNumber('browsers', values.browsers);
+const { members, browsers } = readBenchOptions({ counts: { members: 30, browsers: 2 } });
 
 /** Resolves once a member has this text as a final message. */
 type Watcher = (text: string) => Promise<unknown>;

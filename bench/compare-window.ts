@@ -7,7 +7,6 @@
 import './set-up.ts';
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { performance } from 'node:perf_hooks';
 import { pathToFileURL } from 'node:url';
 import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { freePort } from '../e2e/free-port.ts';
@@ -15,25 +14,16 @@ import { lastOf, type makeAppData } from '../e2e/long-history.ts';
 import { processorMsOfAll, untilIdle } from '../e2e/usage.ts';
 import { DATABASE_FILE } from '../main/peer/storage/file-names.ts';
 import { removeView, VIEW_FILE } from '../main/view/view-file.ts';
-import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { root } from '../scripts/lib/paths.mjs';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
 import { FLING_PIXELS, lateShareOf, scrollUp } from './scrolling.ts';
+import { readBenchOptions } from './options.ts';
 
-const { values } = readOptions({
-  options: {
-    with: { type: 'string' },
-    pairs: { type: 'string', default: '9' },
-    messages: { type: 'string', default: '100000' },
-    only: { type: 'string' },
-    data: { type: 'string' },
-  },
+const { messages, pairs, selected, ...values } = readBenchOptions({
+  counts: { pairs: 9, messages: 100_000 },
+  texts: ['with', 'data'],
+  parts: ['disk', 'start', 'scroll'],
 });
-const parts = ['disk', 'start', 'scroll'] as const;
-const pairs = wholeNumber('pairs', values.pairs);
-const messages = wholeNumber('messages', values.messages);
-const only = values.only === undefined ? null : oneOf('only', values.only, parts);
-const selected = (part: (typeof parts)[number]): boolean => only === null || only === part;
 if (values.with === undefined || !existsSync(join(values.with, 'dist', 'main', 'index.js'))) {
   console.error('--with takes the folder of another checkout that is built.');
   process.exit(2);

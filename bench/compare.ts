@@ -10,25 +10,16 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { loopbackBytes } from '../e2e/usage.ts';
-import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { failOnce } from './failover.ts';
 import { type Figures, inTurns, printHeading } from './in-turns.ts';
 import { countFinals, drain, latencyAlone, throughput } from './measure.ts';
+import { readBenchOptions } from './options.ts';
 
-const { values } = readOptions({
-  options: {
-    with: { type: 'string' },
-    pairs: { type: 'string', default: '9' },
-    messages: { type: 'string', default: '10000' },
-    only: { type: 'string' },
-  },
+const { messages, pairs, selected, ...values } = readBenchOptions({
+  counts: { pairs: 9, messages: 10_000 },
+  texts: ['with'],
+  parts: ['start', 'join', 'latency', 'amend', 'load', 'catch-up', 'failover'],
 });
-
-const parts = ['start', 'join', 'latency', 'amend', 'load', 'catch-up', 'failover'] as const;
-const pairs = wholeNumber('pairs', values.pairs);
-const messages = wholeNumber('messages', values.messages);
-const only = values.only === undefined ? null : oneOf('only', values.only, parts);
-const selected = (part: (typeof parts)[number]): boolean => only === null || only === part;
 const other = resolve(values.with ?? '');
 if (!existsSync(other) || values.with === undefined) {
   console.error('--with takes the dist/main/cli.js of another build.');

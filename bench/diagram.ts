@@ -3,8 +3,7 @@
  * messages between five peers, excluding heartbeats. It opens such a recording in the playground, in Debian's Chromium.
  */
 import './set-up.ts';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Page, chromium } from '@playwright/test';
@@ -12,12 +11,13 @@ import { root } from '../scripts/lib/paths.mjs';
 import type { TraceEvent } from '../shared/trace/events.ts';
 import { serializeRecording } from '../shared/trace/recording.ts';
 import { InteractiveRun } from '../shared/sim/interactive.ts';
+import { scratchFolder } from './scratch.ts';
 
 const FRAMES = 10_000;
 /** Animation frames timed per measurement. */
 const PICTURES = 180;
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-diagram-'));
+const folder = scratchFolder();
 const browser = await chromium.launch({ executablePath: '/usr/bin/chromium' });
 try {
   const file = join(folder, 'recording.jsonl');
@@ -39,7 +39,6 @@ try {
   await measure(page, 'the same with signs of life');
 } finally {
   await browser.close();
-  rmSync(folder, { recursive: true });
 }
 
 /** A recording in which five peers send messages and the leader occasionally dies and returns. */

@@ -22,24 +22,10 @@ function keepSending(peer: PeerProcess): () => void {
 
 function strike(cluster: Cluster, leader: number, fault: Fault): void {
   const peer = cluster.peer(leader);
-  switch (fault.kind) {
-    case 'killed':
-      peer.signal('SIGKILL');
-      return;
-    case 'paused':
-      peer.signal('SIGSTOP');
-      return;
-    case 'leaves':
-      peer.send({ cmd: 'quit' });
-      return;
-    case 'cut off':
-      fault.network.cut(bothWays([leader], othersThan(cluster, leader)));
-      return;
-  }
-}
-
-function othersThan(cluster: Cluster, leader: number): readonly number[] {
-  return [...cluster.peers.keys()].filter((id) => id !== leader);
+  const others = [...cluster.peers.keys()].filter((id) => id !== leader);
+  if (fault.kind === 'cut off') fault.network.cut(bothWays([leader], others));
+  else if (fault.kind === 'leaves') peer.send({ cmd: 'quit' });
+  else peer.signal(fault.kind === 'killed' ? 'SIGKILL' : 'SIGSTOP');
 }
 
 async function mend(cluster: Cluster, leader: number, fault: Fault): Promise<void> {

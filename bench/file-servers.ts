@@ -14,21 +14,22 @@ import { hashOfPart } from '../main/peer/mailbox/file-servers/blossom-client.ts'
 import { randomSigner, signEvent } from '../main/peer/mailbox/nostr/event.ts';
 import { startTestFileServer } from '../main/platform/test-relay/test-file-server.ts';
 import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
-import { readOptions } from '../scripts/lib/options.mjs';
 import { assert } from '../shared/util/assert.ts';
 import { percentilesOf, throughput } from './measure.ts';
+import { readBenchOptions } from './options.ts';
+import { untilBothHaveMailKeys } from './mail.ts';
 
 const FILE_BYTES = 25_000_000;
 const PAIRS = 3;
 const TIMEOUT_MS = 300_000;
 
-const { values } = readOptions({ options: { only: { type: 'string' } } });
+const { selected } = readBenchOptions({ parts: ['file', 'history'] });
 const relays = await Promise.all([startTestRelay(), startTestRelay()]);
 const servers = await Promise.all([startTestFileServer(), startTestFileServer()]);
 try {
-  if (values.only !== 'history')
+  if (selected('file'))
     for (const mbits of [50, Infinity]) await inGroup((group) => measureFile(group, mbits));
-  if (values.only !== 'file')
+  if (selected('history'))
     for (const total of [10_000, 100_000]) await inGroup((group) => measureHistory(group, total));
 } finally {
   await Promise.all([...relays, ...servers].map(({ close }) => close()));
@@ -91,10 +92,7 @@ async function bareSeconds(body: Buffer<ArrayBuffer>): Promise<number> {
 async function measureFile(group: Cluster, mbits: number): Promise<void> {
   for (const { habits } of servers) habits.bytesPerSecond = mbits * 125_000;
   for (const id of [2, 1]) await group.startPeer(id);
-  await group.allStatus(
-    'both have mail keys',
-    (status) => status.voters.length === 2 && mailboxOf(status)?.unreachable.length === 0,
-  );
+  await untilBothHaveMailKeys(group);
   await group.settled();
   await Promise.all(group.running().map((peer) => peer.quit()));
   const turns: Record<string, number>[] = [];

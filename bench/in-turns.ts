@@ -14,23 +14,21 @@ export async function inTurns<Side>(
   pairs: number,
   measure: (side: Side, turn: number) => Promise<Figures>,
 ): Promise<void> {
-  const found = new Map<Side, Figures[]>(sides.map((side) => [side, []]));
+  const others: Figures[] = [];
+  const ours: Figures[] = [];
   for (let turn = 0; turn < pairs; turn++) {
-    for (const side of turn % 2 === 0 ? sides : [...sides].reverse()) {
-      found.get(side)?.push(await measure(side, turn));
-    }
+    if (turn % 2 === 0) others.push(await measure(sides[0], turn));
+    ours.push(await measure(sides[1], turn));
+    if (turn % 2 === 1) others.push(await measure(sides[0], turn));
   }
-  const [others, ours] = sides.map((side) => found.get(side) ?? []) as [Figures[], Figures[]];
-  for (const what of Object.keys(ours[0] ?? {})) {
-    const of = (figures: readonly Figures[]): number[] => figures.map((each) => each[what] ?? 0);
-    const ratios = of(ours).map((value, i) => value / (of(others)[i] ?? Number.NaN));
-    const [other, own, ratio] = [of(others), of(ours), ratios].map((all) => percentilesOf(all).p50);
-    console.log(
-      `${what.padEnd(52)} ${cell(other)} ${cell(own)} ${(ratio ?? Number.NaN).toFixed(2).padStart(6)}`,
-    );
+  for (const name of Object.keys(ours[0] ?? {})) {
+    const other = others.map((figures) => figures[name] ?? 0);
+    const own = ours.map((figures) => figures[name] ?? 0);
+    const ratio = percentilesOf(own.map((value, i) => value / (other[i] ?? Number.NaN))).p50;
+    console.log(`${name.padEnd(52)} ${cell(other)} ${cell(own)} ${ratio.toFixed(2).padStart(6)}`);
   }
 }
 
-function cell(value: number | undefined): string {
-  return (value ?? Number.NaN).toFixed(1).padStart(10);
+function cell(sample: readonly number[]): string {
+  return percentilesOf(sample).p50.toFixed(1).padStart(10);
 }

@@ -5,10 +5,11 @@
 import './set-up.ts';
 import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
-import { leaves, mailboxOf } from '../e2e/processes/fixtures/mailbox.ts';
+import { leaves } from '../e2e/processes/fixtures/mailbox.ts';
 import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
 import { must } from '../shared/util/assert.ts';
 import { percentilesOf } from './measure.ts';
+import { untilBothHaveMailKeys } from './mail.ts';
 
 const STARTS = 3;
 const AUTHOR = 11;
@@ -37,10 +38,7 @@ async function meetOnce(): Promise<void> {
   const author = await cluster.startPeer(AUTHOR);
   const app = await openReader(['--id', '10', '--name', 'Ben', '--invite', await author.invite()]);
   await app.untilOpen();
-  await cluster.allStatus(
-    'both have mail keys',
-    (status) => status.voters.length === 2 && mailboxOf(status)?.unreachable.length === 0,
-  );
+  await untilBothHaveMailKeys(cluster);
   await app.closeWindow();
   await author.quit();
 }

@@ -6,10 +6,11 @@ import './set-up.ts';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../e2e/free-port.ts';
 import { Cluster } from '../e2e/processes/cluster.ts';
-import { mailboxOf, reads } from '../e2e/processes/fixtures/mailbox.ts';
+import { reads } from '../e2e/processes/fixtures/mailbox.ts';
 import { startTestRelay } from '../main/platform/test-relay/test-relay.ts';
 import { assert } from '../shared/util/assert.ts';
 import { percentilesOf } from './measure.ts';
+import { untilBothHaveMailKeys } from './mail.ts';
 
 const LINES = 60;
 const ANSWER_MS = 4_000;
@@ -24,10 +25,7 @@ try {
 
 async function talk(): Promise<void> {
   for (const id of [2, 1]) await cluster.startPeer(id);
-  await cluster.allStatus(
-    'both have mail keys',
-    (status) => status.voters.length === 2 && mailboxOf(status)?.unreachable.length === 0,
-  );
+  await untilBothHaveMailKeys(cluster);
   await cluster.stop();
   const nowhere = `127.0.0.1:${await freePort()}`;
   for (const id of [2, 1])

@@ -72,10 +72,8 @@ function post(member: (typeof members)[number], now: number): void {
 }
 
 for (let n = 0; n < MESSAGES; n++) {
-  const [member, now] = [
-    must(members[n % MEMBERS], 'a member'),
-    START + (n * 86_400_000) / MESSAGES,
-  ];
+  const member = must(members[n % MEMBERS], 'a member');
+  const now = START + (n * 86_400_000) / MESSAGES;
   if (n > 0) post(member, now);
   const [record] = member.writer.write([
     { sentAt: now, type: TEXT, content: Buffer.alloc(100, 'x') },
@@ -89,10 +87,8 @@ console.log(
 );
 
 // The last recipient has to try every box.
-const [sealer, assembler] = [
-  new Sealer(must(members.at(-1), 'a member').keys),
-  new LetterAssembler(),
-];
+const sealer = new Sealer(must(members.at(-1), 'a member').keys);
+const assembler = new LetterAssembler();
 const begun = performance.now();
 for (const [index, { author, bytes: envelope }] of envelopes.slice(-OPENED).entries()) {
   const opened = sealer.open(envelope);

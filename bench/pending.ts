@@ -4,19 +4,18 @@
 import './set-up.ts';
 import { plainTextOf } from '../main/export/plain-text.ts';
 import { withPending } from '../main/view/export-source.ts';
-import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { idOf, keyOf } from '../shared/protocol/testing/entries.ts';
 import { foldPending } from '../shared/view/changes.ts';
 import { orderPending } from '../shared/view/pending-order.ts';
 import { matchSearchTerms, parseSearch } from '../shared/view/search-text.ts';
 import { timeEach } from './measure.ts';
 import type { PendingMessage } from '../shared/record/payload.ts';
+import { readBenchOptions } from './options.ts';
 
 const AUTHORS = 40;
 const RUNS = 11;
 
-const { values } = readOptions({ options: { messages: { type: 'string', default: '10000' } } });
-const count = wholeNumber('messages', values.messages);
+const { messages: count } = readBenchOptions({ counts: { messages: 10_000 } });
 
 function message(n: number, payload: PendingMessage['payload']): PendingMessage {
   const after = n > AUTHORS ? idOf(n - AUTHORS) : null;

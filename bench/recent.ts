@@ -3,19 +3,15 @@
  * --data names a folder), and joins it with a second peer in this process. Options: --messages N, --data FOLDER.
  */
 import './set-up.ts';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { lastOf, openHistory } from '../e2e/long-history.ts';
-import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { absentVoters, startPeer } from './local-peer.ts';
+import { readBenchOptions } from './options.ts';
+import { scratchFolder } from './scratch.ts';
 
-const { values } = readOptions({
-  options: { messages: { type: 'string', default: '1000000' }, data: { type: 'string' } },
-});
-const messages = wholeNumber('messages', values.messages);
-const scratch = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-const folder = values.data ?? join(scratch, 'member');
+const { data, messages } = readBenchOptions({ counts: { messages: 1_000_000 }, texts: ['data'] });
+const scratch = scratchFolder();
+const folder = data ?? join(scratch, 'member');
 const last = lastOf(messages);
 
 const store = await openHistory(folder, messages);
@@ -49,4 +45,3 @@ const newcomer = await startPeer(
 await loaded.promise;
 report(`all ${messages} messages are there`);
 await Promise.all([member.close(), newcomer.close()]);
-rmSync(scratch, { recursive: true });

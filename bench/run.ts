@@ -7,35 +7,21 @@
 import './set-up.ts';
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { Cluster } from '../e2e/processes/cluster.ts';
 import { NamespaceNetwork, openNetwork } from '../e2e/processes/network.ts';
 import { loopback, type TestNetwork } from '../e2e/processes/test-network.ts';
-import { oneOf, readOptions, wholeNumber } from '../scripts/lib/options.mjs';
+import { oneOf } from '../scripts/lib/options.mjs';
 import { compareWith, OTHER_NAMES } from './beside/series.ts';
 import { type Fault, failover } from './failover.ts';
 import { compareWithStream, textsBesideFile } from './files.ts';
 import { drain, latencyAlone, latencyAt, percentilesOf, throughput } from './measure.ts';
+import { readBenchOptions } from './options.ts';
 
-const { values } = readOptions({
-  options: {
-    runs: { type: 'string', default: '3' },
-    messages: { type: 'string', default: '100000' },
-    failovers: { type: 'string', default: '30' },
-    megabytes: { type: 'string', default: '1000' },
-    only: { type: 'string' },
-    beside: { type: 'string' },
-  },
+const { failovers, megabytes, messages, runs, selected, ...values } = readBenchOptions({
+  counts: { runs: 3, messages: 100_000, failovers: 30, megabytes: 1_000 },
+  texts: ['beside'],
+  parts: ['load', 'latency', 'failover', 'catch-up', 'files'],
 });
-
-const parts = ['load', 'latency', 'failover', 'catch-up', 'files'] as const;
-type Part = (typeof parts)[number];
-
-const runs = wholeNumber('runs', values.runs);
-const messages = wholeNumber('messages', values.messages);
-const failovers = wholeNumber('failovers', values.failovers);
-const megabytes = wholeNumber('megabytes', values.megabytes);
-const only = values.only === undefined ? null : oneOf('only', values.only, parts);
 const beside = values.beside?.split(',').map((name) => oneOf('beside', name, OTHER_NAMES));
 
 /**
@@ -55,10 +41,6 @@ function round(value: number, digits = 2): string {
   return value.toFixed(digits);
 }
 
-function selected(part: Part): boolean {
-  return only === null || only === part;
-}
-
 async function withGroup(
   use: (cluster: Cluster) => Promise<void>,
   wiring: TestNetwork = loopback,
@@ -76,7 +58,6 @@ async function withGroup(
 
 /** Throughput of one sender, memory before and after, and a fourth peer that catches up. */
 async function measureLoad(from: 'follower' | 'leader'): Promise<void> {
-  const total = messages;
   const perSecond: number[] = [];
   const processorMs: number[] = [];
   const idle: number[] = [];
@@ -88,9 +69,9 @@ async function measureLoad(from: 'follower' | 'leader'): Promise<void> {
       for (const peer of peers) if (peer !== sender) drain(peer);
       idle.push(...peers.map(({ residentMb }) => residentMb));
       const before = peers.reduce((sum, peer) => sum + peer.processorMs, 0);
-      perSecond.push(await throughput(sender, { total, inFlight: 1_000 }));
+      perSecond.push(await throughput(sender, { total: messages, inFlight: 1_000 }));
       const used = peers.reduce((sum, peer) => sum + peer.processorMs, 0) - before;
-      processorMs.push(used / (total / 1_000));
+      processorMs.push(used / (messages / 1_000));
       after.push(...peers.map(({ residentMb }) => residentMb));
     });
   }
@@ -103,7 +84,7 @@ async function measureLoad(from: 'follower' | 'leader'): Promise<void> {
   );
   if (from === 'leader') return;
   report('memory of a peer, idle, MB', round(percentilesOf(idle).p50, 0), idle);
-  report(`memory of a peer after ${total}, MB, highest`, round(Math.max(...after), 0), after);
+  report(`memory of a peer after ${messages}, MB, highest`, round(Math.max(...after), 0), after);
 }
 
 async function measureLatency(): Promise<void> {
@@ -141,16 +122,15 @@ async function measureCutOff(): Promise<void> {
 }
 
 async function measureCatchUp(): Promise<void> {
-  const total = messages;
   await withGroup(async (cluster) => {
     for (const id of [2, 3]) drain(cluster.peer(id));
-    await throughput(cluster.peer(1), { total, inFlight: 1_000 });
+    await throughput(cluster.peer(1), { total: messages, inFlight: 1_000 });
     const begun = performance.now();
     const peer = cluster.spawnPeer(4);
     cluster.peers.set(4, peer);
-    await peer.until('caught up', () => (peer.final.at(-1)?.seq ?? 0) >= total, 60_000);
+    await peer.until('caught up', () => (peer.final.at(-1)?.seq ?? 0) >= messages, 60_000);
     const seconds = (performance.now() - begun) / 1_000;
-    report(`catch-up of ${total}, process start included, s`, round(seconds), seconds);
+    report(`catch-up of ${messages}, process start included, s`, round(seconds), seconds);
   });
 }
 
@@ -212,9 +192,8 @@ if (selected('files')) {
 }
 
 const machine = { cores: cpus().length, model: cpus()[0]?.model, node: process.version };
-const path = fileURLToPath(new URL('results.json', import.meta.url));
 writeFileSync(
-  path,
+  new URL('results.json', import.meta.url),
   `${JSON.stringify({ machine, date: new Date().toISOString(), results }, null, 2)}\n`,
 );
 console.log(

@@ -1,5 +1,4 @@
 /** Frame times while the conversation in a window scrolls upwards. */
-import { performance } from 'node:perf_hooks';
 import type { AppDriver } from '../e2e/app/electron-app.ts';
 
 const SCROLL_MS = 5_000;

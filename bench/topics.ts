@@ -3,34 +3,26 @@
  * builds the view database directly, without a log. Options: --messages N, --topics N.
  */
 import './set-up.ts';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createIdentity } from '../main/peer/keys/identity.ts';
 import { RecordWriter, type RecordRequest } from '../main/peer/record/record-writer.ts';
 import { ViewDatabase } from '../main/view/view-database.ts';
-import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import type { Entry } from '../shared/protocol/types.ts';
 import { TOPIC_ASSIGNMENT, TEXT } from '../shared/record/record-types.ts';
 import { encodeTopicAssignment } from '../shared/record/topic.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { percentilesOf } from './measure.ts';
+import { readBenchOptions } from './options.ts';
+import { scratchFolder } from './scratch.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 /** Rows that a window loads when it opens a conversation or topic. */
 const SCREENS = 200;
 const BATCH = 1_000;
 
-const { values } = readOptions({
-  options: {
-    messages: { type: 'string', default: '1000000' },
-    topics: { type: 'string', default: '50' },
-  },
+const { messages, topics: topicCount } = readBenchOptions({
+  counts: { messages: 1_000_000, topics: 50 },
 });
-const messages = wholeNumber('messages', values.messages);
-const topics = Array.from({ length: wholeNumber('topics', values.topics) }, (_, i) =>
-  i.toString(16).padStart(16, '0'),
-);
+const topics = Array.from({ length: topicCount }, (_, i) => i.toString(16).padStart(16, '0'));
 
 /** Assigns topics round-robin, so that each topic's rows are as far apart as possible. */
 function build(folder: string): void {
@@ -87,26 +79,22 @@ function timed(folder: string, look: (view: ViewDatabase) => unknown): number {
   return took;
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
-try {
-  build(folder);
-  const anywhere = (i: number, rows: number): number =>
-    1 + ((i * 7_919_317) % Math.max(1, rows - SCREENS));
-  const looks: Record<string, (view: ViewDatabase, topic: string, i: number) => unknown> = {
-    'the newest rows of the group': (view) => view.rows(view.rowCount - SCREENS + 1, SCREENS),
-    'the newest rows of a topic': (view, topic) =>
-      view.rowsIn(topic, view.countIn(topic) - SCREENS + 1, SCREENS),
-    'rows anywhere in the group': (view, _, i) => view.rows(anywhere(i, view.rowCount), SCREENS),
-    'rows anywhere in a topic': (view, topic, i) =>
-      view.rowsIn(topic, anywhere(i, view.countIn(topic)), SCREENS),
-  };
-  const turns = topics.map((topic, i) =>
-    Object.values(looks).map((look) => timed(folder, (view) => look(view, topic, i))),
-  );
-  for (const [column, name] of Object.keys(looks).entries()) {
-    const { p50 } = percentilesOf(turns.map((turn) => turn[column] ?? 0));
-    console.log(`${name.padEnd(32)} ${p50.toFixed(1)} ms`);
-  }
-} finally {
-  rmSync(folder, { recursive: true });
+const folder = scratchFolder();
+build(folder);
+const anywhere = (i: number, rows: number): number =>
+  1 + ((i * 7_919_317) % Math.max(1, rows - SCREENS));
+const looks: Record<string, (view: ViewDatabase, topic: string, i: number) => unknown> = {
+  'the newest rows of the group': (view) => view.rows(view.rowCount - SCREENS + 1, SCREENS),
+  'the newest rows of a topic': (view, topic) =>
+    view.rowsIn(topic, view.countIn(topic) - SCREENS + 1, SCREENS),
+  'rows anywhere in the group': (view, _, i) => view.rows(anywhere(i, view.rowCount), SCREENS),
+  'rows anywhere in a topic': (view, topic, i) =>
+    view.rowsIn(topic, anywhere(i, view.countIn(topic)), SCREENS),
+};
+const turns = topics.map((topic, i) =>
+  Object.values(looks).map((look) => timed(folder, (view) => look(view, topic, i))),
+);
+for (const [column, name] of Object.keys(looks).entries()) {
+  const { p50 } = percentilesOf(turns.map((turn) => turn[column] ?? 0));
+  console.log(`${name.padEnd(32)} ${p50.toFixed(1)} ms`);
 }

@@ -4,8 +4,7 @@
  * Options: --messages N, --data FOLDER.
  */
 import './set-up.ts';
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { verifyFile } from '../main/cli/commands/verify.ts';
@@ -21,17 +20,15 @@ import { NO_VERDICTS } from '../shared/view/fold.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
 import { GROUP_ID, lastOf, openHistory } from '../e2e/long-history.ts';
 import { untilIdle } from '../e2e/usage.ts';
-import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { timeEach } from './measure.ts';
+import { readBenchOptions } from './options.ts';
+import { scratchFolder } from './scratch.ts';
 
 /** The size of a running peer's log reads. */
 const READ_BYTES = 256 * 1024;
 
-const { values } = readOptions({
-  options: { messages: { type: 'string', default: '1000000' }, data: { type: 'string' } },
-});
-const messages = wholeNumber('messages', values.messages);
-const folder = values.data ?? mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+const { data, messages } = readBenchOptions({ counts: { messages: 1_000_000 }, texts: ['data'] });
+const folder = data ?? scratchFolder();
 const last = lastOf(messages);
 
 function report(what: string, value: string): void {
@@ -108,14 +105,9 @@ report('built', `${(built / 1_000).toFixed(1)} s, ${Math.round((last / built) * 
 const { system, user } = process.cpuUsage(processor);
 report('processor time for it, all threads', `${((system + user) / 1e6).toFixed(1)} s`);
 report('main thread busy meanwhile', `${(utilization * 100).toFixed(0)} %`);
+const anySearch = { kind: 'search', query: 'ka', before: null, limit: 1 } as const;
 let isComplete = false;
-while (!isComplete)
-  ({ isComplete } = await building.view.query({
-    kind: 'search',
-    query: 'ka',
-    before: null,
-    limit: 1,
-  }));
+while (!isComplete) ({ isComplete } = await building.view.query(anySearch));
 report('all words indexed', `${((performance.now() - begun) / 1_000).toFixed(1)} s`);
 // The view is idle once it has verified every signature too.
 await untilIdle(process.pid);
@@ -132,14 +124,10 @@ const views = new ViewClient(logger);
 const again = open(views, store);
 report('opened again: newest messages on screen', ms(await again.until(endsWithNewest)));
 const anywhere = (i: number): number => 1 + ((i * 7_919_317) % messages);
-report(
-  '100 rows anywhere, first look, p50 / p99',
-  await timed(100, (i) => again.view.query({ kind: 'rows', from: anywhere(i), limit: 100 })),
-);
-report(
-  '100 rows anywhere, again',
-  await timed(100, (i) => again.view.query({ kind: 'rows', from: anywhere(i), limit: 100 })),
-);
+const readAnywhere = (i: number): Promise<unknown> =>
+  again.view.query({ kind: 'rows', from: anywhere(i), limit: 100 });
+report('100 rows anywhere, first look, p50 / p99', await timed(100, readAnywhere));
+report('100 rows anywhere, again', await timed(100, readAnywhere));
 for (const query of [
   'k',
   'ka',
@@ -201,4 +189,3 @@ for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
 await again.view.close();
 await views.close();
 await store.close();
-if (values.data === undefined) rmSync(folder, { recursive: true });

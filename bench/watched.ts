@@ -4,8 +4,6 @@
  * compares its own CPU time. Trace events are serialised as they would be for the window.
  */
 import './set-up.ts';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { serialize } from 'node:v8';
@@ -13,18 +11,12 @@ import { Cluster } from '../e2e/processes/cluster.ts';
 import { recordTrace } from '../main/app/inspector/trace-recording.ts';
 import type { Peer } from '../main/peer/assembly/peer.ts';
 import type { PeerTraceListener } from '../main/peer/runtime/tracer.ts';
-import { readOptions, wholeNumber } from '../scripts/lib/options.mjs';
 import { drain, percentilesOf, textOf } from './measure.ts';
 import { startPeer } from './local-peer.ts';
+import { readBenchOptions } from './options.ts';
+import { scratchFolder } from './scratch.ts';
 
-const { values } = readOptions({
-  options: {
-    pairs: { type: 'string', default: '15' },
-    messages: { type: 'string', default: '10000' },
-  },
-});
-const pairs = wholeNumber('pairs', values.pairs);
-const messages = wholeNumber('messages', values.messages);
+const { messages, pairs } = readBenchOptions({ counts: { pairs: 15, messages: 10_000 } });
 
 const ID = 103;
 
@@ -87,7 +79,7 @@ async function compare(peer: Peer, what: string, total: number, inFlight: number
   );
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-watched-'));
+const folder = scratchFolder();
 const cluster = new Cluster();
 const peer = await startPeer({ data: join(folder, 'data'), id: ID }, (event) => {
   if (event.kind === 'final')
@@ -106,5 +98,4 @@ try {
 } finally {
   await peer.stop();
   await cluster.close();
-  rmSync(folder, { recursive: true });
 }

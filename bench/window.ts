@@ -8,7 +8,6 @@
 import './set-up.ts';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { performance } from 'node:perf_hooks';
 import { freePort } from '../e2e/free-port.ts';
 import { type AppDriver, AppLauncher } from '../e2e/app/electron-app.ts';
 import { lastOf, makeAppData } from '../e2e/long-history.ts';

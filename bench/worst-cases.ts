@@ -3,8 +3,7 @@
  * about four times as long if the work is linear, and sixteen times if it is quadratic.
  */
 import './set-up.ts';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createIdentity } from '../main/peer/keys/identity.ts';
@@ -26,9 +25,10 @@ import { contentAfterChanges } from '../shared/view/changes.ts';
 import { EMPTY_VIEW, foldEntries, NO_VERDICTS } from '../shared/view/fold.ts';
 import { namesSelf, story } from '../shared/view/testing/log-builder.ts';
 import { NO_CLOCKS } from '../shared/view/written-at.ts';
+import { scratchFolder } from './scratch.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
-const root = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+const root = scratchFolder();
 
 /** Prepares an input of this size, and returns the work to measure. */
 type Case = (size: number) => () => unknown;
@@ -124,4 +124,3 @@ for (const [index, [name]] of pathologicalTexts(0).entries()) {
     return () => parseText(text);
   });
 }
-rmSync(root, { recursive: true });
