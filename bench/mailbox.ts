@@ -93,7 +93,7 @@ const begun = performance.now();
 for (const [index, { author, bytes: envelope }] of envelopes.slice(-OPENED).entries()) {
   const opened = sealer.open(envelope);
   assert(
-    opened.ok && assembler.add({ author, id: String(index) }, opened.value) !== null,
+    opened.ok && assembler.add({ author, createdAt: START, id: String(index) }, opened.value) !== null,
     'it opens',
   );
 }
