@@ -60,7 +60,7 @@ export class AppDiscovery {
   readonly #inviteRequests = new Map<number, PendingInviteRequest>();
   #ownRequest: NearbyView['asked'] = null;
   #abort = new AbortController();
-  #nearby: LocalDiscovery | null = null;
+  #discovery: LocalDiscovery | null = null;
   #isNeeded: boolean;
   /** The user is searching for visible groups. */
   #isSearching = false;
@@ -76,21 +76,21 @@ export class AppDiscovery {
   applySettings(): void {
     const { onChanged, isWanted, logger } = this.#deps;
     const isOn = isWanted() && this.#isNeeded;
-    if (isOn === (this.#nearby !== null)) return;
-    if (this.#nearby === null) {
-      this.#nearby = network.openLocalDiscovery(logger, onChanged);
+    if (isOn === (this.#discovery !== null)) return;
+    if (this.#discovery === null) {
+      this.#discovery = network.openLocalDiscovery(logger, onChanged);
       for (const seeker of this.#seekers.keys()) this.#seek(seeker);
     } else {
       this.hideAll();
-      this.#nearby.close();
-      this.#nearby = null;
+      this.#discovery.close();
+      this.#discovery = null;
     }
     onChanged();
   }
 
   /** Lets a peer of this app and others of its group find each other, until the returned function is called. */
   seek(seeker: DiscoveringPeer): () => void {
-    this.#begin();
+    this.#startIfWanted();
     this.#seek(seeker);
     return () => {
       this.#seekers.get(seeker)?.();
@@ -99,33 +99,33 @@ export class AppDiscovery {
   }
 
   #seek(seeker: DiscoveringPeer): void {
-    this.#seekers.set(seeker, this.#nearby?.seek(seeker) ?? (() => undefined));
+    this.#seekers.set(seeker, this.#discovery?.seek(seeker) ?? (() => undefined));
   }
 
   /** Looks for visible groups from now on. */
   searchNearby(): null {
     this.#isSearching = true;
-    this.#begin();
+    this.#startIfWanted();
     this.#deps.onChanged();
     return null;
   }
 
-  #begin(): void {
+  #startIfWanted(): void {
     this.#isNeeded = true;
     this.applySettings();
   }
 
-  get #search(): NearbyView['search'] {
-    if (this.#isSearching && this.#nearby !== null) return 'running';
+  get #searchState(): NearbyView['search'] {
+    if (this.#isSearching && this.#discovery !== null) return 'running';
     return this.#isNeeded || !this.#deps.isWanted() ? null : 'possible';
   }
 
   view(): NearbyView {
     const [first] = this.#inviteRequests.values();
-    const groups = this.#nearby?.groups() ?? [];
+    const groups = this.#discovery?.groups() ?? [];
     return {
       groups: groups.map(({ id, name }) => ({ id, name: sanitizeLine(name) })),
-      search: this.#search,
+      search: this.#searchState,
       asked: this.#ownRequest,
       visible: [...this.#visible].map(([ref, { until }]) => ({ group: ref, until })),
       asker: first?.view ?? null,
@@ -133,19 +133,19 @@ export class AppDiscovery {
   }
 
   async advertiseNearby({ group, isOn }: Args<'advertiseNearby'>): Promise<null> {
-    if (isOn) await this.#show(group);
+    if (isOn) await this.#advertise(group);
     else this.#hide(group);
     return null;
   }
 
   /** Announces the group's name for {@link VISIBLE_MS}, and takes invite requests meanwhile. */
-  async #show(ref: GroupRef): Promise<void> {
-    const nearby = this.#nearby;
+  async #advertise(ref: GroupRef): Promise<void> {
+    const discovery = this.#discovery;
     const name = this.#deps.nameOf(ref);
-    if (nearby === null || name === undefined || this.#visible.has(ref)) return;
-    const hide = await nearby.show(name, (asker) => this.#decide(ref, asker));
+    if (discovery === null || name === undefined || this.#visible.has(ref)) return;
+    const hide = await discovery.show(name, (asker) => this.#awaitDecision(ref, asker));
     // A double click, or discovery was turned off meanwhile.
-    if (this.#nearby !== nearby || this.#visible.has(ref)) {
+    if (this.#discovery !== discovery || this.#visible.has(ref)) {
       hide();
       return;
     }
@@ -177,7 +177,7 @@ export class AppDiscovery {
     return null;
   }
 
-  async #decide(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
+  async #awaitDecision(ref: GroupRef, asker: InviteRequester): Promise<string | null> {
     const isFull = this.#inviteRequests.size >= REQUESTS_MAX;
     if (isFull || !this.#requestLimit.tryTake(1, performance.now())) return null;
     const id = ++this.#lastId;
@@ -196,28 +196,28 @@ export class AppDiscovery {
   /** Replaces this user's invite request with one to a visible group, or with none. Its progress appears in {@link view}. */
   askToJoinNearby({ id, name }: Args<'askToJoinNearby'>): null {
     this.#cancelRequest();
-    if (id !== null) void this.#ask(id, name);
+    if (id !== null) void this.#requestInvite(id, name);
     return null;
   }
 
-  async #ask(id: string, name: string): Promise<void> {
+  async #requestInvite(id: string, name: string): Promise<void> {
     const { signal } = this.#abort;
-    const ref = this.#nearby?.groups().find((each) => each.id === id);
-    if (ref === undefined) return;
+    const target = this.#discovery?.groups().find((group) => group.id === id);
+    if (target === undefined) return;
     const report = (state: 'waiting' | 'no-answer' | 'refused', number = ''): void => {
       if (signal.aborted) return;
-      this.#ownRequest = { id, name: sanitizeLine(ref.name), number, state };
+      this.#ownRequest = { id, name: sanitizeLine(target.name), number, state };
       this.#deps.onChanged();
     };
     report('waiting');
     const shown = (number: string): void => report('waiting', number);
-    const answer = await network.askToJoin(ref.place, name, { shown, signal });
+    const answer = await network.askToJoin(target.place, name, { shown, signal });
     if (signal.aborted) return;
     if (answer.ok) {
       this.#cancelRequest();
       this.#deps.onInvited(answer.value, name);
     } else {
-      if (answer.error === 'no-answer') this.#nearby?.forget(id);
+      if (answer.error === 'no-answer') this.#discovery?.forget(id);
       report(answer.error);
     }
   }

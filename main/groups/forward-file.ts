@@ -13,8 +13,8 @@ export async function forwardFile(
   const source = manager.get(from)?.openGroup ?? null;
   const target = manager.get(to)?.openGroup ?? null;
   if (source === null || target === null) return REQUESTS.forwardFile.fallback(t.errors.notOpen);
-  const file = await source.queries.fileOf(message);
-  const whole = source.files.completeFile(message);
-  if (file === null || whole === null) return REQUESTS.forwardFile.fallback(t.files.notHere);
-  return target.files.forward(file, whole, text);
+  const attachment = await source.queries.fileOf(message);
+  const file = source.files.completeFile(message);
+  if (attachment === null || file === null) return REQUESTS.forwardFile.fallback(t.files.notHere);
+  return target.files.forward(attachment, file, text);
 }

@@ -21,10 +21,10 @@ export async function removeFolder(folder: string, logger: Logger): Promise<void
  * Marks a folder for deletion by renaming it, so that it is removed by the next start at the latest. Returns its path.
  */
 export async function markFolderForDeletion(folder: string): Promise<string> {
-  const aside = `${folder}${DELETION_SUFFIX}`;
+  const marked = `${folder}${DELETION_SUFFIX}`;
   try {
-    await files.rename(folder, aside);
-    return aside;
+    await files.rename(folder, marked);
+    return marked;
   } catch {
     // The folder is already gone, or a file in it is still open. The caller then removes it in place.
     return folder;
@@ -34,7 +34,7 @@ export async function markFolderForDeletion(folder: string): Promise<string> {
 /** Removes the subfolders of `folders` that are marked for deletion. */
 export async function removeMarkedFolders(folders: string, logger: Logger): Promise<void> {
   const entries = await files.list(folders).catch(() => []);
-  for (const { name } of entries.filter((one) => one.name.endsWith(DELETION_SUFFIX))) {
+  for (const { name } of entries.filter((entry) => entry.name.endsWith(DELETION_SUFFIX))) {
     await removeFolder(files.join(folders, name), logger);
   }
 }

@@ -59,7 +59,7 @@ export class GroupManager {
     this.#deps = deps;
     const { store } = deps;
     for (const { ref } of [...store.groups(), ...store.joins()]) {
-      this.#listed.set(ref, this.#newGroup(ref));
+      this.#listed.set(ref, this.#createSession(ref));
     }
   }
 
@@ -120,14 +120,14 @@ export class GroupManager {
     const waiting = store.groups().values();
     // The workers share one iterator.
     const openNext = async (): Promise<void> => {
-      for (const stored of waiting) await this.#openIdle(stored.ref, reopenParams(stored));
+      for (const stored of waiting) await this.#openIfIdle(stored.ref, reopenParams(stored));
     };
     await Promise.all(Array.from({ length: OPENS_AT_ONCE }, openNext));
-    for (const join of store.joins()) await this.#openIdle(join.ref, resumeJoinParams(join));
+    for (const join of store.joins()) await this.#openIfIdle(join.ref, resumeJoinParams(join));
     if (!this.#isShutDown) await removeMarkedFolders(store.folder, logger);
   }
 
-  async #openIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
+  async #openIfIdle(ref: GroupRef, opening: OpenParams): Promise<void> {
     const session = this.#listed.get(ref);
     if (!this.#isShutDown && session?.opener.isIdle === true)
       await withTimeout(session.opener.open(opening), OPEN_SLOT_MS);
@@ -143,7 +143,7 @@ export class GroupManager {
     isAnyPort: boolean,
   ): Promise<Result<null, FormError>> {
     if (this.#isShutDown) return err({ field: null, code: 'NOT_READY', message: t.errors.closing });
-    const session = this.#newGroup(ref);
+    const session = this.#createSession(ref);
     this.#unlisted.add(session);
     let opened = await session.opener.open(opening);
     if (!opened.ok && opened.error.code === 'PORT_IN_USE' && isAnyPort) {
@@ -175,11 +175,11 @@ export class GroupManager {
     const id = joinRouteOf({ invite }).groupId;
     if (id === null) return null;
     // After a fork, a group's invites carry a different id.
-    const isFor = ({ origin, ref }: GroupSettings): boolean =>
+    const hasGroupId = ({ origin, ref }: GroupSettings): boolean =>
       origin === id || this.get(ref)?.lastStatus?.groupId === id;
     const known = this.#deps.store
       .groups()
-      .filter(isFor)
+      .filter(hasGroupId)
       .map(({ ref }) => this.get(ref));
     return known.find((session) => session?.hasMembershipEnded === false) ?? null;
   }
@@ -200,12 +200,12 @@ export class GroupManager {
     const { ref } = session;
     await this.removeAndStop(session, 'depart');
     const id = store.group(ref)?.origin;
-    const aside = await markFolderForDeletion(store.folderOf(ref));
+    const markedFolder = await markFolderForDeletion(store.folderOf(ref));
     store.forgetGroup(ref);
-    await removeFolder(aside, logger);
+    await removeFolder(markedFolder, logger);
     // If the user has rejoined the same group, that membership still needs the invite.
-    const isElsewhere = store.groups().some((other) => other.origin === id);
-    if (id !== undefined && !isElsewhere) await forgetInvite(id);
+    const hasRejoined = store.groups().some((other) => other.origin === id);
+    if (id !== undefined && !hasRejoined) await forgetInvite(id);
   }
 
   /** Applies changed settings: the language of the cards, read receipts, presence and trace sharing. */
@@ -233,7 +233,7 @@ export class GroupManager {
     await Promise.all(all.map((session) => session.opener.stopPeer()));
   }
 
-  #newGroup(ref: GroupRef): GroupSession {
+  #createSession(ref: GroupRef): GroupSession {
     const session: GroupSession = new GroupSession(ref, {
       ...this.#deps,
       emit: (event) => {

@@ -23,8 +23,8 @@ export function groupTitleOf(
     (member) => member.key !== personKeyOf(status) && isCurrentMember(member),
   );
   if (others.length === 0) return null;
-  const all = others.map(({ name }) => name);
-  const names = equalNames === 'once' ? [...new Set(all)] : all;
-  const named = names.slice(0, all.length <= NAMED_MAX ? NAMED_MAX : NAMED_MAX - 1);
-  return t.groups.ofPeople(named, all.length - named.length);
+  const allNames = others.map(({ name }) => name);
+  const names = equalNames === 'once' ? [...new Set(allNames)] : allNames;
+  const named = names.slice(0, allNames.length <= NAMED_MAX ? NAMED_MAX : NAMED_MAX - 1);
+  return t.groups.ofPeople(named, allNames.length - named.length);
 }

@@ -33,7 +33,7 @@ function isOwnMailJoin(join: StoredJoin): boolean {
   return join.isDevice !== true && isByMail(joinRouteOf(join));
 }
 
-/** The unfinished join whose request with this very invite may be in the mailbox; null if there is none. */
+/** The unfinished join whose request with this route's invite may be in the mailbox; null if there is none. */
 export function mailJoinWith(store: SettingsStore, route: JoinRoute): GroupRef | null {
   const key = route.link?.ticket.invite.key;
   const isSame = (join: StoredJoin): boolean => joinRouteOf(join).link?.ticket.invite.key === key;

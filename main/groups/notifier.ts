@@ -126,7 +126,7 @@ export class Notifier {
       else batch?.delete(message);
     }
     if (kind === 'edit') return;
-    for (const [about, incoming] of this.#shown) if (isTarget(incoming)) this.#hide(about);
+    for (const [ref, incoming] of this.#shown) if (isTarget(incoming)) this.#hide(ref);
   }
 
   /** Notifies of a list event that concerns the user, with the priority of a mention. */
@@ -218,34 +218,35 @@ export class Notifier {
   }
 
   /** Shows a group's batch, or for null the summary of all groups. */
-  #show(about: GroupRef | null, batch: Batch): void {
+  #show(ref: GroupRef | null, batch: Batch): void {
     const all = [...batch.values()];
     const newest = all.at(-1);
     if (newest === undefined) return;
-    if (batch.size === 1) this.#shown.set(about, newest);
-    else this.#shown.delete(about);
+    if (batch.size === 1) this.#shown.set(ref, newest);
+    else this.#shown.delete(ref);
     const groups = new Set(all.map(({ group }) => group));
-    const words = this.#titleAndBodyOf(newest, batch.size, groups.size);
+    const content = this.#titleAndBodyOf(newest, batch.size, groups.size);
     const message = batch.size === 1 ? newest.message : null;
-    this.#deps.show({ ...words, group: newest.group, message, isSummary: about === null });
+    this.#deps.show({ ...content, group: newest.group, message, isSummary: ref === null });
   }
 
-  #hide(about: GroupRef | null): void {
-    this.#shown.delete(about);
-    this.#deps.hide(about);
+  #hide(ref: GroupRef | null): void {
+    this.#shown.delete(ref);
+    this.#deps.hide(ref);
   }
 
   #titleAndBodyOf(
     { author, text, title }: NotifiableMessage,
     count: number,
-    groups: number,
+    groupCount: number,
   ): Pick<DesktopNotification, 'title' | 'body'> {
-    if (groups > 1) return { title: 'Lockstep', body: t.notifications.inGroups(count, groups) };
+    if (groupCount > 1)
+      return { title: 'Lockstep', body: t.notifications.inGroups(count, groupCount) };
     const { previews } = this.#deps.settings();
     if (count > 1 || !previews) return { title, body: t.notifications.some(count) };
-    const words = bidiIsolate(
+    const preview = bidiIsolate(
       plainOwnText(truncateToLength(text, NOTIFICATION_PREVIEW_LENGTH)).trim(),
     );
-    return { title, body: author === '' ? words : `${sanitizeLine(author)}: ${words}` };
+    return { title, body: author === '' ? preview : `${sanitizeLine(author)}: ${preview}` };
   }
 }

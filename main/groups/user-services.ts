@@ -22,7 +22,7 @@ import { Windows } from './user/windows.ts';
 /** Delay from the first open group to loading a service, so that the first screen renders first; milliseconds. */
 const SERVICE_LOAD_DELAY_MS = 1_000;
 /** Timeout for sending notes before leaving a group. */
-const LEAVING_MS = 5_000;
+const LEAVE_NOTES_TIMEOUT_MS = 5_000;
 
 export type UserServicesDeps = Omit<DeviceServiceDeps, 'onJoining' | 'servePage'> &
   Pick<DirectServiceDeps, 'capabilities' | 'drafts' | 'notifier' | 'pages'>;
@@ -41,10 +41,10 @@ export class UserServices implements GroupListener, DraftListener {
   /** For each peer, the part of its last status that the services depend on. */
   readonly #summaries = new WeakMap<Peer, string>();
 
-  constructor(options: UserServicesDeps) {
-    const { logger, manager, pages, store: settingsStore } = options;
+  constructor(deps: UserServicesDeps) {
+    const { logger, manager, pages, store: settingsStore } = deps;
     const devices = new LazyDeviceService({
-      ...options,
+      ...deps,
       ...(pages && { servePage: (ref) => pages.serve(ref) }),
       onJoining: (ref) => this.windows.reportAutomaticJoin(ref),
     });
@@ -53,7 +53,7 @@ export class UserServices implements GroupListener, DraftListener {
     this.#store = settingsStore;
     this.#direct = new OnDemand(async () => {
       const { DirectService } = await import('./direct/direct-service.ts');
-      return new DirectService({ ...options, settingsStore, devices, windows: this.windows });
+      return new DirectService({ ...deps, settingsStore, devices, windows: this.windows });
     });
     this.#recovery = new OnDemand(async () => {
       const { RecoveryService } = await import('./recovery/recovery-service.ts');
@@ -84,7 +84,7 @@ export class UserServices implements GroupListener, DraftListener {
     const toPartner = isDirect
       ? this.#direct.tryLoad(this.#logger).then((direct) => direct?.announceLeaving(session))
       : undefined;
-    await withTimeout(Promise.all([toDevices, toPartner]), LEAVING_MS);
+    await withTimeout(Promise.all([toDevices, toPartner]), LEAVE_NOTES_TIMEOUT_MS);
     if (this.#manager.get(session.ref) === session) await this.#manager.leavePermanently(session);
   }
 
@@ -115,9 +115,9 @@ export class UserServices implements GroupListener, DraftListener {
     untilNeeded?: () => Promise<void>,
   ): Promise<void> {
     // Skip the delay while a direct chat is being joined, because its screen shows the first texts, which the service holds.
-    const isShown =
+    const isJoiningDirectChat =
       service === this.#direct && this.#store.joins().some(({ colours }) => colours !== undefined);
-    if (service.loaded === null && !isShown) await this.#afterFirstScreen();
+    if (service.loaded === null && !isJoiningDirectChat) await this.#afterFirstScreen();
     if (!this.#manager.isShutDown) await untilNeeded?.();
     if (!this.#manager.isShutDown) (await service.tryLoad(this.#logger))?.reconcile();
   }

@@ -135,9 +135,9 @@ export class DraftManager implements Handlers<typeof COMPOSER_REQUESTS> {
 
   #draftOf(ref: GroupRef, topic: TopicId | undefined): ComposerDraft {
     const key = draftKey(ref, topic);
-    const known = this.#drafts.get(key) ?? new ComposerDraft(this.#deps.store, ref, topic);
-    this.#drafts.set(key, known);
-    return known;
+    const draft = this.#drafts.get(key) ?? new ComposerDraft(this.#deps.store, ref, topic);
+    this.#drafts.set(key, draft);
+    return draft;
   }
 
   #draftsOnCard(ref: GroupRef): Pick<GroupCard, 'draftTopics' | 'hasDraft' | 'shownTopic'> {

@@ -287,8 +287,8 @@ export class Conversation {
     const finalized = this.#pending.removeUpTo(seq);
     for (const id of finalized) this.unread.trackFinalized(id);
     // Returning from a topic to the all-topics view also starts a new generation, because the renderer has none of these rows.
-    const isNew = isRenumbered || (topicChange === null && this.#topic !== null);
-    const rowGeneration = isNew ? nextRowGeneration++ : this.#allTopics.rowGeneration;
+    const isNewGeneration = isRenumbered || (topicChange === null && this.#topic !== null);
+    const rowGeneration = isNewGeneration ? nextRowGeneration++ : this.#allTopics.rowGeneration;
     const known = isRenumbered ? rows : [...this.#receivedRows, ...rows];
     const cached = lastRows(known, rowCount);
     this.#allTopics = { rowGeneration, seq, rowCount, trailingProtocol, rows: cached };

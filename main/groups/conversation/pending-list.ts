@@ -62,7 +62,7 @@ export class PendingList {
 
   /** Removes the messages that are final up to `seq`, and returns their ids. */
   removeUpTo(seq: Seq): MessageId[] {
-    const ids = [...this.#final].flatMap(([id, at]) => (at <= seq ? [id] : []));
+    const ids = [...this.#final].flatMap(([id, finalSeq]) => (finalSeq <= seq ? [id] : []));
     for (const id of ids) {
       this.#final.delete(id);
       this.#messages.delete(id);

@@ -48,11 +48,11 @@ export class ComposerDraft {
   ): Promise<Outcome> {
     this.#inFlight.push(text);
     this.#save();
-    const known = await outcome;
+    const result = await outcome;
     this.#inFlight.splice(this.#inFlight.indexOf(text), 1);
-    if (!known.ok) this.#rejected.push(text);
+    if (!result.ok) this.#rejected.push(text);
     this.#save();
-    return known;
+    return result;
   }
 
   #save(): void {

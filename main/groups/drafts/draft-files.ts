@@ -26,16 +26,16 @@ export function createDraftFiles(
 ): DraftFileHandlers {
   let queue: Promise<unknown> = Promise.resolve();
 
-  /** Serialises requests. Returns `failed` for an unknown group, and on any disk error. */
+  /** Serialises requests. Returns `fallback` for an unknown group, and on any disk error. */
   function enqueue<Value>(
     ref: GroupRef,
-    failed: Value,
+    fallback: Value,
     work: (folder: string) => Promise<Value>,
   ): Promise<Value> {
     const folder = files.join(groups.folderOf(ref), 'drafts');
     const done = queue
-      .then(() => (groups.group(ref) === null ? failed : work(folder)))
-      .catch(() => failed);
+      .then(() => (groups.group(ref) === null ? fallback : work(folder)))
+      .catch(() => fallback);
     queue = done;
     return done;
   }
@@ -55,7 +55,7 @@ export function createDraftFiles(
     getDraftFiles: async () => {
       const lists = groups
         .groups()
-        .map(({ ref }) => enqueue(ref, [], (folder) => listAndTidy(folder, ref)));
+        .map(({ ref }) => enqueue(ref, [], (folder) => listAndCleanUp(folder, ref)));
       return (await Promise.all(lists)).flat().sort((a, b) => a.key - b.key);
     },
   };
@@ -99,10 +99,10 @@ async function readPiece(path: string, at: number): Promise<Uint8Array | null> {
 }
 
 /** Also removes what a crash has left: partial copies, and bytes without readable metadata. */
-async function listAndTidy(folder: string, ref: GroupRef): Promise<StoredDraftFile[]> {
+async function listAndCleanUp(folder: string, ref: GroupRef): Promise<StoredDraftFile[]> {
   const names = (await files.list(folder)).map(({ name }) => name);
   const stored: StoredDraftFile[] = [];
-  for (const name of names.filter((one) => /^\d+\.json$/.test(one))) {
+  for (const name of names.filter((candidate) => /^\d+\.json$/.test(candidate))) {
     const key = Number.parseInt(name);
     const file = await readMetadata(folder, key).catch(() => null);
     const { size } = await files.stat(files.join(folder, String(key))).catch(() => ({ size: 0 }));
@@ -111,7 +111,8 @@ async function listAndTidy(folder: string, ref: GroupRef): Promise<StoredDraftFi
   const kept = new Set(
     stored.flatMap(({ isWhole, key }) => [`${key}.json`, ...(isWhole ? [String(key)] : [])]),
   );
-  for (const name of names.filter((one) => !kept.has(one))) await remove(files.join(folder, name));
+  for (const name of names.filter((candidate) => !kept.has(candidate)))
+    await remove(files.join(folder, name));
   return stored;
 }
 

@@ -31,7 +31,7 @@ export class MailboxSetup {
   readonly #context: Context;
   readonly #deps: MailboxSetupDeps;
   /** The search for file servers that began when the mailbox was switched on. A later decision of the user discards it. */
-  #search: Promise<readonly string[]> | null = null;
+  #fileServerSearch: Promise<readonly string[]> | null = null;
 
   constructor(context: Context, deps: MailboxSetupDeps) {
     this.#context = context;
@@ -43,8 +43,9 @@ export class MailboxSetup {
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
     // Choosing the app's default relays implies consent to its default file servers only when that choice switches the mailbox on.
-    const search = own === null && this.#status === undefined ? provider.findFileServers() : null;
-    if (search !== null || own !== null) this.#search = search;
+    const search =
+      own === null && this.#mailboxStatus === undefined ? provider.findFileServers() : null;
+    if (search !== null || own !== null) this.#fileServerSearch = search;
     const relays =
       own === null
         ? ok(await provider.findWorking([]))
@@ -52,12 +53,12 @@ export class MailboxSetup {
     if (!relays.ok) return notReady(relays.error);
     if (relays.value.length === 0) return notReady(t.mailbox.nonePasses);
     const chosen = await this.#setRelays(relays.value);
-    if (chosen.ok && search !== null) void this.#adopt(search);
+    if (chosen.ok && search !== null) void this.#adoptFileServers(search);
     return chosen;
   }
 
   switchMailboxOff(): Promise<Answer<'switchMailboxOff'>> {
-    this.#search = null;
+    this.#fileServerSearch = null;
     return this.#setRelays([]);
   }
 
@@ -67,7 +68,7 @@ export class MailboxSetup {
     const permitted = this.#providerForAdmin();
     if (!permitted.ok) return permitted;
     const provider = permitted.value;
-    if (this.#status === undefined) return notReady(t.fileServerErrors.needsMailbox);
+    if (this.#mailboxStatus === undefined) return notReady(t.fileServerErrors.needsMailbox);
     if (own === null && provider.fileServers.candidates.length === 0)
       return notReady(t.fileServerErrors.noCandidates);
     const servers =
@@ -147,7 +148,7 @@ export class MailboxSetup {
     logger.info('relays-replaced', { dropped: dropped.length, isStored: chosen.ok });
   }
 
-  get #status(): PeerStatus['mailbox'] {
+  get #mailboxStatus(): PeerStatus['mailbox'] {
     return this.#context.peerHandle?.status().mailbox;
   }
 
@@ -166,10 +167,10 @@ export class MailboxSetup {
    * Stores the file servers that the search finds. If none passes its probe, nothing is recorded, so that an undecided group
    * still gets the offer.
    */
-  async #adopt(search: Promise<readonly string[]>): Promise<void> {
+  async #adoptFileServers(search: Promise<readonly string[]>): Promise<void> {
     const servers = await search;
-    const usesFileServers = (this.#status?.fileServers ?? []).length > 0;
-    if (this.#search === search && servers.length > 0 && !usesFileServers)
+    const usesFileServers = (this.#mailboxStatus?.fileServers ?? []).length > 0;
+    if (this.#fileServerSearch === search && servers.length > 0 && !usesFileServers)
       await this.#setFileServers(servers);
   }
 
@@ -178,7 +179,7 @@ export class MailboxSetup {
   }
 
   #setFileServers(servers: readonly string[]): Promise<Result<null, PeerError>> {
-    this.#search = null;
+    this.#fileServerSearch = null;
     return this.#run(({ mailbox }) => mailbox.servers.chooseFileServers({ servers }));
   }
 

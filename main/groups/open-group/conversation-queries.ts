@@ -78,8 +78,8 @@ export class ConversationQueries {
   ): Promise<Result<ExportSource, PeerError>> {
     const { conversation, origin, peer } = this.#deps;
     // A dummy search: only `isComplete` matters.
-    const all = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
-    if (!(await conversation.query(all)).isComplete) return notReady(t.errors.notRead);
+    const search = { kind: 'search', query: '#1', before: null, limit: 1 } as const;
+    if (!(await conversation.query(search)).isComplete) return notReady(t.errors.notRead);
     const status = peer.status();
     const { commit, members, topics = [] } = status;
     const source: ExportSource = {

@@ -39,10 +39,10 @@ export class GroupFiles {
 
   appendToFileImport({ bytes }: GroupArgs<'appendToFileImport'>): Promise<Result<null, PeerError>> {
     return catchingDiskErrors(async () => {
-      const isTaken = await this.#import?.add(bytes);
-      if (isTaken === true) return ok(null);
+      const isAdded = await this.#import?.add(bytes);
+      if (isAdded === true) return ok(null);
       await this.discardFileImport();
-      return notReady(isTaken === false ? t.files.tooLarge : t.files.notTaken);
+      return notReady(isAdded === false ? t.files.tooLarge : t.files.notTaken);
     });
   }
 
@@ -68,6 +68,7 @@ export class GroupFiles {
       if (fileImport === null) return notReady(t.files.notTaken);
       const { size } = fileImport;
       const file = { ...attachment, size, digest: await fileImport.end() };
+      // A send that is resumed after a restart may have reached the log already.
       const earlier =
         unlessSentSince === undefined ? [] : this.#conversation.ownMessagesSince(unlessSentSince);
       const sent = earlier.find(
@@ -86,7 +87,7 @@ export class GroupFiles {
   }
 
   async getFile({ message }: GroupArgs<'getFile'>): Promise<Answer<'getFile'>> {
-    return (await this.#files()).stateOf(message);
+    return (await this.#whenFilesLoaded()).stateOf(message);
   }
 
   async readFilePart({
@@ -94,32 +95,32 @@ export class GroupFiles {
     length,
     message,
   }: GroupArgs<'readFilePart'>): Promise<Answer<'readFilePart'>> {
-    await this.#files();
+    await this.#whenFilesLoaded();
     const file = this.completeFile(message);
     return file === null || at >= file.size ? null : file.read(at, length).catch(() => null);
   }
 
   async fetchFile({ isOn, message }: GroupArgs<'fetchFile'>): Promise<null> {
-    (await this.#files()).want(message, isOn);
+    (await this.#whenFilesLoaded()).want(message, isOn);
     return null;
   }
 
   async markPlayed({ message }: GroupArgs<'markPlayed'>): Promise<null> {
-    (await this.#files()).markPlayed(message);
+    (await this.#whenFilesLoaded()).markPlayed(message);
     return null;
   }
 
   async evictFile({ evenLast, message }: GroupArgs<'evictFile'>): Promise<boolean> {
-    return (await this.#files()).evict(message, evenLast);
+    return (await this.#whenFilesLoaded()).evict(message, evenLast);
   }
 
   /** Asks the other peers whether they have a message's file. Replies reach the renderer as events. */
   async findHolders(message: MessageId): Promise<void> {
-    (await this.#files()).findHolders(message);
+    (await this.#whenFilesLoaded()).findHolders(message);
   }
 
   /** Waits until the files are loaded: a suspended or starting peer would report every file as missing. */
-  async #files(): Promise<Peer['files']> {
+  async #whenFilesLoaded(): Promise<Peer['files']> {
     const { files } = await this.#peer.whenRunning();
     await files.loaded;
     return files;
@@ -150,7 +151,7 @@ export class GroupFiles {
   /** Creates a temporary copy of a message's file for another program, and returns its path. */
   createTemporaryCopy(message: MessageId, name: string): Promise<Result<string, PeerError>> {
     return catchingDiskErrors(async () => {
-      const files = await this.#files();
+      const files = await this.#whenFilesLoaded();
       const { size } = files.stateOf(message) ?? { size: 0 };
       if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
       const path = await files.createTemporaryCopy(message, name);

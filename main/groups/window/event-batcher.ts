@@ -12,7 +12,7 @@ import { Alarm, monotonicNow } from '../../util/clock.ts';
 export const FRAME_MS = 16;
 
 /** Events that carry complete state, so only the newest of each kind is sent. */
-const REPLACED: ReadonlySet<RendererEvent['kind']> = new Set([
+const STATE_EVENTS: ReadonlySet<RendererEvent['kind']> = new Set([
   'app-changed',
   'presence-changed',
   'status-changed',
@@ -30,7 +30,7 @@ export class EventBatcher {
 
   /** Queues an event. A newer status, for example, replaces one that was not sent yet. */
   push(event: RendererEvent): void {
-    if (REPLACED.has(event.kind)) {
+    if (STATE_EVENTS.has(event.kind)) {
       this.#queue = this.#queue.filter((queued) => queued.kind !== event.kind);
     }
     const last = this.#queue.at(-1);
@@ -69,13 +69,13 @@ function* mergePendingEvents(events: readonly RendererEvent[]): Generator<Render
 /** Merges two adjacent row changes; null if they cannot be merged. */
 function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererEvent | null {
   if (first.kind !== 'rows-changed' || second.kind !== 'rows-changed') return null;
-  const [before, now] = [first.payload, second.payload];
-  if (first.group !== second.group || before.rowGeneration !== now.rowGeneration) return null;
+  const [before, after] = [first.payload, second.payload];
+  if (first.group !== second.group || before.rowGeneration !== after.rowGeneration) return null;
   // Don't merge if rows were skipped: the second change may contain rows that the first counted as skipped.
-  if (before.skipped !== null || now.skipped !== null) return null;
+  if (before.skipped !== null || after.skipped !== null) return null;
   // The first change's rows have moved to other positions.
-  if (now.isShifted === true) return null;
-  const rows = [...before.rows, ...now.rows];
-  const finalized = [...before.finalized, ...now.finalized];
-  return { ...second, payload: { ...before, ...now, rows, finalized } };
+  if (after.isShifted === true) return null;
+  const rows = [...before.rows, ...after.rows];
+  const finalized = [...before.finalized, ...after.finalized];
+  return { ...second, payload: { ...before, ...after, rows, finalized } };
 }

@@ -3,20 +3,20 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import type { UnreplicatedCounts } from '../session/unreplicated.ts';
 
-interface ClosingQuestion {
+interface QuitWarning {
   readonly message: string;
   readonly detail: string;
   readonly buttons: [keep: string, close: string];
 }
 
 /** The warning for files that the user has sent, but whose log records have not been written yet. */
-export function unfinishedFilesWarning(): ClosingQuestion {
+export function unfinishedFilesWarning(): QuitWarning {
   const { files, keepRunning, unfinished } = t.closing;
   return { ...unfinished, buttons: [keepRunning, files.close] };
 }
 
 /** Null if everything is replicated. The warning names unsent messages before files, since a file is not sent without its message. */
-export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuestion | null {
+export function quitWarning(groups: readonly UnreplicatedCounts[]): QuitWarning | null {
   const tally = (kind: 'files' | 'messages'): { count: number; names: readonly string[] } => ({
     count: groups.reduce((sum, group) => sum + group[kind], 0),
     names: groups.filter((group) => group[kind] > 0).map(({ name }) => sanitizeLine(name)),
@@ -33,7 +33,7 @@ export function quitWarning(groups: readonly UnreplicatedCounts[]): ClosingQuest
       buttons: [keepRunning, close(messages.count)],
     };
   }
-  const buttons: ClosingQuestion['buttons'] = [keepRunning, t.closing.files.close];
+  const buttons: QuitWarning['buttons'] = [keepRunning, t.closing.files.close];
   const guestCount = groups.reduce((sum, { unwelcomed = 0 }) => sum + unwelcomed, 0);
   if (guestCount > 0) return { message: guests.question(guestCount), detail: guests.body, buttons };
   return aboutFiles === null

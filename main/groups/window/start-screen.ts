@@ -42,7 +42,7 @@ interface OwningWindow {
   readonly onGroupsChanged: () => void;
 }
 
-function notAnInvitation(): FormError {
+function deviceLinkError(): FormError {
   return { field: 'invite', code: 'DEVICE_LINK', message: t.devices.request.notInvitation };
 }
 
@@ -82,7 +82,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
     code,
     ...requested
   }: JoinForm): Promise<Result<null, FormError>> {
-    if (isDeviceOrPairingLink(invite)) return err(notAnInvitation());
+    if (isDeviceOrPairingLink(invite)) return err(deviceLinkError());
     const seeds = seed === '' ? [] : [seed];
     const route = joinRouteOf({ seeds, invite: invite || null, code: code || null });
     if ((await this.#showGroupOf(route)) || this.#showMailJoin(route)) return ok(null);
@@ -121,7 +121,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Parses an invite link for the form. */
   readInvite({ link }: Args<'readInvite'>): Result<InviteLinkInfo, FormError> {
-    if (isDeviceOrPairingLink(link)) return err(notAnInvitation());
+    if (isDeviceOrPairingLink(link)) return err(deviceLinkError());
     const invite = parseInvite(link);
     if (!invite.ok) {
       const message = /lockstep:/i.test(link) ? t.invitation.damaged : t.invitation.none;
@@ -175,8 +175,8 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
       if (!(await this.#showGroupOf(joinRouteOf({ invite })))) this.showForm({ name, invite });
       return;
     }
-    const asked = { ...this.#view.proposed, name, seed: '', invite, code: '' };
-    const joined = await this.joinGroup(asked);
+    const form = { ...this.#view.proposed, name, seed: '', invite, code: '' };
+    const joined = await this.joinGroup(form);
     if (!joined.ok) this.showForm({ name, invite }, joined.error);
   }
 
@@ -199,7 +199,7 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
   #join(requested: NewIdentity, route: JoinRoute): Promise<Result<null, FormError>> {
     const renewed = renewMailJoin(this.#deps, { requested, route });
     if (renewed === null)
-      return this.#enter(requested.port, (ref, isAnyPort) =>
+      return this.#openAndSelect(requested.port, (ref, isAnyPort) =>
         beginJoin(this.#deps, { ref, requested, route }, isAnyPort),
       );
     this.#window.select(renewed.ref);
@@ -215,26 +215,26 @@ export class StartScreen implements Handlers<typeof START_SCREEN_REQUESTS> {
 
   /** Opens a new group without storing a join. */
   #open(opening: OpenParams): Promise<Result<null, FormError>> {
-    return this.#enter(opening.profile.port, (ref, isAnyPort) =>
+    return this.#openAndSelect(opening.profile.port, (ref, isAnyPort) =>
       this.#deps.manager.addAndOpen(ref, opening, isAnyPort),
     );
   }
 
   /** Shows the new group that `start` opens. The form stays on screen until its peer has started. */
-  async #enter(
+  async #openAndSelect(
     port: number,
     start: (ref: GroupRef, isAnyPort: boolean) => Promise<Result<null, FormError>>,
   ): Promise<Result<null, FormError>> {
-    const [ref, before] = [this.#deps.store.newRef(), this.#window.selected];
+    const [ref, selectedBefore] = [this.#deps.store.newRef(), this.#window.selected];
     // If the app proposed the port and it is in use by now, another one is chosen silently.
     const isAnyPort = port === this.#view.proposed.port && port !== this.#deps.prefill.port;
-    const entered = await start(ref, isAnyPort);
-    if (!entered.ok) return entered;
+    const opened = await start(ref, isAnyPort);
+    if (!opened.ok) return opened;
     this.#prefill = {};
     this.#view = { ...this.#view, invite: '', error: null };
     // If the user has selected another group meanwhile, it stays selected.
-    if (this.#window.selected === before) this.#window.select(ref);
-    return entered;
+    if (this.#window.selected === selectedBefore) this.#window.select(ref);
+    return opened;
   }
 
   /**

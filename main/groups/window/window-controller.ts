@@ -63,7 +63,7 @@ const POLL_SOON_MS = 50;
 const ALARM_MAX_MS = 2 ** 30;
 
 /** Events after which the counts in the peer's status have changed without a status event. */
-const ENTRY_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
+const COUNT_CHANGING_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'message-accepted',
   'message-pending',
   'rows-changed',
@@ -161,8 +161,8 @@ export class WindowController
 
   async getSnapshot({ group: ref }: Args<'getSnapshot'>): Promise<GroupSnapshot | null> {
     const { store, manager } = this.#deps;
-    const before = manager.get(ref);
-    await Promise.all([before?.recountUnread(), dropDeletedEdits(store, before)]);
+    const session = manager.get(ref);
+    await Promise.all([session?.recountUnread(), dropDeletedEdits(store, session)]);
     this.#events.flush();
     const { openGroup = null, lastStatus = null } = manager.get(ref) ?? {};
     if (
@@ -190,14 +190,15 @@ export class WindowController
   }
 
   /** Accepts a ref or a group id: a push notification names a direct chat by its id, since the sender does not know the ref. */
-  selectGroup({ group: named }: Args<'selectGroup'>): null {
+  selectGroup({ group: refOrId }: Args<'selectGroup'>): null {
     const { direct } = this.#deps.user.view();
-    const invitation = direct?.invitations.find(({ chat }) => chat === named);
+    const invitation = direct?.invitations.find(({ chat }) => chat === refOrId);
     if (invitation !== undefined) {
       this.select(null, invitation);
       return null;
     }
-    const group = this.#deps.store.groups().find((one) => one.origin === named)?.ref ?? named;
+    const group =
+      this.#deps.store.groups().find((stored) => stored.origin === refOrId)?.ref ?? refOrId;
     if (group !== null) this.#deps.manager.get(group)?.groupListPreferences.onOpened();
     this.select(group);
     return null;
@@ -275,7 +276,7 @@ export class WindowController
    */
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     this.listings.onGroupEvent(event);
-    if (event.kind === 'error-reported' && !this.#isSeen(ref, event.payload)) {
+    if (event.kind === 'error-reported' && !this.#isErrorShown(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);
       return;
     }
@@ -284,10 +285,11 @@ export class WindowController
     if (group === null || group !== this.#selected) return;
     this.#events.push({ ...event, group });
     if (event.kind === 'phase-changed') this.#events.flush();
-    if (ENTRY_EVENTS.has(event.kind) && this.#pollDue.isSet) this.#pollDue.within(POLL_SOON_MS);
+    if (COUNT_CHANGING_EVENTS.has(event.kind) && this.#pollDue.isSet)
+      this.#pollDue.within(POLL_SOON_MS);
   }
 
-  #isSeen(ref: GroupRef, { code }: PeerError): boolean {
+  #isErrorShown(ref: GroupRef, { code }: PeerError): boolean {
     const isOpen = this.#deps.manager.get(ref)?.phase.kind === 'open';
     return isOpen && (this.#selected === ref || (code === 'CLOCK' && this.#selected !== null));
   }

@@ -29,12 +29,13 @@ export class CatchUpGate {
   /** Returns the frames of one `Ready` that may be sent now, and withholds the others. */
   pass(sends: readonly Send[]): readonly Send[] {
     if (this.#deps.holdCatchUp === undefined || !sends.some(isCatchUp)) return sends;
-    if (this.#held === null && !this.#shouldClose()) return sends;
+    if (this.#held === null && !this.#askHostToHold()) return sends;
     this.#held = sends.filter(isCatchUp);
     return sends.filter((send) => !isCatchUp(send));
   }
 
-  #shouldClose(): boolean {
+  /** Returns whether the host wants the catch-up held. If so, the gate opens when the host's promise resolves. */
+  #askHostToHold(): boolean {
     const { holdCatchUp, runner } = this.#deps;
     const progress = runner.replica?.status().progress ?? null;
     const allowed = progress === null ? null : (holdCatchUp?.(progress) ?? null);

@@ -73,7 +73,7 @@ export class DetachedMessages implements MessageListener {
     if (stored.length === 0) return [];
     const ids = new Set(stored.flatMap(({ after, id }) => (after === null ? id : [after, id])));
     const logged = await this.#deps.store.findIds([...ids]);
-    for (const message of stored) if (!this.has(message.id)) this.#keep(message);
+    for (const message of stored) if (!this.has(message.id)) this.#insert(message);
     for (const id of [...logged, ...pending.map((message) => message.id)]) this.#trackArrival(id);
     return this.all();
   }
@@ -90,7 +90,7 @@ export class DetachedMessages implements MessageListener {
       const { after, body, id } = message;
       if (this.has(id) || runner.pendingMessage(id) !== undefined) return false;
       // A body is a slice of a frame or an envelope, which it would keep alive.
-      this.#keep({ ...messageOf(message), body: Uint8Array.from(body) });
+      this.#insert({ ...messageOf(message), body: Uint8Array.from(body) });
       if (runner.pendingMessage(after ?? '') !== undefined) this.#attachable.add(id);
       added.push(id);
       return true;
@@ -128,7 +128,7 @@ export class DetachedMessages implements MessageListener {
   #trackArrival(id: MessageId): void {
     for (const missing of this.#lookups) missing.delete(id);
     if (this.#byId.size === 0) return;
-    this.#drop(id);
+    this.#remove(id);
     // The replica has just stored the message with its text, so the detached deletions of it must erase it now.
     for (const deletion of this.#deletions.get(id)?.values() ?? [])
       this.#deps.store.erase(deletion);
@@ -168,7 +168,7 @@ export class DetachedMessages implements MessageListener {
     return this.flush();
   }
 
-  #keep(message: Message): void {
+  #insert(message: Message): void {
     const { after, author, body, id } = message;
     this.#byId.set(id, message);
     if (after !== null) this.#successorIds.set(after, id);
@@ -187,15 +187,16 @@ export class DetachedMessages implements MessageListener {
     if (this.#erase(target, deletion)) this.#needsRewrite = true;
   }
 
-  #erase(id: MessageId, given?: Message): boolean {
+  /** Erases a message's content if a deletion of it is known or given. Returns whether it did. */
+  #erase(id: MessageId, deviceDeletion?: Message): boolean {
     const message = this.get(id);
-    const deletion = message && (given ?? this.#deletions.get(id)?.get(message.author));
+    const deletion = message && (deviceDeletion ?? this.#deletions.get(id)?.get(message.author));
     const body = message && deletion && erase(sha256, message, deletion);
     if (body) this.#byId.set(id, { ...message, body });
     return Boolean(body);
   }
 
-  #drop(id: MessageId): void {
+  #remove(id: MessageId): void {
     const message = this.get(id);
     if (message === undefined) return;
     const { after, author, body } = message;
@@ -217,7 +218,7 @@ export class DetachedMessages implements MessageListener {
     const isOverLimit = (): boolean => count > DETACHED_MAX || bytes > BYTES_MAX;
     for (const { body, id } of isOverLimit() ? content.sort((a, b) => a.sentAt - b.sentAt) : []) {
       if (!isOverLimit()) break;
-      this.#drop(id);
+      this.#remove(id);
       count -= 1;
       bytes -= body.length;
     }

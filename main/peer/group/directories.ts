@@ -83,6 +83,6 @@ export class Directories {
   #apply({ body }: Message, applyTo: (directory: Directory, roster: Roster) => boolean): boolean {
     const roster = this.#group.mutableRoster;
     if (!isControlRecord(body)) return false;
-    return [...this.#all, roster].map((one) => applyTo(one, roster)).includes(true);
+    return [...this.#all, roster].map((directory) => applyTo(directory, roster)).includes(true);
   }
 }

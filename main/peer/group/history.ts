@@ -68,8 +68,8 @@ export class History {
 
   /** The message with this id, final or not; null if this peer does not have it. */
   async find(message: MessageId): Promise<Message | null> {
-    const waiting = this.#deps.runner.pendingMessage(message);
-    if (waiting !== undefined) return waiting;
+    const pending = this.#deps.runner.pendingMessage(message);
+    if (pending !== undefined) return pending;
     for await (const [entry] of this.all({ message }, Infinity)) return entry ?? null;
     return this.#deps.detached.get(message) ?? null;
   }
@@ -153,8 +153,12 @@ export class History {
     return [
       ...found
         .filter(({ body }) => isWanted(body))
-        .map((each) => this.toPendingMessage(each, inspection.provisionalPosition(each.id))),
-      ...detached.filter(({ body }) => isWanted(body)).map((each) => this.describeDetached(each)),
+        .map((message) =>
+          this.toPendingMessage(message, inspection.provisionalPosition(message.id)),
+        ),
+      ...detached
+        .filter(({ body }) => isWanted(body))
+        .map((message) => this.describeDetached(message)),
     ];
   }
 

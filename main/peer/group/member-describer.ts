@@ -42,13 +42,13 @@ export class MemberDescriber {
     const { id, key } = member;
     const { profile } = directories;
     const person = group.personOf(key);
-    const first = person === key ? member : members.find((one) => one.key === person);
-    const name = profile.nameOf(person) ?? (first ?? member).name;
+    const firstDevice = person === key ? member : members.find((device) => device.key === person);
+    const name = profile.nameOf(person) ?? (firstDevice ?? member).name;
     // Use the admission's seq as a learner's join: a learner enters no voter set, and writes no name record unless it is renamed.
     const admitted = this.isLearner(key) ? group.roster.admittedDevices.get(key)?.seq : null;
     const joined = admitted ?? profile.joinedOf(key);
     const features = this.#featuresOf(key);
-    const isDirect = key === group.self || peers.some((one) => one.id === id && isLive(one));
+    const isConnected = key === group.self || peers.some((peer) => peer.id === id && isLive(peer));
     return {
       ...member,
       name,
@@ -59,7 +59,7 @@ export class MemberDescriber {
       ...(features !== 0 && { features }),
       ...(profile.departed.has(key) && { departed: true as const }),
       ...(this.isLearner(key) && { learner: true as const }),
-      ...(!isDirect && online.isHeardByOthers(id) && { heard: true as const }),
+      ...(!isConnected && online.isHeardByOthers(id) && { heard: true as const }),
     };
   }
 

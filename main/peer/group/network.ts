@@ -52,7 +52,7 @@ export class PeerNetwork {
   #reachability: NatTraversalState;
   /** The peer listens on loopback until its first invite: `PeerOptions.loopbackUntilInvite`. */
   #isLoopbackOnly = false;
-  #opening: Promise<void> = Promise.resolve();
+  #relistening: Promise<void> = Promise.resolve();
   #stopDiscovery = (): void => undefined;
 
   constructor(deps: PeerNetworkDeps) {
@@ -128,9 +128,9 @@ export class PeerNetwork {
   async listenBeyondLoopback(): Promise<void> {
     if (this.#isLoopbackOnly) {
       this.#isLoopbackOnly = false;
-      this.#opening = this.#relisten();
+      this.#relistening = this.#relisten();
     }
-    await this.#opening;
+    await this.#relistening;
   }
 
   /** Reopens the listener on the configured interface. It may fall back to any free port, because no invite contains the port yet. */
@@ -146,7 +146,7 @@ export class PeerNetwork {
     }
     const { address, port } = must(this.#listening, 'the peer is listening');
     await metadata.update({ port });
-    this.#onMoved(address);
+    this.#onAddressChanged(address);
     this.discover(must(group.knownGroup, 'the group is known before an invite is made').id, port);
   }
 
@@ -221,8 +221,8 @@ export class PeerNetwork {
 
   #createTransport(): Transport {
     const { webRtc = null } = this.#deps.options;
-    const own = (): Transport => this.#createPlatformTransport();
-    return webRtc === null ? own() : withWebRtc(own, webRtc, this.#signalling);
+    const createOwn = (): Transport => this.#createPlatformTransport();
+    return webRtc === null ? createOwn() : withWebRtc(createOwn, webRtc, this.#signalling);
   }
 
   #createPlatformTransport(): Transport {
@@ -237,8 +237,8 @@ export class PeerNetwork {
     const { events, lifecycle, metadata, previousHost } = this.#deps;
     return {
       ...events(),
-      onDhtReachability: (isFound, missing) => this.#onReachability(isFound, missing),
-      onAddressChanged: (address) => this.#onMoved(address),
+      onDhtReachability: (isFound, missingAddon) => this.#onReachability(isFound, missingAddon),
+      onAddressChanged: (address) => this.#onAddressChanged(address),
       // Wait for a missing listen address only if this peer has listened on it before, because a new address may be a typo.
       onHostMissing:
         metadata.current.host === previousHost ? () => this.#onHostMissing() : undefined,
@@ -248,7 +248,7 @@ export class PeerNetwork {
     };
   }
 
-  #onMoved(address: string): void {
+  #onAddressChanged(address: string): void {
     if (this.#listening === null) return;
     this.#listening = { ...this.#listening, address };
     this.#deps.events().onStatusChange();
@@ -262,13 +262,13 @@ export class PeerNetwork {
     this.#deps.lifecycle.emit({ kind: 'error', error });
   }
 
-  #onReachability(isFound: boolean, missing?: string): void {
+  #onReachability(isFound: boolean, missingAddon?: string): void {
     const { events, lifecycle } = this.#deps;
     this.#reachability = isFound ? 'on' : 'blocked';
     events().onStatusChange();
     if (isFound) return;
-    if (missing !== undefined) {
-      lifecycle.emit({ kind: 'error', error: missingAddonError(missing) });
+    if (missingAddon !== undefined) {
+      lifecycle.emit({ kind: 'error', error: missingAddonError(missingAddon) });
       return;
     }
     const message =

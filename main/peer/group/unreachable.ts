@@ -1,7 +1,7 @@
 /** The warning for a seed address at which no member is reached. */
 import type { JoinFailureCause, PeerError } from '../../../shared/model.ts';
 
-const DEAD_ENDS: Readonly<Record<JoinFailureCause, string>> = {
+const FAILURE_TEXTS: Readonly<Record<JoinFailureCause, string>> = {
   silent: 'does not answer',
   'no-peer': 'is no Lockstep peer',
   joining: 'has no group itself yet',
@@ -16,6 +16,6 @@ export function unreachableError(
   why: string,
 ): PeerError {
   const detail = joinFailure === 'silent' ? ` (${why})` : '';
-  const message = `${address} ${DEAD_ENDS[joinFailure]}${detail}; still trying.`;
+  const message = `${address} ${FAILURE_TEXTS[joinFailure]}${detail}; still trying.`;
   return { code: 'UNREACHABLE', message, fatal: false, about: address, joinFailure };
 }

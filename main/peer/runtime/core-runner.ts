@@ -111,11 +111,11 @@ export class CoreRunner {
     if (this.#isStopped) return;
     this.queue(input);
     if (!isKeepalive(input)) this.schedule();
-    else if (this.#inbox.length === 1) queueMicrotask(() => this.#drainUnlessScheduled());
+    else if (this.#inbox.length === 1) queueMicrotask(() => this.#runTurnUnlessScheduled());
   }
 
   /** Runs the turn for a keepalive input in a microtask: `setImmediate` would wake an idle process a second time. */
-  #drainUnlessScheduled(): void {
+  #runTurnUnlessScheduled(): void {
     if (!this.#isScheduled) this.runTurn();
   }
 

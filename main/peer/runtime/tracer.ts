@@ -65,8 +65,8 @@ export class Tracer {
     const status = replica.status();
     const { commitIndex } = inspection;
     this.#deps.onTrace([
-      { ...stamp, ...traceStart(self, { log, commitIndex, pending }, readText) },
-      ...this.#memberList(status, stamp),
+      { ...stamp, ...traceStart(self, { log, commitIndex, pending }, shortLabelOf) },
+      ...this.#memberListEvents(status, stamp),
       { ...stamp, kind: 'stands', standing: tracedStatusOf(status) },
     ]);
   }
@@ -74,21 +74,21 @@ export class Tracer {
   /** Traces one turn of the replica. */
   trace(inputs: readonly Input[], ready: Ready): void {
     const stamp = { at: monotonicNow(), peer: this.#deps.self().id };
-    const events = traceTurn(stamp, { inputs, ready }, readText);
-    const known = ready.status === null ? [] : this.#memberList(ready.status, stamp);
-    const all = [...known, ...events, ...this.#health(stamp)];
+    const events = traceTurn(stamp, { inputs, ready }, shortLabelOf);
+    const known = ready.status === null ? [] : this.#memberListEvents(ready.status, stamp);
+    const all = [...known, ...events, ...this.#healthEvents(stamp)];
     if (all.length > 0) this.#deps.onTrace(all);
   }
 
   /** The failure detector's state, throttled. */
-  #health(stamp: Stamp): readonly ReportedTraceEvent[] {
+  #healthEvents(stamp: Stamp): readonly ReportedTraceEvent[] {
     if (this.#replica === null || stamp.at < this.#nextHealthAt) return [];
     this.#nextHealthAt = stamp.at + HEALTH_SAMPLE_MS;
     return [{ ...stamp, ...traceHealth(this.#replica.status()) }];
   }
 
   /** The member list, if it has changed. */
-  #memberList(status: ReplicaStatus, stamp: Stamp): readonly ReportedTraceEvent[] {
+  #memberListEvents(status: ReplicaStatus, stamp: Stamp): readonly ReportedTraceEvent[] {
     const { members } = this.#deps.extendStatus(status);
     const known = members.map(({ id, key, name }) => ({ id, key, name }));
     const text = JSON.stringify(known);
@@ -101,7 +101,7 @@ export class Tracer {
 /** The maximum length of a diagram label, in characters. */
 const LABEL_LENGTH_MAX = 200;
 
-function readText(body: Uint8Array): string {
+function shortLabelOf(body: Uint8Array): string {
   const text = labelOf(body);
   return text.length > LABEL_LENGTH_MAX ? `${truncateToLength(text, LABEL_LENGTH_MAX)}…` : text;
 }

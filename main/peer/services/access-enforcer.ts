@@ -33,7 +33,7 @@ export class AccessEnforcer {
   /** The departed and removed members that the replica knows of. */
   #formerMembers: ReadonlySet<PeerKey> = new Set();
   /** The roster or a directory has changed since the last {@link enforce}. */
-  #isDue = false;
+  #needsEnforcing = false;
 
   constructor(deps: AccessEnforcerDeps) {
     this.#deps = deps;
@@ -52,12 +52,12 @@ export class AccessEnforcer {
   }
 
   #onChange(): void {
-    this.#isDue = true;
+    this.#needsEnforcing = true;
     this.#deps.status.invalidate();
   }
 
   afterTurn(): void {
-    if (this.#isDue) this.enforce();
+    if (this.#needsEnforcing) this.enforce();
     this.#disconnectUnconfirmed();
   }
 
@@ -98,7 +98,7 @@ export class AccessEnforcer {
   /** Disconnects removed members, and reports removed and departed members to the replica. */
   enforce(): void {
     const { directories, group, lifecycle, online, runner } = this.#deps;
-    this.#isDue = false;
+    this.#needsEnforcing = false;
     const { removed } = group.roster;
     if (removed.has(group.self)) {
       lifecycle.stopAsRemoved();
@@ -125,7 +125,7 @@ export class AccessEnforcer {
       if (unconfirmed.includes(key)) this.#disconnect(id, WAIT);
   }
 
-  #disconnect(id: PeerId, why: Refusal): void {
-    this.#deps.network.connections?.disconnect(id, why);
+  #disconnect(id: PeerId, refusal: Refusal): void {
+    this.#deps.network.connections?.disconnect(id, refusal);
   }
 }

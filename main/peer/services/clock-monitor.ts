@@ -6,14 +6,14 @@ import type { GroupParts } from '../group/parts.ts';
 import { ClockSkew, inviteExpiredBySkew, clockSkewError } from './clock-skew.ts';
 
 /** The interval between checks of whether joining peers have become voters. Throttled, because there may be many such peers. */
-const RECOUNT_MS = 5_000;
+const VOTER_CHECK_INTERVAL_MS = 5_000;
 
 export type ClockMonitorDeps = Pick<GroupParts, 'group' | 'lifecycle' | 'network' | 'status'>;
 
 export class ClockMonitor {
   readonly #deps: ClockMonitorDeps;
   readonly #skew = new ClockSkew();
-  #countedAt = 0;
+  #checkedAt = 0;
   /** The user's invites that were reported as expired by another member's clock. */
   readonly #reportedInvites = new Set<PeerKey>();
 
@@ -41,12 +41,12 @@ export class ClockMonitor {
   /** Called after each turn of the replica. Sends the time again if the system clock has jumped. */
   tick(): void {
     if (this.#skew.hasJumped(wallNow(), monotonicNow())) this.sendTime();
-    if (monotonicNow() - this.#countedAt >= RECOUNT_MS) this.check();
+    if (monotonicNow() - this.#checkedAt >= VOTER_CHECK_INTERVAL_MS) this.check();
   }
 
   /** Warns if this computer's clock looks wrong, or if skew makes one of the user's invites expire early. */
   check(): void {
-    this.#countedAt = monotonicNow();
+    this.#checkedAt = monotonicNow();
     this.#warn(this.#skew.includeNewVoters(this.#deps.group.wasNeverVoter));
   }
 
@@ -64,10 +64,10 @@ export class ClockMonitor {
     const now = wallNow();
     const { aheadMs, who } = fastest;
     const expired = [...group.roster.invites.values()].filter(
-      (one) =>
-        group.isOwnPerson(one.maker) &&
-        isInviteUsable(one, now) &&
-        !isInviteUsable(one, now + aheadMs),
+      (invite) =>
+        group.isOwnPerson(invite.maker) &&
+        isInviteUsable(invite, now) &&
+        !isInviteUsable(invite, now + aheadMs),
     );
     if (expired.every(({ key }) => this.#reportedInvites.has(key))) return;
     const member = status.current().members.find(({ key }) => key === who);

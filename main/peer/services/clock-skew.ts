@@ -32,8 +32,13 @@ export class ClockSkew {
    * Returns how far the local clock is behind, milliseconds, if it has just been found wrong; otherwise null. That is reported
    * once, until the clocks agree again.
    */
-  addSample(who: PeerKey, theirs: number, localWallMs: number, wasEverVoter = true): number | null {
-    const ahead = theirs - localWallMs;
+  addSample(
+    who: PeerKey,
+    remoteWallMs: number,
+    localWallMs: number,
+    wasEverVoter = true,
+  ): number | null {
+    const ahead = remoteWallMs - localWallMs;
     this.#offsetsMs.set(who, ahead);
     if (!wasEverVoter) {
       this.#nonVoters.add(who);
@@ -41,9 +46,9 @@ export class ClockSkew {
     }
     this.#nonVoters.delete(who);
     this.#connectedVoters.add(who);
-    const isFine = Math.abs(ahead) < SKEW_MIN_MS;
-    if (isFine) this.#isReported = false;
-    if (isFine || this.#isReported || !this.#isMajorityOffset(ahead)) return null;
+    const isInSync = Math.abs(ahead) < SKEW_MIN_MS;
+    if (isInSync) this.#isReported = false;
+    if (isInSync || this.#isReported || !this.#isMajorityOffset(ahead)) return null;
     this.#isReported = true;
     return ahead;
   }
@@ -84,8 +89,8 @@ export class ClockSkew {
   all(self: PeerKey, localWallMs: number): Clocks {
     const counted = [...this.#connectedVoters].map((who) => this.#offsetsMs.get(who) ?? 0);
     const referenceOffset = counted.find((ahead) => this.#isMajorityOffset(ahead)) ?? 0;
-    const ahead = [...this.#offsetsMs, [self, 0] as const].map(([who, theirs]) => {
-      const skew = theirs - referenceOffset;
+    const ahead = [...this.#offsetsMs, [self, 0] as const].map(([who, offsetMs]) => {
+      const skew = offsetMs - referenceOffset;
       return [who, Math.abs(skew) < CLOCK_TOLERANCE_MS ? 0 : skew] as const;
     });
     return { now: localWallMs + referenceOffset, ahead: Object.fromEntries(ahead) };

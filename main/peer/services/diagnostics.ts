@@ -58,24 +58,24 @@ interface UnconnectedPeer {
  * loopback only, so its address leads every other peer to its own machine.
  */
 export async function probeAddress(
-  place: Address,
+  address: Address,
   listening: Address | null,
 ): Promise<AddressProbeResult> {
   // Don't probe this peer's own address. Home networks reuse private addresses, so a peer in another network may advertise the same.
-  const isThisPeer = listening !== null && isOwnAddress(place, listening, network.machineHosts());
-  const answer = isThisPeer ? 'other-network' : await network.probePort(place);
-  return isLoopbackHost(place) && answer !== 'answers' ? 'for-itself' : answer;
+  const isThisPeer = listening !== null && isOwnAddress(address, listening, network.machineHosts());
+  const answer = isThisPeer ? 'other-network' : await network.probePort(address);
+  return isLoopbackHost(address) && answer !== 'answers' ? 'for-itself' : answer;
 }
 
 /** Groups seed addresses by their peer id. A seed without an id is a host of its own. */
 export function groupSeedsByHost(seeds: readonly string[]): readonly string[] {
-  const byComputer = new Map<string, string[]>();
+  const byHost = new Map<string, string[]>();
   for (const seed of seeds) {
     const id = /^\d+(?=:.*:)/.exec(seed)?.[0] ?? seed;
     const address = parseAddressList(seed).map(formatAddress).join();
-    byComputer.set(id, [...(byComputer.get(id) ?? []), address]);
+    byHost.set(id, [...(byHost.get(id) ?? []), address]);
   }
-  return [...byComputer.values()].map((addresses) => addresses.join());
+  return [...byHost.values()].map((addresses) => addresses.join());
 }
 
 export class Diagnostics {
@@ -91,21 +91,23 @@ export class Diagnostics {
   async test(): Promise<readonly Finding[]> {
     await this.#deps.network.listenBeyondLoopback();
     const { anywhere, role } = this.#deps.status.current();
-    const missed = role === 'joining' ? this.#seeds() : this.#absent();
-    const [inward, ...outward] = await Promise.all([
+    const unconnected = role === 'joining' ? this.#seedHosts() : this.#unconnectedMembers();
+    const [inbound, ...outbound] = await Promise.all([
       this.#probeInbound(),
-      ...missed.slice(0, PROBED_MAX).map((each) => this.#probeOutbound(each)),
+      ...unconnected.slice(0, PROBED_MAX).map((peer) => this.#probeOutbound(peer)),
     ]);
-    const isFar = outward.some(
+    const isAnyInOtherNetwork = outbound.some(
       (finding) =>
         finding.kind === 'not-linked' &&
         (finding.answer === 'other-network' || finding.answer === 'behind-router'),
     );
     return [
-      ...(missed.length === 0 && role !== 'joining' ? [this.#noneMissing()] : outward),
-      ...inward,
+      ...(unconnected.length === 0 && role !== 'joining'
+        ? [this.#findingIfAllConnected()]
+        : outbound),
+      ...inbound,
       ...(anywhere === 'blocked' ? [{ kind: 'no-udp' } as const] : []),
-      ...(anywhere === 'off' && isFar ? [{ kind: 'elsewhere-off' } as const] : []),
+      ...(anywhere === 'off' && isAnyInOtherNetwork ? [{ kind: 'elsewhere-off' } as const] : []),
     ];
   }
 
@@ -117,21 +119,21 @@ export class Diagnostics {
     return true;
   }
 
-  #noneMissing(): Finding {
+  #findingIfAllConnected(): Finding {
     const { id, members } = this.#deps.status.current();
     const isAlone = members.every((member) => member.id === id || !isMember(member));
     return { kind: isAlone ? 'alone' : 'all-linked' };
   }
 
-  #seeds(): readonly UnconnectedPeer[] {
+  #seedHosts(): readonly UnconnectedPeer[] {
     return groupSeedsByHost(this.#deps.seeds).map((address) => ({ who: null, address }));
   }
 
-  #absent(): readonly UnconnectedPeer[] {
+  #unconnectedMembers(): readonly UnconnectedPeer[] {
     const { id, members, peers } = this.#deps.status.current();
-    const linked = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
+    const connectedIds = new Set(peers.filter(({ connected }) => connected).map((peer) => peer.id));
     return members
-      .filter((member) => member.id !== id && !linked.has(member.id))
+      .filter((member) => member.id !== id && !connectedIds.has(member.id))
       .filter(isCurrentMember)
       .filter(({ address }) => address !== '')
       .map(({ address, name }) => ({ who: name, address }));
@@ -148,11 +150,12 @@ export class Diagnostics {
     const [best] = answers.toSorted(
       (a, b) => BY_SIGNIFICANCE.indexOf(a.answer) - BY_SIGNIFICANCE.indexOf(b.answer),
     );
-    const isNear =
+    const isInThisNetwork =
       best !== undefined &&
       BY_SIGNIFICANCE.indexOf(best.answer) <= BY_SIGNIFICANCE.indexOf('silent');
-    const isSought = hasDhtAddress(address) && this.#deps.status.current().anywhere === 'on';
-    if (best === undefined || (isSought && !isNear)) {
+    const isReachableByDht =
+      hasDhtAddress(address) && this.#deps.status.current().anywhere === 'on';
+    if (best === undefined || (isReachableByDht && !isInThisNetwork)) {
       return { kind: 'not-found', who: who ?? address };
     }
     const all = answers.length > 1 && { places: answers.map(({ place }) => place) };
@@ -167,9 +170,9 @@ export class Diagnostics {
       return [{ kind: 'only-here' }];
     }
     const { farLinks, peers } = this.#deps.status.current();
-    const far = new Set(farLinks.map(({ to }) => to));
+    const indirect = new Set(farLinks.map(({ to }) => to));
     // Ask only a directly connected member: a member in another network can't dial back, whatever the firewall allows.
-    const helper = peers.find(({ connected, id }) => connected && !far.has(id));
+    const helper = peers.find(({ connected, id }) => connected && !indirect.has(id));
     const isReached = helper === undefined ? null : await this.#requestDialBack(helper.id);
     if (isReached === true) return [{ kind: 'called' }];
     const kind = isReached === null ? 'nobody-to-call' : 'not-called';

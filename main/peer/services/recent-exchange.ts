@@ -65,13 +65,17 @@ export class RecentExchange {
   }
 
   /** Call with the commit index in each frame from a peer, before the replica sees that frame. */
-  trackCommit(from: PeerId, theirs: Seq): void {
-    if (theirs <= this.#lagLimit || theirs <= this.#answeredTo) return;
+  trackCommit(from: PeerId, remoteCommit: Seq): void {
+    if (remoteCommit <= this.#lagLimit || remoteCommit <= this.#answeredTo) return;
     const commit = this.#deps.runner.commitIndex;
     const partner = this.#partners.get(from);
     const now = monotonicNow();
     this.#lagLimit = commit + LAG_THRESHOLD;
-    if (theirs <= this.#lagLimit || partner === undefined || now - this.#askedAt < ASK_AGAIN_MS)
+    if (
+      remoteCommit <= this.#lagLimit ||
+      partner === undefined ||
+      now - this.#askedAt < ASK_AGAIN_MS
+    )
       return;
     this.#askedAt = now;
     this.#firstAskedAt ??= now;
@@ -106,11 +110,11 @@ export class RecentExchange {
   async #answer(to: PeerId, key: PeerKey, after: Seq): Promise<void> {
     const { group, network, source } = this.#deps;
     if (!group.roster.isMember(key)) return;
-    const answers =
+    const bucket =
       this.#answerBuckets.get(key) ?? new TokenBucket(ANSWER_RATE_LIMIT, monotonicNow());
-    this.#answerBuckets.set(key, answers);
+    this.#answerBuckets.set(key, bucket);
     const isCongested = (network.connections?.queuedBytes(to) ?? 0) > QUEUED_BYTES_MAX;
-    if (isCongested || !answers.tryTake(1, monotonicNow())) return;
+    if (isCongested || !bucket.tryTake(1, monotonicNow())) return;
     const commit = this.#deps.runner.commitIndex;
     const selected = await source.select(after, commit);
     if (this.#partners.get(to)?.key !== key) return;

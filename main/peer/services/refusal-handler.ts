@@ -42,7 +42,7 @@ const INCONCLUSIVE: ReadonlySet<RefusalCode> = new Set(['NOT_INVITED', 'INVITE_E
 /** An {@link INCONCLUSIVE} refusal becomes fatal once every member that answers has refused this peer for this long. */
 const REFUSAL_GRACE_MS = 60_000;
 
-const OLD_COPY: PeerError = {
+const ROLLED_BACK_ERROR: PeerError = {
   code: 'ROLLED_BACK',
   message:
     'This data folder is an old copy: the group has seen a newer one. This peer goes on with it under ' +
@@ -90,16 +90,16 @@ export interface RefusalContext {
 /** The fatal error that follows from a refusal; null if the peer carries on. */
 export function fatalErrorFor(
   refused: ConnectionRefused,
-  stage: BindingState,
+  binding: BindingState,
   { isUnanimous, mayBeFatal, isInviteInvalid }: RefusalContext,
 ): PeerError | null {
   const { code, by, isVerifiedMember, seed } = refused;
-  const joining = stage === 'joining';
+  const joining = binding === 'joining';
   const isCredible = by === 'them' && isVerifiedMember && (mayBeFatal || (joining && seed));
   if (code === 'ID_IN_USE' && isCredible) return fatalError(code);
-  if (code === 'ROLLED_BACK' && isCredible) return OLD_COPY;
+  if (code === 'ROLLED_BACK' && isCredible) return ROLLED_BACK_ERROR;
   // Treat ID_CLASH as fatal only while joining: once a voter set lists this peer, it may still win the id.
-  const losesId = (code === 'ID_TAKEN' && stage !== 'bound') || (code === 'ID_CLASH' && joining);
+  const losesId = (code === 'ID_TAKEN' && binding !== 'bound') || (code === 'ID_CLASH' && joining);
   if (losesId && isCredible) return fatalError('ID_TAKEN');
   // A joining peer has no log against which to check a refusal, so it must believe the members that it dials.
   const isConclusive = isCredible && (isUnanimous || !INCONCLUSIVE.has(code));
@@ -113,12 +113,12 @@ export function fatalErrorFor(
 export function versionError(refused: ConnectionRefused): PeerError | null {
   const { code, by, peer, name, isVerifiedMember } = refused;
   if (!isVerifiedMember || (code !== 'TOO_OLD' && code !== 'TOO_NEW')) return null;
-  const isOurs = (code === 'TOO_OLD') === (by === 'them');
+  const isThisOutdated = (code === 'TOO_OLD') === (by === 'them');
   const who = name === '' ? `peer ${peer ?? 'there'}` : name;
-  const message = isOurs
+  const message = isThisOutdated
     ? `This Lockstep is too old to talk with ${who}. Update it.`
     : `The Lockstep of ${who} is too old to talk with this one. It needs an update.`;
-  const outdated = isOurs ? 'this' : 'other';
+  const outdated = isThisOutdated ? 'this' : 'other';
   return { code: 'VERSION', message, fatal: false, about: who, outdated };
 }
 

@@ -12,7 +12,7 @@ const INTRO_ENTRIES_MAX = 200;
 
 export type ComposePreviewDeps = Pick<GroupParts, 'detached' | 'group' | 'history' | 'status'>;
 
-/** When the first person other than this device's user was admitted. Infinity while there is none, and `seq` also while it is pending. */
+/** When the first person other than this device's user was admitted. Both are Infinity while there is none; `seq` is also Infinity while the admission is pending. */
 interface FirstAdmission {
   readonly seq: Seq;
   readonly sentAt: number;
@@ -30,14 +30,14 @@ export async function composePreviews(
   if (log === null) return null;
   const scope = { commit: log.commit, uncommitted: [...detached.all(), ...log.uncommitted] };
   const index = new RecordIndex(deps, scope);
-  const first = firstAdmissionOf(deps);
-  const candidates = await recordsBefore(first, deps, scope);
+  const firstAdmission = firstAdmissionOf(deps);
+  const candidates = await recordsBefore(firstAdmission, deps, scope);
   const { description, pins = [] } = status.current();
   if (pins.length > 0 || candidates.length > 0) await index.load();
   const preview = { description: description?.text ?? '', pins: await pinsOf(deps, index) };
-  const intro = introOf(deps, index, candidates, first.sentAt === Infinity);
+  const intro = introOf(deps, index, candidates, firstAdmission.sentAt === Infinity);
   return ({ madeAt = Infinity }) =>
-    intro.texts.length > 0 && madeAt < first.sentAt ? { ...preview, intro } : preview;
+    intro.texts.length > 0 && madeAt < firstAdmission.sentAt ? { ...preview, intro } : preview;
 }
 
 /** The pinned messages as they read now, the latest pin first. A file without a caption is represented by its name. */
@@ -69,22 +69,22 @@ function firstAdmissionOf({ group }: ComposePreviewDeps): FirstAdmission {
 
 /** The user's newest messages from before the first admission. None in a direct chat, whose first texts travel in its invitation. */
 async function recordsBefore(
-  first: FirstAdmission,
+  firstAdmission: FirstAdmission,
   { group, history }: ComposePreviewDeps,
   { commit, uncommitted }: LogScope,
 ): Promise<readonly Message[]> {
   if (group.roster.direct !== null) return [];
-  const count = Math.min(commit, first.seq - 1);
+  const count = Math.min(commit, firstAdmission.seq - 1);
   const from = Math.max(1, count - INTRO_ENTRIES_MAX + 1);
   const entries = await history.entries(from, count - from + 1);
   // Only the log's order proves that a message is older than the admission.
-  const pending = first.sentAt === Infinity ? uncommitted : [];
+  const pending = firstAdmission.sentAt === Infinity ? uncommitted : [];
   return [...entries.filter(({ kind }) => kind === 'message'), ...pending].filter(
-    (one) =>
-      group.personOf(one.author) === group.personOf(group.self) &&
-      one.sentAt < first.sentAt &&
-      payloadOf(one.body).kind === 'text' &&
-      history.hasValidSignature(one),
+    (message) =>
+      group.personOf(message.author) === group.personOf(group.self) &&
+      message.sentAt < firstAdmission.sentAt &&
+      payloadOf(message.body).kind === 'text' &&
+      history.hasValidSignature(message),
   );
 }
 
@@ -96,9 +96,9 @@ function introOf(
 ): Intro {
   const { commit, members } = status.current();
   const { colour = 0, name = '' } = members.find(({ key }) => key === group.self) ?? {};
-  const shown = messages.flatMap((one) => {
-    const content = index.currentContentOf(one);
-    return content === null ? [] : { ...content, sentAt: one.sentAt };
+  const shown = messages.flatMap((message) => {
+    const content = index.currentContentOf(message);
+    return content === null ? [] : { ...content, sentAt: message.sentAt };
   });
   const isPlain = shown.every(({ file, list }) => file === undefined && list === undefined);
   return {

@@ -51,7 +51,7 @@ export class InvitePreviewPoster {
    */
   wake(): void {
     const { description, members, pins } = this.#deps.status.current();
-    const invites = this.#invites.map(({ key }) => key);
+    const invites = this.#usableInvites.map(({ key }) => key);
     const pushVersion = invites.length === 0 ? null : this.#deps.joinPushes.cacheKey();
     const cacheKey = JSON.stringify([invites, description, pins, members.length > 1, pushVersion]);
     if (cacheKey === this.#checked.cacheKey && monotonicNow() < this.#checked.at + CHECK_MS) return;
@@ -76,18 +76,18 @@ export class InvitePreviewPoster {
   get #ownInvites(): readonly OwnInvite[] {
     const { roster, self } = this.#deps.group;
     return [...roster.invites.values()].filter(
-      (one): one is OwnInvite =>
-        one.maker === self && one.nonce !== null && one.device === undefined,
+      (invite): invite is OwnInvite =>
+        invite.maker === self && invite.nonce !== null && invite.device === undefined,
     );
   }
 
-  get #invites(): readonly OwnInvite[] {
+  get #usableInvites(): readonly OwnInvite[] {
     const wall = wallNow();
-    return this.#ownInvites.filter((one) => isInviteUsable(one, wall)).slice(-INVITES_MAX);
+    return this.#ownInvites.filter((invite) => isInviteUsable(invite, wall)).slice(-INVITES_MAX);
   }
 
   /** The used-up invites whose preview may still hold a join push, and must be withdrawn: a link doesn't show its remaining uses. */
-  get #usedUp(): readonly OwnInvite[] {
+  get #usedUpInvites(): readonly OwnInvite[] {
     const { joinPushes, topology, mailStore } = this.#deps;
     if (topology.relays.length === 0 || joinPushes.cacheKey() === null) return [];
     return this.#ownInvites.filter(
@@ -97,14 +97,17 @@ export class InvitePreviewPoster {
 
   async #update(): Promise<void> {
     const { mailStore } = this.#deps;
-    const [invites, usedUp] = [this.#invites, this.#usedUp];
+    const [invites, usedUp] = [this.#usableInvites, this.#usedUpInvites];
     for (const key of Object.keys(mailStore.invitePreviews))
-      if (![...invites, ...usedUp].some((one) => one.key === key))
+      if (![...invites, ...usedUp].some((invite) => invite.key === key))
         mailStore.setInvitePreview(key, null);
-    await Promise.all([this.#renew(invites), ...usedUp.map((one) => this.#post(one, null))]);
+    await Promise.all([
+      this.#postDue(invites),
+      ...usedUp.map((invite) => this.#post(invite, null)),
+    ]);
   }
 
-  async #renew(invites: readonly OwnInvite[]): Promise<void> {
+  async #postDue(invites: readonly OwnInvite[]): Promise<void> {
     const { joinPushes, identity, topology, mailStore } = this.#deps;
     if (invites.length === 0 || topology.relays.length === 0) return;
     const previewOf = await composePreviews(this.#deps);
@@ -143,7 +146,7 @@ export class InvitePreviewPoster {
       build: () =>
         Promise.resolve(
           // The invite may have been revoked while the post waited for the rate limit.
-          content === null || this.#invites.some(({ key }) => key === invite.key)
+          content === null || this.#usableInvites.some(({ key }) => key === invite.key)
             ? sealInvitePreview(dated, ticketOf(identity, invite), identity)
             : null,
         ),

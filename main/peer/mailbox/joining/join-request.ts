@@ -98,6 +98,7 @@ export function banTagOf(groupId: Uint8Array): string {
   return hexOf(derive(groupId, 'ban tag', ''));
 }
 
+/** Encodes, pads and encrypts a request with its rendezvous's key. */
 export function sealJoinRequest(
   { admission, greetings, isLearner, keys, rangAt = 0, signed, subscription }: JoinRequest,
   key: Uint8Array,

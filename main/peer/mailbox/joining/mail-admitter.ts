@@ -92,18 +92,20 @@ export class MailAdmitter {
       ({ maker, until }) => until === 0 || maker === group.self || until > wall - INVITE_GRACE_MS,
     );
     const open = invites.filter(
-      (one) => isUsableWithinGrace(one, wall) && roster.isMakerEntitled(one),
+      (invite) => isUsableWithinGrace(invite, wall) && roster.isMakerEntitled(invite),
     );
     this.#openInvites = new Set(open.map(({ key }) => key));
     const ended = invites.filter(({ key }) => !this.#openInvites.has(key));
-    const previous = new Map([...this.#rendezvousByTag.values()].map((one) => [one.invite, one]));
+    const previous = new Map(
+      [...this.#rendezvousByTag.values()].map((rendezvous) => [rendezvous.invite, rendezvous]),
+    );
     const watched =
       knownGroup === null || !hasHistory
         ? []
         : [...open.slice(-INVITES_MAX), ...ended.slice(-ENDED_INVITES_MAX)].map(
             ({ key }) => previous.get(key) ?? { ...rendezvousOf(knownGroup.id, key), invite: key },
           );
-    this.#rendezvousByTag = new Map(watched.map((one) => [one.tag, one]));
+    this.#rendezvousByTag = new Map(watched.map((rendezvous) => [rendezvous.tag, rendezvous]));
     return [...this.#rendezvousByTag.keys()];
   }
 
@@ -146,7 +148,7 @@ export class MailAdmitter {
     this.#hasReadBacklog = true;
     if (this.#isAdmitting || this.#requests.size === 0 || !runner.isCaughtUp) return null;
     let nextDueAt: number | null = null;
-    const greeters: JoinRequest[] = [];
+    const admitted: JoinRequest[] = [];
     this.#isAdmitting = true;
     for (const request of [...this.#requests.values()].sort((a, b) => a.firstAt - b.firstAt)) {
       const { admission, isLearner, dueAt } = request;
@@ -180,10 +182,10 @@ export class MailAdmitter {
           verdict.sentAt,
         );
       const needsKeys = !isAdmitted || this.#lacksKeys(admission.who);
-      if (!needsKeys || (await this.#publishKeys(request))) greeters.push(request);
+      if (!needsKeys || (await this.#publishKeys(request))) admitted.push(request);
     }
     // The greetings follow all admissions, so that the conversation shows those as one line.
-    this.#deliverGreetings(greeters);
+    this.#deliverGreetings(admitted);
     this.#isAdmitting = false;
     return nextDueAt;
   }
@@ -222,8 +224,8 @@ export class MailAdmitter {
 
   #hasValidGreetings({ greetings, keys: { member } }: JoinRequest): boolean {
     const { group, topology } = this.#deps;
-    const isGenuine = (one: Message): boolean =>
-      group.isIntact(one) && group.hasValidSignature(one);
+    const isGenuine = (greeting: Message): boolean =>
+      group.isIntact(greeting) && group.hasValidSignature(greeting);
     const mayWrite = group.roster.isMember(member.key) && !topology.isForbiddenBrowser(member.key);
     return greetings.length > 0 && mayWrite && greetings.every(isGenuine);
   }

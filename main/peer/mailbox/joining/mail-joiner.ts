@@ -76,7 +76,7 @@ export class MailJoiner {
   constructor(deps: MailJoinerDeps) {
     const { relays, stage, mailStore } = deps;
     const invite = stage.kind === 'invited' ? stage.invite : null;
-    const onChange = (): void => this.#trackChange();
+    const onChange = (): void => this.#onChange();
     this.#deps = deps;
     this.#invite = invite;
     this.refusalTag = invite && refusalTagOf(invite.groupId);
@@ -102,12 +102,14 @@ export class MailJoiner {
     return this.#previewReader?.preview ?? null;
   }
 
+  /** The other guests' greetings, while this peer's own request is posted and unanswered. */
   get otherGreetings(): readonly GuestGreeting[] {
     const isWaiting =
       this.#isUnanswered && (this.#deps.mailStore.data.joining?.requestedAt ?? 0) > 0;
     return (isWaiting ? this.#otherGuests?.greetings : undefined) ?? [];
   }
 
+  /** Whether the relays have been read, and had no welcome. */
   get isUnanswered(): boolean {
     return this.#isUnanswered;
   }
@@ -146,7 +148,7 @@ export class MailJoiner {
     this.#isUnanswered = true;
     if (isComplete && (this.#hasRefusalNotice || this.requester.hasExpiredUnposted))
       this.#deps.mailStore.updateJoin({ isRefused: true });
-    this.#trackChange();
+    this.#onChange();
   }
 
   close(): void {
@@ -177,7 +179,7 @@ export class MailJoiner {
     return hasPushes && this.#maySendJoinPush && !this.#hasTriedPush && !this.#hasOtherGuestRung;
   }
 
-  #trackChange(): void {
+  #onChange(): void {
     if (this.#maySendJoinPush) this.#pushAlarm.within(JOIN_PUSH_DELAY_MS);
     this.#ringGuests();
     this.#deps.onChange();
@@ -242,15 +244,15 @@ function requestTermsOf({
 
 /**
  * Authenticates a welcome and returns its group. Null unless the sender proves, as in a handshake, an invite chain from the founder of
- * the group with the id `sought`.
+ * the group with the id `expectedId`.
  */
 export function groupOfWelcome(
   { groupId, sender, welcome }: Letter,
-  sought: Uint8Array,
+  expectedId: Uint8Array,
 ): GroupIdentity | null {
   const decoded = welcome === null ? null : decodeCredentials(welcome.credentials);
-  if (decoded?.ok !== true || decoded.value.kind !== 'member' || !bytesEqual(groupId, sought))
+  if (decoded?.ok !== true || decoded.value.kind !== 'member' || !bytesEqual(groupId, expectedId))
     return null;
-  const isMember = verifyMemberCredentials(decoded.value, sought, sender.key, verifySignature);
+  const isMember = verifyMemberCredentials(decoded.value, expectedId, sender.key, verifySignature);
   return isMember ? groupOf(decoded.value.roots) : null;
 }

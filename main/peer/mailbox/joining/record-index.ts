@@ -41,9 +41,10 @@ type Content = Pick<Text, 'file' | 'list' | 'text'>;
 /** An authorised change, with the record that makes it. */
 type Step = (MessageChange | MemberGoneStep) & { readonly record: Message };
 
-/** Records without a seq go last, and compare as equal. */
+/** Compares records by seq. Records without one go last, and compare as equal. */
 export function byLogOrder(a: Message, b: Message): number {
-  const seqOf = (one: Message): number => (isEntry(one) ? one.seq : Number.MAX_SAFE_INTEGER);
+  const seqOf = (record: Message): number =>
+    isEntry(record) ? record.seq : Number.MAX_SAFE_INTEGER;
   return seqOf(a) - seqOf(b);
 }
 
@@ -102,15 +103,20 @@ export class RecordIndex {
   }
 
   /**
-   * The last signed group-info record that `matches` and, if given, has the author and time of `made`. Returns a list of one, or an
+   * The last signed group-info record that `matches` and, if given, has the author and time of `attribution`. Returns a list of one, or an
    * empty list if that record is newer than the scope.
    */
-  lastInfo(matches: (change: InfoChange) => boolean, made?: Attribution): readonly Message[] {
+  lastInfo(
+    matches: (change: InfoChange) => boolean,
+    attribution?: Attribution,
+  ): readonly Message[] {
     const { hasValidSignature, personOf } = this.#deps.group;
-    const isMade = ({ author, sentAt }: Message): boolean =>
-      made === undefined || (made.at === sentAt && made.by === personOf(author));
+    const hasAttribution = ({ author, sentAt }: Message): boolean =>
+      attribution === undefined ||
+      (attribution.at === sentAt && attribution.by === personOf(author));
     const found = this.#info.findLast(
-      ({ change, record }) => matches(change) && isMade(record) && hasValidSignature(record),
+      ({ change, record }) =>
+        matches(change) && hasAttribution(record) && hasValidSignature(record),
     );
     return found === undefined ? [] : [found.record];
   }
@@ -136,9 +142,10 @@ export class RecordIndex {
     if (bytesOf(this.#recordsOf(message, () => true)) > room) return [];
     const records = this.#recordsOf(message);
     if (records.length === 0) return [];
-    const counts = (one: Message): boolean =>
-      group.roster.isMember(one.author) && history.hasEffect(one);
-    if (!records.every((one) => recordTypeOf(one.body) === PICK || counts(one))) return [];
+    const isEffective = (record: Message): boolean =>
+      group.roster.isMember(record.author) && history.hasEffect(record);
+    if (!records.every((record) => recordTypeOf(record.body) === PICK || isEffective(record)))
+      return [];
     const before = message.after === null ? undefined : await this.find(message.after);
     return before !== undefined && assignedTopicIn(before.body) !== null
       ? [before, ...records]
@@ -152,7 +159,7 @@ export class RecordIndex {
 
   #allStepsOf(message: Message, hasValidSignature?: SignatureCheck): readonly Step[] {
     return [
-      ...this.#stepsOf(message, (one) => !this.#isDeleted(one), hasValidSignature),
+      ...this.#stepsOf(message, (record) => !this.#isDeleted(record), hasValidSignature),
       ...this.#leavers,
     ].sort((a, b) => byLogOrder(a.record, b.record));
   }
@@ -191,7 +198,7 @@ export class RecordIndex {
   ): readonly Step[] {
     return (this.#byTarget.get(id) ?? [])
       .filter(isWanted)
-      .flatMap((one) => this.#stepsIn(one, hasValidSignature));
+      .flatMap((record) => this.#stepsIn(record, hasValidSignature));
   }
 
   /** Folds one record as the view does. */
@@ -222,14 +229,14 @@ export class RecordIndex {
 function stepsNeededFor(result: List, owner: PersonKey, steps: readonly Step[]): readonly Step[] {
   const options = result.options.map((option) => ({ ...option, by: [] }));
   const blank: List = { ...result, options, isClosed: false };
-  const shaping: Step[] = [];
+  const structural: Step[] = [];
   const picks = new Map<PersonKey, readonly Extract<Step, { kind: 'pick' }>[]>();
   for (const step of steps) {
     const { author } = step;
     if (step.kind === 'gone') picks.delete(author);
-    else if (step.kind === 'option' && author === owner) shaping.push(step);
+    else if (step.kind === 'option' && author === owner) structural.push(step);
     else if (step.kind === 'closing' && listAfter(blank, owner, [step]).isClosed) {
-      shaping.push(step);
+      structural.push(step);
       break;
     } else if (step.kind === 'pick') {
       // Of repeated picks the first is kept, since it holds the person's place in line.
@@ -241,5 +248,5 @@ function stepsNeededFor(result: List, owner: PersonKey, steps: readonly Step[]):
       );
     }
   }
-  return [...shaping, ...[...picks.values()].flat()];
+  return [...structural, ...[...picks.values()].flat()];
 }

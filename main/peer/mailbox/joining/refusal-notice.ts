@@ -1,6 +1,6 @@
 /**
- * Tells joining peers by mail that their invite has ended. A notice is a list of *marks*, the 32-byte ids of the refused
- * requests, padded with random bytes.
+ * Tells joining peers by mail that their invite has ended. A notice is a list of the refused requests' 32-byte ids
+ * (`refusalIdOf`), padded with random bytes.
  */
 import { bytesEqual } from '../../../../shared/protocol/types.ts';
 import type { Admission } from '../../../../shared/record/membership.ts';
@@ -15,13 +15,13 @@ import { refusalIdOf, refusalTagOf } from './join-request.ts';
 
 /** Three at once, then one in ten minutes: the holder of an old link must not use up the relays' rate limit. */
 const NOTICE_RATE = { rate: 1 / 600, capacity: 3 };
-const MARK_BYTES = 32;
-const MARKS_MAX = 128;
+const ID_BYTES = 32;
+const IDS_MAX = 128;
 
-/** Whether a notice refuses the request with this mark. */
-export function listsRefusal(notice: Uint8Array, mark: Uint8Array): boolean {
-  for (let at = 0; at < notice.length; at += MARK_BYTES)
-    if (bytesEqual(notice.subarray(at, at + MARK_BYTES), mark)) return true;
+/** Whether a notice refuses the request with this id. */
+export function listsRefusal(notice: Uint8Array, refusalId: Uint8Array): boolean {
+  for (let at = 0; at < notice.length; at += ID_BYTES)
+    if (bytesEqual(notice.subarray(at, at + ID_BYTES), refusalId)) return true;
   return false;
 }
 
@@ -34,8 +34,8 @@ export interface RefusalNoticesDeps {
 export class RefusalNotices {
   readonly #deps: RefusalNoticesDeps;
   readonly #rate = new TokenBucket(NOTICE_RATE, monotonicNow());
-  /** The marks for the next notice, hex. */
-  readonly #marks = new Set<string>();
+  /** The ids for the next notice, hex. */
+  readonly #refusalIds = new Set<string>();
 
   constructor(deps: RefusalNoticesDeps) {
     this.#deps = deps;
@@ -43,18 +43,18 @@ export class RefusalNotices {
 
   add({ invite, who }: Admission): void {
     const { group, topology } = this.#deps;
-    if (group.knownGroup !== null && topology.isPoster && this.#marks.size < MARKS_MAX)
-      this.#marks.add(hexOf(refusalIdOf(group.knownGroup.id, invite.key, who)));
+    if (group.knownGroup !== null && topology.isPoster && this.#refusalIds.size < IDS_MAX)
+      this.#refusalIds.add(hexOf(refusalIdOf(group.knownGroup.id, invite.key, who)));
   }
 
   /** Posts the refusals that were added, if the rate allows it. Otherwise they wait for a later call. */
   post(): void {
     const { group, notices } = this.#deps;
-    if (group.knownGroup === null || this.#marks.size === 0) return;
+    if (group.knownGroup === null || this.#refusalIds.size === 0) return;
     if (!this.#rate.tryTake(1, monotonicNow())) return;
-    const content = secureRandomBytes(MARKS_MAX * MARK_BYTES);
-    content.set(bytesOfHex([...this.#marks].join('')));
-    this.#marks.clear();
+    const content = secureRandomBytes(IDS_MAX * ID_BYTES);
+    content.set(bytesOfHex([...this.#refusalIds].join('')));
+    this.#refusalIds.clear();
     notices.post(refusalTagOf(group.knownGroup.id), content);
   }
 }

@@ -5,7 +5,7 @@ import type { GroupParts } from '../../group/parts.ts';
 import { bytesOf, type LogScope, RecordIndex } from './record-index.ts';
 
 interface HighlightScope extends LogScope {
-  /** Whether the welcome tells the new member of this device. */
+  /** Whether the welcome contains this device's admission, or it needs none. */
   readonly isIntroduced: (device: PeerKey) => boolean;
 }
 
@@ -33,19 +33,20 @@ export async function highlightRecords(
   if (description !== undefined)
     keep(
       index.lastInfo(
-        (one) => one.verb === 'describe' && one.text === description.text,
+        (change) => change.verb === 'describe' && change.text === description.text,
         description,
       ),
     );
   // Include the restriction record. Otherwise the new member's UI would offer changes that the group ignores.
-  if (infoRestricted === true) keep(index.lastInfo((one) => one.verb === 'restrict' && one.isOn));
+  if (infoRestricted === true)
+    keep(index.lastInfo((change) => change.verb === 'restrict' && change.isOn));
   for (const pin of pins) {
     const message = await index.find(pin.message);
     const records = message === undefined ? [] : await index.stateOf(message, free);
     if (records.length === 0) continue;
     keep([
       ...records,
-      ...index.lastInfo((one) => one.verb === 'pin' && one.message === pin.message, pin),
+      ...index.lastInfo((change) => change.verb === 'pin' && change.message === pin.message, pin),
     ]);
   }
   for (const list of index.openLists()) keep(await index.stateOf(list, free));

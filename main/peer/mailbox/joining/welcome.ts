@@ -22,7 +22,7 @@ const NEWEST_BYTES = 12 * 1024;
 const NEWEST_ENTRIES_MAX = 400;
 /** Enough for about twenty members. */
 const DIRECTORY_BYTES_MAX = 16 * 1024;
-/** The most members whose addresses are named. */
+/** The maximum number of members whose addresses a welcome lists. */
 const ADDRESSES_MAX = 8;
 
 export interface WelcomeDeps extends Pick<
@@ -32,7 +32,7 @@ export interface WelcomeDeps extends Pick<
   readonly composer: LetterComposer;
 }
 
-/** Null while this peer's own admission is unknown here. */
+/** Composes the welcome for `who`; null while this peer's own admission is unknown here. */
 export async function composeWelcome(
   deps: WelcomeDeps,
   who: PeerKey,
@@ -40,7 +40,7 @@ export async function composeWelcome(
 ): Promise<Letter | null> {
   const { composer, detached, group, status, store } = deps;
   // Include the detached context records. Otherwise the new member could use relays that this peer knows to be replaced.
-  const context = detached.all().filter((one) => compactionKeyOf(one, 'welcome') !== null);
+  const context = detached.all().filter((record) => compactionKeyOf(record, 'welcome') !== null);
   const pending = [...attached, ...context];
   const uncommitted = [...detached.all(), ...attached];
   const credentials = group.admissionControl?.credentialsOf(group.self) ?? null;
@@ -62,7 +62,7 @@ export async function composeWelcome(
   return { ...empty, messages, welcome: { ...welcome, hasHistory: false } };
 }
 
-/** In log order, so that the new member judges each record by the rights that its author had then. */
+/** The records of a welcome without the history. They are in log order, so that the new member judges each record by the rights that its author had then. */
 async function partialRecords(
   deps: WelcomeDeps,
   scope: Scope,
@@ -86,12 +86,12 @@ async function partialRecords(
     (a, b) => (arrival.get(a.id) ?? -1) - (arrival.get(b.id) ?? -1),
   );
   return distinct([...control, ...others].sort(byLogOrder)).filter(
-    (one) => !isVoidAdmission(one, group),
+    (record) => !isVoidAdmission(record, group),
   );
 }
 
 function distinct(records: readonly Message[]): readonly Message[] {
-  return [...new Map(records.map((one) => [one.id, messageOf(one)])).values()];
+  return [...new Map(records.map((record) => [record.id, messageOf(record)])).values()];
 }
 
 /** The records that this peer needs to reconnect after losing its log, such as the relays and the mail keys. */
@@ -101,7 +101,7 @@ export async function bootstrapRecordsOf(
 ): Promise<readonly Message[]> {
   const scope = { who: deps.group.self, commit, pending };
   const records = await membershipRecords(deps, scope, DIRECTORY_BYTES_MAX);
-  return records.filter((one) => !isVoidAdmission(one, deps.group)).map(messageOf);
+  return records.filter((record) => !isVoidAdmission(record, deps.group)).map(messageOf);
 }
 
 /**
@@ -145,7 +145,7 @@ async function membershipRecords(
   const needed = new Set([
     who,
     group.self,
-    ...chains.flatMap((one) => [one.who, one.invite.maker]),
+    ...chains.flatMap((admission) => [admission.who, admission.invite.maker]),
   ]);
   const isNeeded = (record: Message): boolean => needed.has(subjectOf(record) ?? who);
   const all = [...latest.values()];
@@ -153,7 +153,7 @@ async function membershipRecords(
   const fits = (record: Message): boolean => (used += sizeOf(record)) <= room;
   const kept = new Set([
     ...all.filter(isNeeded).filter(fits),
-    ...all.filter((one) => !isNeeded(one)).filter(fits),
+    ...all.filter((record) => !isNeeded(record)).filter(fits),
   ]);
   return all.filter((record) => kept.has(record));
 }
