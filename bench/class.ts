@@ -1,7 +1,7 @@
 /**
  * `npx node bench/class.ts [--members 30] [--browsers 2]`: a class joins one app at the same moment, by its QR code. A few members
  * are pages in Chromium. The others are learners in this process that use the browser's transport, since thirty browsers would
- * measure only their own fight for the cores.
+ * measure only their contention for the cores.
  */
 import './set-up.ts';
 import { join } from 'node:path';
@@ -67,7 +67,7 @@ async function joinInBrowser(url: URL, phone: Phone, at: number): Promise<Watche
     page.waitForFunction(
       (wanted) =>
         [...document.querySelectorAll('[data-seq] .text')].some(
-          (one) => one.textContent === wanted,
+          (element) => element.textContent === wanted,
         ),
       text,
     );

@@ -36,11 +36,11 @@ interface Side {
   readonly group: string;
 }
 
-const desk = new AppLauncher();
+const launcher = new AppLauncher();
 
 /** Generates the history, and lets the app build its view. */
 async function prepare(name: string, checkout: string): Promise<Side> {
-  const data = join(values.data ?? desk.folder, `${name}-${messages}`);
+  const data = join(values.data ?? launcher.folder, `${name}-${messages}`);
   const side = { checkout, data, group: join(data, 'groups', 'long') };
   if (!existsSync(data)) {
     mkdirSync(data, { recursive: true });
@@ -57,7 +57,7 @@ async function withApp<T>(
   { checkout, data }: Side,
   work: (app: AppDriver) => Promise<T>,
 ): Promise<T> {
-  const app = await desk.open({ checkout, data });
+  const app = await launcher.open({ checkout, data });
   // Such a history ends with the election of a leader. A locator would poll, in steps of up to 500 ms.
   const newest = `[role="log"] [data-seq="${lastOf(messages) - 1}"]`;
   await app.page.waitForFunction((row) => document.querySelector(row) !== null, newest);
@@ -109,5 +109,5 @@ try {
     });
   }
 } finally {
-  await desk.close();
+  await launcher.close();
 }

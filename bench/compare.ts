@@ -29,11 +29,11 @@ if (!existsSync(other) || values.with === undefined) {
 /** Members of each group, the leader first. Joining peers have lower ids, so that they trigger no election. */
 const MEMBERS = [103, 102, 101] as const;
 /** The first id of the peers that join for the catch-up measurement. */
-const FIRST_LATE = 51;
+const FIRST_CATCH_UP_ID = 51;
 /** The id of the peer whose start is measured; it has a group of its own. */
-const SINGLE = 200;
+const STANDALONE_ID = 200;
 /** Messages sent one at a time in each latency measurement, and as a warm-up. */
-const ALONE = 300;
+const SEQUENTIAL_MESSAGES = 300;
 const WARM_UP = 5_000;
 
 /** The group that runs one of the two builds. */
@@ -82,11 +82,11 @@ function processorTime(cluster: Cluster): number {
 
 async function latency({ cluster }: Side): Promise<Figures> {
   const before = processorTime(cluster);
-  const { p50 } = await latencyAlone(cluster.peer(101), ALONE);
+  const { p50 } = await latencyAlone(cluster.peer(101), SEQUENTIAL_MESSAGES);
   const used = processorTime(cluster) - before;
   return {
     'one at a time: sent → final, p50 ms': p50,
-    'one at a time: processor ms per 1,000, all peers': (used / ALONE) * 1_000,
+    'one at a time: processor ms per 1,000, all peers': (used / SEQUENTIAL_MESSAGES) * 1_000,
   };
 }
 
@@ -94,7 +94,7 @@ async function latency({ cluster }: Side): Promise<Figures> {
 async function amend({ cluster }: Side): Promise<Figures> {
   const peer = cluster.peer(101);
   const texts = await Promise.all(
-    Array.from({ length: ALONE }, () => peer.say({ cmd: 'send', text: 'a text' })),
+    Array.from({ length: SEQUENTIAL_MESSAGES }, () => peer.say({ cmd: 'send', text: 'a text' })),
   );
   const figures: Record<string, number> = {};
   for (const command of [
@@ -106,7 +106,7 @@ async function amend({ cluster }: Side): Promise<Figures> {
     for (const message of texts) await peer.say({ ...command, message });
     await cluster.settled();
     figures[`${command.cmd}: processor ms per 1,000, each peer`] =
-      ((processorTime(cluster) - before) / MEMBERS.length / ALONE) * 1_000;
+      ((processorTime(cluster) - before) / MEMBERS.length / SEQUENTIAL_MESSAGES) * 1_000;
   }
   return figures;
 }
@@ -126,7 +126,7 @@ async function load({ cluster }: Side): Promise<Figures> {
 /** From the start of a joining peer's process until it has reported all `written` messages. */
 async function catchUp({ build, cluster }: Side, turn: number, written: number): Promise<Figures> {
   const [began, bytes, used] = [performance.now(), loopbackBytes(), processorTime(cluster)];
-  const joiner = cluster.spawnPeer(FIRST_LATE + turn, [], build);
+  const joiner = cluster.spawnPeer(FIRST_CATCH_UP_ID + turn, [], build);
   try {
     await new Promise<void>((resolve, reject) => {
       let finals = 0;
@@ -147,7 +147,7 @@ async function catchUp({ build, cluster }: Side, turn: number, written: number):
 /** From the start of a peer's process on an existing folder until it is ready. */
 async function start({ build, cluster }: Side): Promise<Figures> {
   const began = performance.now();
-  const peer = cluster.spawnPeer(SINGLE, [], { ...build, joinBy: [] });
+  const peer = cluster.spawnPeer(STANDALONE_ID, [], { ...build, joinBy: [] });
   try {
     await peer.event('ready');
     const figures = {

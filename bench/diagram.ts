@@ -13,15 +13,15 @@ import { serializeRecording } from '../shared/trace/recording.ts';
 import { InteractiveRun } from '../shared/sim/interactive.ts';
 import { scratchFolder } from './scratch.ts';
 
-const FRAMES = 10_000;
+const PROTOCOL_MESSAGES = 10_000;
 /** Animation frames timed per measurement. */
-const PICTURES = 180;
+const ANIMATION_FRAMES = 180;
 
 const folder = scratchFolder();
 const browser = await chromium.launch({ executablePath: '/usr/bin/chromium' });
 try {
   const file = join(folder, 'recording.jsonl');
-  writeFileSync(file, serializeRecording(talk()));
+  writeFileSync(file, serializeRecording(recordRun()));
   const page = await browser.newPage({ viewport: { width: 1280, height: 860 } });
   await page.goto(pathToFileURL(join(root, 'dist', 'playground', 'index.html')).href);
   const begun = performance.now();
@@ -42,7 +42,7 @@ try {
 }
 
 /** A recording in which five peers send messages and the leader occasionally dies and returns. */
-function talk(): readonly TraceEvent[] {
+function recordRun(): readonly TraceEvent[] {
   const facts: TraceEvent[] = [];
   let frames = 0;
   const names = ['Ada', 'Ben', 'Cleo', 'Dina', 'Emil'];
@@ -51,7 +51,7 @@ function talk(): readonly TraceEvent[] {
     if (fact.kind === 'sent' && fact.content.kind !== 'heartbeat') frames += 1;
   });
   play.runTo(1_500);
-  for (let n = 1; frames < FRAMES; n++) {
+  for (let n = 1; frames < PROTOCOL_MESSAGES; n++) {
     play.act({ kind: 'say', host: n % names.length, text: `message ${n}` });
     play.runTo(play.now + 120);
     if (n % 100 !== 0) continue;
@@ -66,11 +66,11 @@ function talk(): readonly TraceEvent[] {
 /** Prints the time between animation frames while the diagram scrolls `by` pixels per frame. */
 async function measure(page: Page, what: string, by = 0): Promise<void> {
   const gaps = await page.evaluate(
-    async ([pictures, step]) => {
+    async ([frameCount, step]) => {
       const scroller = document.querySelector('.diagram-scroller');
       const found: number[] = [];
       let last = performance.now();
-      while (found.length < pictures) {
+      while (found.length < frameCount) {
         scroller?.scrollBy(0, step);
         const now = await new Promise<number>((resolve) => requestAnimationFrame(resolve));
         found.push(now - last);
@@ -78,9 +78,10 @@ async function measure(page: Page, what: string, by = 0): Promise<void> {
       }
       return found.sort((a, b) => a - b);
     },
-    [PICTURES, by] as const,
+    [ANIMATION_FRAMES, by] as const,
   );
-  const at = (part: number): string => (gaps[Math.floor(part * (PICTURES - 1))] ?? 0).toFixed(0);
+  const at = (part: number): string =>
+    (gaps[Math.floor(part * (ANIMATION_FRAMES - 1))] ?? 0).toFixed(0);
   console.log(
     `${what}: a picture every ${at(0.5)} ms, 95 % within ${at(0.95)}, all within ${at(1)}`,
   );

@@ -20,7 +20,7 @@ function keepSending(peer: PeerProcess): () => void {
   return () => clearInterval(timer);
 }
 
-function strike(cluster: Cluster, leader: number, fault: Fault): void {
+function injectFault(cluster: Cluster, leader: number, fault: Fault): void {
   const peer = cluster.peer(leader);
   const others = [...cluster.peers.keys()].filter((id) => id !== leader);
   if (fault.kind === 'cut off') fault.network.cut(bothWays([leader], others));
@@ -28,7 +28,7 @@ function strike(cluster: Cluster, leader: number, fault: Fault): void {
   else peer.signal(fault.kind === 'killed' ? 'SIGKILL' : 'SIGSTOP');
 }
 
-async function mend(cluster: Cluster, leader: number, fault: Fault): Promise<void> {
+async function restoreLeader(cluster: Cluster, leader: number, fault: Fault): Promise<void> {
   // A leader backs off longer each time it loses the leadership; a new process resets that backoff.
   if (fault.kind === 'paused') cluster.peer(leader).signal('SIGCONT');
   if (fault.kind === 'cut off') fault.network.heal();
@@ -45,7 +45,7 @@ export async function failOnce(cluster: Cluster, fault: Fault): Promise<number> 
   await witness.until('messages become final', () => witness.final.length > before + 20);
   const begun = performance.now();
   const number = witness.final.at(-1)?.epoch[0] ?? 0;
-  strike(cluster, Math.max(...cluster.peers.keys()), fault);
+  injectFault(cluster, Math.max(...cluster.peers.keys()), fault);
   // Ignore in-flight entries of the old epoch; only the next leader's count.
   await witness.until('a final message of the next leader', () => {
     const last = witness.final.at(-1);
@@ -58,7 +58,7 @@ export async function failOnce(cluster: Cluster, fault: Fault): Promise<number> 
   return tookMs;
 }
 
-/** The same `times` times in one group. */
+/** Measures `times` failovers in one group, and restores the leader after each. */
 export async function failover(
   cluster: Cluster,
   options: { readonly fault: Fault; readonly times: number },
@@ -66,7 +66,7 @@ export async function failover(
   const sample: number[] = [];
   for (let time = 0; time < options.times; time++) {
     sample.push(await failOnce(cluster, options.fault));
-    await mend(cluster, Math.max(...cluster.peers.keys()), options.fault);
+    await restoreLeader(cluster, Math.max(...cluster.peers.keys()), options.fault);
   }
   return percentilesOf(sample);
 }

@@ -63,8 +63,8 @@ function lastFileOf(
   peer: PeerProcess,
   digest?: string,
 ): { here?: number; digest?: string; mail?: { copies?: number } } {
-  const files = peer.events.filter((one) => one.event === 'file');
-  return files.findLast((one) => digest === undefined || one.digest === digest) ?? {};
+  const files = peer.events.filter((event) => event.event === 'file');
+  return files.findLast((event) => digest === undefined || event.digest === digest) ?? {};
 }
 
 async function quitWhenIdle(peer: PeerProcess): Promise<void> {
@@ -109,7 +109,7 @@ async function measureFile(group: Cluster, mbits: number): Promise<void> {
         digest ??= isNew() ? lastFileOf(sender).digest : undefined;
         return (lastFileOf(sender, digest ?? '').mail?.copies ?? 0) >= count;
       });
-    const [one, two] = await Promise.all([copies(1), copies(2)]);
+    const [firstCopy, bothCopies] = await Promise.all([copies(1), copies(2)]);
     await quitWhenIdle(sender);
     const reader = await group.startPeer(1, [], { joinBy: [] });
     await reader.until('the message', () => lastFileOf(reader, digest).here !== undefined);
@@ -118,9 +118,9 @@ async function measureFile(group: Cluster, mbits: number): Promise<void> {
     const bare = await bareSeconds(bytes);
     turns.push({
       'bare, s': bare,
-      'first copy and download, ratio': (one.s + down.s) / bare,
-      'both copies and download, ratio': (two.s + down.s) / bare,
-      'extra memory of the sender, MB': two.mb,
+      'first copy and download, ratio': (firstCopy.s + down.s) / bare,
+      'both copies and download, ratio': (bothCopies.s + down.s) / bare,
+      'extra memory of the sender, MB': bothCopies.mb,
       'extra memory of the reader, MB': down.mb,
     });
   }

@@ -41,14 +41,14 @@ export async function compareWithStream(
     const message = await sendFile(from, megabytes);
     const before = [from, to].map((peer) => peer.residentMb);
     let memoryMb = 0;
-    const look = setInterval(() => {
+    const sampler = setInterval(() => {
       const more = [from, to].map((peer, i) => peer.residentMb - (before[i] ?? 0));
       memoryMb = Math.max(memoryMb, ...more);
     }, 100);
     const seconds = await fetchFile(to, message);
-    clearInterval(look);
+    clearInterval(sampler);
     const stream = megabytes / (await bareStream(megabytes, () => undefined));
-    const kept = megabytes / (await keptStream(megabytes));
+    const kept = megabytes / (await storedStream(megabytes));
     turns.push({ file: megabytes / seconds, stream, kept, memoryMb });
     from.send({ cmd: 'delete', message });
   }
@@ -64,8 +64,8 @@ async function sendFile(from: PeerProcess, megabytes: number): Promise<string> {
     for (let at = 0; at < megabytes; at++) writeSync(file, randomBytes(MEGABYTE));
     closeSync(file);
     from.send({ cmd: 'send', file: path, ref: path });
-    const isTaken = ({ ref }: { readonly ref?: unknown }): boolean => ref === path;
-    return (await from.event('accepted', isTaken, TRANSFER_MS)).message;
+    const isThisFile = ({ ref }: { readonly ref?: unknown }): boolean => ref === path;
+    return (await from.event('accepted', isThisFile, TRANSFER_MS)).message;
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -86,7 +86,7 @@ async function fetchFile(peer: PeerProcess, message: string): Promise<number> {
 }
 
 /** Seconds to transfer the same amount over bare TLS. */
-async function bareStream(megabytes: number, take: (bytes: Buffer) => void): Promise<number> {
+async function bareStream(megabytes: number, onData: (bytes: Buffer) => void): Promise<number> {
   const program = fileURLToPath(new URL('bare-stream.ts', import.meta.url));
   const sender = spawn(projectNode, [program, String(megabytes * MEGABYTE)], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -94,13 +94,13 @@ async function bareStream(megabytes: number, take: (bytes: Buffer) => void): Pro
   const [port] = (await once(sender.stdout, 'data')) as [Buffer];
   const begun = performance.now();
   const socket = connect({ host: '127.0.0.1', port: Number(port), rejectUnauthorized: false });
-  socket.on('data', take);
+  socket.on('data', onData);
   await once(socket, 'end');
   return (performance.now() - begun) / 1_000;
 }
 
 /** Like `bareStream`, but also hashes the bytes and writes them to a file. */
-async function keptStream(megabytes: number): Promise<number> {
+async function storedStream(megabytes: number): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   const [file, hash] = [openSync(join(folder, 'kept'), 'w'), createHash('sha256')];
   try {
@@ -115,7 +115,7 @@ async function keptStream(megabytes: number): Promise<number> {
 }
 
 /** Message latency on a bandwidth-limited connection that a download saturates. */
-interface Narrow {
+interface LimitedLatency {
   readonly idle: LatencyPercentiles;
   readonly full: LatencyPercentiles;
   /** Elections while the connection was saturated. */
@@ -128,23 +128,33 @@ interface Narrow {
  * Peer 1 of three sends messages over a limited connection, first alone, then while downloading a file from the leader
  * over it.
  */
-export async function textsBesideFile(cluster: Cluster, texts: number): Promise<Narrow> {
-  const [taker, leader] = [cluster.peer(1), cluster.peer(3)];
+export async function latencyDuringDownload(
+  cluster: Cluster,
+  texts: number,
+): Promise<LimitedLatency> {
+  const [downloader, leader] = [cluster.peer(1), cluster.peer(3)];
   const message = await sendFile(leader, NARROW_MEGABYTES);
-  await taker.until('the message', () => taker.final.some((entry) => entry.message === message));
-  const idle = await latencyAlone(taker, texts);
-  const before = (await taker.status()).epoch[0];
-  taker.send({ cmd: 'fetch', message });
-  await taker.event('file', ({ here }) => here > 0, TRANSFER_MS);
-  const [begun, from] = [performance.now(), hereAt(taker)];
-  const full = await latencyAlone(taker, texts);
+  await downloader.until('the message', () =>
+    downloader.final.some((entry) => entry.message === message),
+  );
+  const idle = await latencyAlone(downloader, texts);
+  const before = (await downloader.status()).epoch[0];
+  downloader.send({ cmd: 'fetch', message });
+  await downloader.event('file', ({ here }) => here > 0, TRANSFER_MS);
+  const [begun, from] = [performance.now(), downloadedBytesOf(downloader)];
+  const full = await latencyAlone(downloader, texts);
   const seconds = (performance.now() - begun) / 1_000;
-  const elections = (await taker.status()).epoch[0] - before;
-  return { idle, full, elections, bytesPerSecond: (hereAt(taker) - from) / seconds };
+  const elections = (await downloader.status()).epoch[0] - before;
+  return {
+    idle,
+    full,
+    elections,
+    bytesPerSecond: (downloadedBytesOf(downloader) - from) / seconds,
+  };
 }
 
 /** Bytes downloaded, according to the peer's last `file` event. */
-function hereAt(peer: PeerProcess): number {
-  const told = peer.events.findLast((event) => event.event === 'file');
-  return told?.event === 'file' ? told.here : 0;
+function downloadedBytesOf(peer: PeerProcess): number {
+  const last = peer.events.findLast((event) => event.event === 'file');
+  return last?.event === 'file' ? last.here : 0;
 }

@@ -40,7 +40,7 @@ const posted = new Set<string>();
 const envelopes: { readonly author: string; readonly bytes: Uint8Array }[] = [];
 
 function post(member: (typeof members)[number], now: number): void {
-  const readers = members.filter((one) => one !== member).map(({ reader }) => reader);
+  const readers = members.filter((other) => other !== member).map(({ reader }) => reader);
   const heldByAll = Math.min(...readers.map(({ holds }) => holds));
   const planned = pending.map((item, index): Planned<Message> => ({
     item,
@@ -81,7 +81,7 @@ for (let n = 0; n < MESSAGES; n++) {
   pending.push({ ...must(record, 'one record'), author: member.sender.key });
   post(member, now);
 }
-const bytes = envelopes.reduce((sum, one) => sum + one.bytes.length, 0);
+const bytes = envelopes.reduce((sum, envelope) => sum + envelope.bytes.length, 0);
 console.log(
   `${envelopes.length} events with ${(bytes / 1e6).toFixed(1)} MB of envelopes, before base64`,
 );
@@ -93,7 +93,8 @@ const begun = performance.now();
 for (const [index, { author, bytes: envelope }] of envelopes.slice(-OPENED).entries()) {
   const opened = sealer.open(envelope);
   assert(
-    opened.ok && assembler.add({ author, createdAt: START, id: String(index) }, opened.value) !== null,
+    opened.ok &&
+      assembler.add({ author, createdAt: START, id: String(index) }, opened.value) !== null,
     'it opens',
   );
 }

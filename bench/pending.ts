@@ -56,7 +56,9 @@ const empty = {
   findRows: async () => [],
 };
 
-await measure(`show ${count} that arrive at once`, () => show(backlog.map((one) => ({ ...one }))));
+await measure(`show ${count} that arrive at once`, () =>
+  show(backlog.map((pending) => ({ ...pending }))),
+);
 await measure('show one more', () => show([...backlog, text(count + 1)]));
 await measure('delete one', () => show([...backlog, deletion]));
 await measure('search for a word that none has', () =>

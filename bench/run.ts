@@ -13,7 +13,7 @@ import { loopback, type TestNetwork } from '../e2e/processes/test-network.ts';
 import { oneOf } from '../scripts/lib/options.mjs';
 import { compareWith, OTHER_NAMES } from './beside/series.ts';
 import { type Fault, failover } from './failover.ts';
-import { compareWithStream, textsBesideFile } from './files.ts';
+import { compareWithStream, latencyDuringDownload } from './files.ts';
 import { drain, latencyAlone, latencyAt, percentilesOf, throughput } from './measure.ts';
 import { readBenchOptions } from './options.ts';
 
@@ -43,9 +43,9 @@ function round(value: number, digits = 2): string {
 
 async function withGroup(
   use: (cluster: Cluster) => Promise<void>,
-  wiring: TestNetwork = loopback,
+  network: TestNetwork = loopback,
 ): Promise<void> {
-  const cluster = await Cluster.start(3, [], wiring);
+  const cluster = await Cluster.start(3, [], network);
   try {
     await use(cluster);
   } catch (error) {
@@ -90,8 +90,12 @@ async function measureLoad(from: 'follower' | 'leader'): Promise<void> {
 async function measureLatency(): Promise<void> {
   await withGroup(async (cluster) => {
     const alone = async (id: number, when: string): Promise<void> => {
-      const spread = await latencyAlone(cluster.peer(id), 1_000);
-      report(`alone, ${when}, p50 / p99 ms`, `${round(spread.p50)} / ${round(spread.p99)}`, spread);
+      const latency = await latencyAlone(cluster.peer(id), 1_000);
+      report(
+        `alone, ${when}, p50 / p99 ms`,
+        `${round(latency.p50)} / ${round(latency.p99)}`,
+        latency,
+      );
     };
     const [follower, leader] = [1, 3];
     await alone(follower, 'follower, right after the start');
@@ -104,12 +108,16 @@ async function measureLatency(): Promise<void> {
   });
 }
 
-async function measureFailover(fault: Fault, wiring: TestNetwork = loopback): Promise<void> {
+async function measureFailover(fault: Fault, network: TestNetwork = loopback): Promise<void> {
   await withGroup(async (cluster) => {
-    const spread = await failover(cluster, { fault, times: failovers });
-    const value = `${round(spread.p50, 0)} / ${round(spread.p99, 0)}`;
-    report(`leader ${fault.kind} → next final message, p50 / p99 ms (${spread.n})`, value, spread);
-  }, wiring);
+    const latency = await failover(cluster, { fault, times: failovers });
+    const value = `${round(latency.p50, 0)} / ${round(latency.p99, 0)}`;
+    report(
+      `leader ${fault.kind} → next final message, p50 / p99 ms (${latency.n})`,
+      value,
+      latency,
+    );
+  }, network);
 }
 
 async function measureCutOff(): Promise<void> {
@@ -155,12 +163,12 @@ async function measureFiles(): Promise<void> {
 }
 
 /** Needs a network whose bandwidth can be limited. */
-async function measureNarrowLine(): Promise<void> {
+async function measureLimitedBandwidth(): Promise<void> {
   const network = await NamespaceNetwork.open([1, 2, 3]);
   try {
     await withGroup(async (cluster) => {
       network.limitBandwidth(1, 2);
-      const found = await textsBesideFile(cluster, 200);
+      const found = await latencyDuringDownload(cluster, 200);
       const value = `${round(found.idle.p50, 0)} / ${round(found.full.p50, 0)}`;
       report('text final, line of 2 Mbit/s idle / full, p50 ms', value, found);
       report('elections meanwhile', String(found.elections), found.elections);
@@ -188,7 +196,7 @@ if (selected('failover')) {
 if (selected('catch-up')) await measureCatchUp();
 if (selected('files')) {
   await measureFiles();
-  await measureNarrowLine();
+  await measureLimitedBandwidth();
 }
 
 const machine = { cores: cpus().length, model: cpus()[0]?.model, node: process.version };

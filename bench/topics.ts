@@ -16,7 +16,7 @@ import { scratchFolder } from './scratch.ts';
 
 const GROUP = new Uint8Array(16).fill(7);
 /** Rows that a window loads when it opens a conversation or topic. */
-const SCREENS = 200;
+const PAGE_ROWS = 200;
 const BATCH = 1_000;
 
 const { messages, topics: topicCount } = readBenchOptions({
@@ -36,7 +36,7 @@ function build(folder: string): void {
     hash: new Uint8Array(32),
   } as const;
   for (let from = 0; from < messages; from += BATCH) {
-    const wishes = Array.from(
+    const requests = Array.from(
       { length: Math.min(BATCH, messages - from) },
       (_, i): RecordRequest[] => {
         const [sentAt, topic = ''] = [Date.now(), topics[(from + i) % topics.length]];
@@ -50,7 +50,7 @@ function build(folder: string): void {
         ];
       },
     );
-    const records = writer.write(wishes.flat());
+    const records = writer.write(requests.flat());
     const entries = records.map(({ after, body, id, sentAt }, i): Entry => ({
       ...common,
       id,
@@ -67,12 +67,12 @@ function build(folder: string): void {
 /**
  * Milliseconds of the second query. The first also verifies signatures, which costs the same with or without a topic.
  */
-function timed(folder: string, look: (view: ViewDatabase) => unknown): number {
+function timed(folder: string, query: (view: ViewDatabase) => unknown): number {
   let took = 0;
   for (let turn = 0; turn < 2; turn++) {
     const view = ViewDatabase.open(folder, GROUP);
     const begun = performance.now();
-    look(view);
+    query(view);
     took = performance.now() - begun;
     view.close();
   }
@@ -82,19 +82,19 @@ function timed(folder: string, look: (view: ViewDatabase) => unknown): number {
 const folder = scratchFolder();
 build(folder);
 const anywhere = (i: number, rows: number): number =>
-  1 + ((i * 7_919_317) % Math.max(1, rows - SCREENS));
-const looks: Record<string, (view: ViewDatabase, topic: string, i: number) => unknown> = {
-  'the newest rows of the group': (view) => view.rows(view.rowCount - SCREENS + 1, SCREENS),
+  1 + ((i * 7_919_317) % Math.max(1, rows - PAGE_ROWS));
+const queries: Record<string, (view: ViewDatabase, topic: string, i: number) => unknown> = {
+  'the newest rows of the group': (view) => view.rows(view.rowCount - PAGE_ROWS + 1, PAGE_ROWS),
   'the newest rows of a topic': (view, topic) =>
-    view.rowsIn(topic, view.countIn(topic) - SCREENS + 1, SCREENS),
-  'rows anywhere in the group': (view, _, i) => view.rows(anywhere(i, view.rowCount), SCREENS),
+    view.rowsIn(topic, view.countIn(topic) - PAGE_ROWS + 1, PAGE_ROWS),
+  'rows anywhere in the group': (view, _, i) => view.rows(anywhere(i, view.rowCount), PAGE_ROWS),
   'rows anywhere in a topic': (view, topic, i) =>
-    view.rowsIn(topic, anywhere(i, view.countIn(topic)), SCREENS),
+    view.rowsIn(topic, anywhere(i, view.countIn(topic)), PAGE_ROWS),
 };
 const turns = topics.map((topic, i) =>
-  Object.values(looks).map((look) => timed(folder, (view) => look(view, topic, i))),
+  Object.values(queries).map((query) => timed(folder, (view) => query(view, topic, i))),
 );
-for (const [column, name] of Object.keys(looks).entries()) {
+for (const [column, name] of Object.keys(queries).entries()) {
   const { p50 } = percentilesOf(turns.map((turn) => turn[column] ?? 0));
   console.log(`${name.padEnd(32)} ${p50.toFixed(1)} ms`);
 }

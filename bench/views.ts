@@ -49,7 +49,7 @@ interface Opened {
 function open(views: ViewClient, store: LogStore): Opened {
   const begun = performance.now();
   const changes: { readonly change: ViewChange; readonly at: number }[] = [];
-  let look = (): void => {};
+  let check = (): void => {};
   const view = views.open({
     folder,
     origin: GROUP_ID,
@@ -62,7 +62,7 @@ function open(views: ViewClient, store: LogStore): Opened {
     }),
     onChange: (change) => {
       changes.push({ change, at: performance.now() - begun });
-      look();
+      check();
     },
     onFailed: (error) => {
       throw new Error(error.message);
@@ -71,11 +71,11 @@ function open(views: ViewClient, store: LogStore): Opened {
   view.commitTo(last);
   const until = (holds: (change: ViewChange) => boolean): Promise<number> =>
     new Promise((resolve) => {
-      look = () => {
+      check = () => {
         const found = changes.find(({ change }) => holds(change));
         if (found !== undefined) resolve(found.at);
       };
-      look();
+      check();
     });
   return { view, rowCount: () => changes.at(-1)?.change.rowCount ?? 0, until };
 }
@@ -154,7 +154,7 @@ for (const query of [
 for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
   const path = join(folder, `export.${name}`);
   const memory = process.memoryUsage.rss();
-  let most = memory;
+  let peakMemory = memory;
   const source: ExportSource = {
     title: 'Years',
     origin: Buffer.from(GROUP_ID).toString('hex'),
@@ -164,7 +164,7 @@ for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
     readEntries: (from) => store.readPacked({ from, to: last, bytesMax: READ_BYTES }),
     readRows: (from, limit) => again.view.query({ kind: 'rows', from, limit }),
     findRows: (ids) => again.view.query({ kind: 'find', ids }),
-    onRead: () => void (most = Math.max(most, process.memoryUsage.rss())),
+    onRead: () => void (peakMemory = Math.max(peakMemory, process.memoryUsage.rss())),
   };
   const begun = performance.now();
   const before = performance.eventLoopUtilization();
@@ -174,7 +174,7 @@ for (const [name, { write }] of Object.entries(EXPORT_FORMATS)) {
   const size = statSync(path).size / 1e6;
   report(
     `export: ${name}`,
-    `${seconds.toFixed(1)} s, ${size.toFixed(0)} MB, at most ${((most - memory) / 1e6).toFixed(0)} MB more memory, main thread busy ${(utilization * 100).toFixed(0)} %`,
+    `${seconds.toFixed(1)} s, ${size.toFixed(0)} MB, at most ${((peakMemory - memory) / 1e6).toFixed(0)} MB more memory, main thread busy ${(utilization * 100).toFixed(0)} %`,
   );
   if (name === 'json') {
     const written = performance.now();

@@ -45,7 +45,7 @@ async function send(peer: Peer, total: number, inFlight: number): Promise<number
 }
 
 /** Subscribes to trace events as an inspector window does, until the returned function is called. */
-function look(peer: Peer): () => void {
+function startTracing(peer: Peer): () => void {
   const stop = (): void => peer.setTraceListener(null);
   const scene = {
     watched: [ID],
@@ -64,7 +64,7 @@ async function compare(peer: Peer, what: string, total: number, inFlight: number
   await send(peer, total, inFlight);
   for (let pair = 0; pair < pairs; pair++) {
     for (const isOpen of pair % 2 === 0 ? [false, true] : [true, false]) {
-      const stop = isOpen ? look(peer) : () => undefined;
+      const stop = isOpen ? startTracing(peer) : () => undefined;
       found[isOpen ? 'open' : 'closed'].push(await send(peer, total, inFlight));
       stop();
       await wait(50);

@@ -27,13 +27,13 @@ const { values } = readOptions({
 });
 const sizes = values.messages.split(',').map((text) => wholeNumber('messages', text));
 
-const desk = new AppLauncher();
+const launcher = new AppLauncher();
 const cluster = new Cluster();
 try {
   await measureWriting();
   for (const messages of sizes) await measureLong(messages);
 } finally {
-  await desk.close();
+  await launcher.close();
   await cluster.close();
 }
 
@@ -48,7 +48,7 @@ async function measureWriting(): Promise<void> {
   await cluster.settled();
   const invite = await cluster.peer(11).invite();
   const listen = ['--host', '127.0.0.1', '--port', String(await freePort())];
-  const app = await desk.open({
+  const app = await launcher.open({
     args: ['--id', '10', '--name', 'Ada', ...listen, '--invite', invite],
   });
   await app.untilOpen();
@@ -80,7 +80,7 @@ async function watchFor(text: string): Promise<{ shownMs: number; finalMs: numbe
   for (;;) {
     const now = await new Promise<number>((resolve) => requestAnimationFrame(resolve));
     const rows = [...document.querySelectorAll<HTMLElement>('article')].slice(-5);
-    const row = rows.find((each) => each.querySelector('.text')?.textContent === text);
+    const row = rows.find((article) => article.querySelector('.text')?.textContent === text);
     if (row === undefined) continue;
     if (Number.isNaN(shownMs)) shownMs = now - enteredAt;
     if (row.dataset['state'] === 'final') return { shownMs, finalMs: now - enteredAt };
@@ -88,7 +88,7 @@ async function watchFor(text: string): Promise<{ shownMs: number; finalMs: numbe
 }
 
 async function measureLong(messages: number): Promise<void> {
-  const data = join(values.data ?? desk.folder, `years-${messages}`);
+  const data = join(values.data ?? launcher.folder, `years-${messages}`);
   if (!existsSync(data)) {
     mkdirSync(data, { recursive: true });
     await (await makeAppData(data, messages, await freePort())).close();
@@ -99,7 +99,7 @@ async function measureLong(messages: number): Promise<void> {
   const starts: number[] = [];
   for (let n = 0; n <= STARTS; n += 1) {
     const begun = performance.now();
-    const app = await desk.open({ data });
+    const app = await launcher.open({ data });
     await app.conversation.locator(`[data-seq="${newest}"]`).waitFor();
     const ms = performance.now() - begun;
     if (n === 0) report(`${name} messages: first start → newest on screen`, [ms]);

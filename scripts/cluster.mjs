@@ -34,7 +34,7 @@ const listenMs = 20_000;
 /** @typedef {{ id: number, port: number, folder: string, seeds: readonly string[], relays: readonly string[], fileServers: readonly string[] }} Plan */
 
 runScript(async () => {
-  const { count, folder, lab, mailbox } = whatIsAskedFor();
+  const { count, folder, lab, mailbox } = readClusterOptions();
   const windows = hasDisplay();
   await setUp({ electron: windows, meanwhile: buildIfStale });
   if (lab) return openLab(folder);
@@ -48,7 +48,7 @@ runScript(async () => {
   else await runInTerminal(plans);
 });
 
-function whatIsAskedFor() {
+function readClusterOptions() {
   const { values } = readOptions({
     options: {
       peers: { type: 'string', default: '3' },
@@ -176,7 +176,7 @@ function peerArguments(plan) {
 async function untilListening(port, child, ending) {
   const deadline = performance.now() + listenMs;
   while (isRunning(child) && !ending.aborted && performance.now() < deadline) {
-    if (await answers(port)) return;
+    if (await acceptsConnections(port)) return;
     await wait(50);
   }
   if (ending.aborted) return;
@@ -186,7 +186,7 @@ async function untilListening(port, child, ending) {
 }
 
 /** @param {number} port @returns {Promise<boolean>} */
-function answers(port) {
+function acceptsConnections(port) {
   return new Promise((settle) => {
     const socket = connect({ port, host });
     socket.once('connect', () => {
@@ -236,15 +236,15 @@ async function runInTerminal(plans) {
  * Runs until all peers have ended. With relays it also waits for a signal or the end of input, since all peers may be
  * away for a while.
  * @param {readonly Plan[]} plans
- * @param {(plan: Plan) => Child} startOne
+ * @param {(plan: Plan) => Child} startPeer
  */
-async function runPeers(plans, startOne) {
+async function runPeers(plans, startPeer) {
   /** @type {Child[]} */
   const children = [];
   const ending = endOnSignal(children);
   for (const plan of plans) {
     if (ending.aborted) break;
-    const child = startOne(plan);
+    const child = startPeer(plan);
     children.push(child);
     if (plan.id === 1) await untilListening(plan.port, child, ending);
   }
@@ -257,7 +257,7 @@ async function runPeers(plans, startOne) {
     const child = plan && children[plan.id - 1];
     if (!plan || !child || !hasRelays) typeLine(children, line);
     else if (isRunning(child)) say(`Peer ${plan.id} is running.`);
-    else children[plan.id - 1] = startOne(plan);
+    else children[plan.id - 1] = startPeer(plan);
   });
   lines.once('close', () => {
     for (const child of children) child.stdin?.end();

@@ -42,8 +42,8 @@ runScript(async () => {
   if (!isOnProjectNode()) return passThrough(projectNode, process.argv.slice(1));
   await buildIfStale();
   const runtime = requireElectron();
-  const seven = process.platform === 'linux' && !unpackedOnly ? await findSevenZip() : null;
-  if (seven) process.env['ELECTRON_BUILDER_7ZIP_PATH'] ??= seven;
+  const sevenZip = process.platform === 'linux' && !unpackedOnly ? await findSevenZip() : null;
+  if (sevenZip) process.env['ELECTRON_BUILDER_7ZIP_PATH'] ??= sevenZip;
   process.env['ELECTRON_BUILDER_COMPRESSION_LEVEL'] ??= runtime.kind === 'stand-in' ? '1' : '9';
   const files = await step('Packaging', () => pack(runtime));
   for (const file of files) say(file);
@@ -74,7 +74,7 @@ async function pack(runtime) {
       extends: join(root, 'electron-builder.yml'),
       electronDist: runtime.dist,
       electronVersion: runtime.version,
-      ...releases(),
+      ...releaseConfig(),
       ...(site !== null && { extraMetadata: { site } }),
       ...(runtime.kind === 'stand-in' && {
         files: [addon],
@@ -89,7 +89,7 @@ async function pack(runtime) {
 }
 
 /** The update feed, and this version's metadata in it. */
-function releases() {
+function releaseConfig() {
   const page = process.env['LOCKSTEP_RELEASES'];
   if (!page) return {};
   const { version } = readManifest();

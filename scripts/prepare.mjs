@@ -8,10 +8,10 @@ import { Complaint, runScript } from './lib/terminal.mjs';
 import { installForServer, serverCanBeBuilt } from './set-up/dependencies.mjs';
 
 runScript(async () => {
-  const { _PACOTE_NO_PREPARE_: clone, npm_package_resolved: made } = process.env;
+  const { _PACOTE_NO_PREPARE_: clone, npm_package_resolved: resolved } = process.env;
   // npm also runs this hook after a developer's `npm install`, when no package is being made.
-  if (made === undefined) return;
-  if (clone !== undefined && made === 'null') {
+  if (resolved === undefined) return;
+  if (clone !== undefined && resolved === 'null') {
     throw new Complaint(
       'npm would install a link to a folder that it deletes afterwards (github.com/npm/cli/issues/6984). ' +
         'Add --install-links, then it works.',

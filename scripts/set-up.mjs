@@ -107,21 +107,21 @@ async function missingAddon(wanted, hasStandIn) {
 async function install(wanted) {
   if (!dependenciesArePresent()) await installDependencies();
   const found = wanted.electron ? findElectron() : null;
-  const takesStandIn = wanted.electron === true && !found && !(await installOfficialElectron());
-  const addon = await missingAddon(wanted, takesStandIn || found?.kind === 'stand-in');
+  const needsStandIn = wanted.electron === true && !found && !(await installOfficialElectron());
+  const addon = await missingAddon(wanted, needsStandIn || found?.kind === 'stand-in');
   // Let all steps settle before reporting a failure, so that none keeps running after the lock is released.
   const outcomes = await Promise.allSettled([
     addon && installAddon(addon),
-    installForWindows(wanted, takesStandIn),
+    installElectronAndSystemPackages(wanted, needsStandIn),
     wanted.workerd && workerdIsMissing() && installWorkerd(),
     wanted.meanwhile?.(),
   ]);
   for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
 }
 
-/** @param {Wanted} wanted @param {boolean} takesStandIn */
-async function installForWindows(wanted, takesStandIn) {
-  if (takesStandIn) await installStandIn();
+/** @param {Wanted} wanted @param {boolean} needsStandIn */
+async function installElectronAndSystemPackages(wanted, needsStandIn) {
+  if (needsStandIn) await installStandIn();
   const runtime = wanted.electron ? findElectron() : null;
   if (wanted.electron && runtime === null) {
     throw new Complaint('Electron was installed but is not there. Delete node_modules, try again.');

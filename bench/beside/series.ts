@@ -13,11 +13,11 @@ import { startLockstep } from './lockstep.ts';
 import { startNats } from './nats.ts';
 
 const OTHERS = {
-  etcd: { program: 'etcd', debian: 'etcd-server', promise: 'fsync, no TLS', start: startEtcd },
+  etcd: { program: 'etcd', debian: 'etcd-server', guarantees: 'fsync, no TLS', start: startEtcd },
   nats: {
     program: 'nats-server',
     debian: 'nats-server',
-    promise: 'no fsync, no TLS',
+    guarantees: 'no fsync, no TLS',
     start: startNats,
   },
 } as const;
@@ -26,9 +26,9 @@ type Other = keyof typeof OTHERS;
 export const OTHER_NAMES = Object.keys(OTHERS) as readonly Other[];
 
 const IN_FLIGHT = 1_000;
-const ALONE = 1_000;
+const SEQUENTIAL_MESSAGES = 1_000;
 /** Timeout of one round; a longer one has lost a reply. */
-const TURN_MS = 10 * 60_000;
+const ROUND_TIMEOUT_MS = 10 * 60_000;
 
 /** One round's results, by row name. */
 type Figures = ReadonlyMap<string, readonly number[]>;
@@ -39,7 +39,7 @@ export async function compareWith(
   { messages, runs }: { readonly messages: number; readonly runs: number },
 ): Promise<string> {
   const lockstep = { title: 'Lockstep (fsync, TLS, signatures)', start: startLockstep };
-  const columns = [lockstep, ...others.map(installed)].map((contender) => {
+  const columns = [lockstep, ...others.map(findInstalled)].map((contender) => {
     return { ...contender, turns: [] as Figures[] };
   });
   for (let run = 1; run <= runs; run++) {
@@ -48,7 +48,7 @@ export async function compareWith(
       const trio = await start();
       const measured = measure(trio, messages).then((figures) => turns.push(figures));
       try {
-        await withTimeout(measured, TURN_MS);
+        await withTimeout(measured, ROUND_TIMEOUT_MS);
       } finally {
         await trio.close();
       }
@@ -66,14 +66,14 @@ export async function compareWith(
 }
 
 /** Exits if the program is not installed. */
-function installed(name: Other): Contender {
-  const { debian, program, promise, start } = OTHERS[name];
+function findInstalled(name: Other): Contender {
+  const { debian, guarantees, program, start } = OTHERS[name];
   // Debian keeps servers in /usr/sbin, which only root has in its PATH.
   for (const path of [program, `/usr/sbin/${program}`]) {
     const asked = spawnSync(path, ['--version'], { encoding: 'utf8' });
     if (asked.status !== 0) continue;
     const version = /\d+\.\d+/.exec(asked.stdout)?.[0] ?? '';
-    return { title: `${program} ${version} (${promise})`, start: () => start(path) };
+    return { title: `${program} ${version} (${guarantees})`, start: () => start(path) };
   }
   say(`${program} is not installed. Debian has it in the package ${debian}.`);
   return process.exit(1);
@@ -81,7 +81,8 @@ function installed(name: Other): Contender {
 
 function cellOf(turns: readonly Figures[], row: string): string {
   const all = turns.map((figures) => figures.get(row) ?? []);
-  const medians = all[0]?.map((_, at) => percentilesOf(all.map((each) => each[at] ?? 0)).p50) ?? [];
+  const medians =
+    all[0]?.map((_, at) => percentilesOf(all.map((values) => values[at] ?? 0)).p50) ?? [];
   const digits = (value: number): number => (value < 10 ? 2 : 0);
   return medians
     .map((value) => value.toLocaleString('en', { maximumFractionDigits: digits(value) }))
@@ -105,7 +106,7 @@ async function measure(trio: ReplicaTrio, messages: number): Promise<Figures> {
 }
 
 async function oneAtATime(send: Send): Promise<readonly number[]> {
-  const { p50, p99 } = await timeEach(ALONE, (n) => send(textOf(n)));
+  const { p50, p99 } = await timeEach(SEQUENTIAL_MESSAGES, (n) => send(textOf(n)));
   return [p50, p99];
 }
 
@@ -113,10 +114,10 @@ async function oneAtATime(send: Send): Promise<readonly number[]> {
 async function flood(send: Send, messages: number): Promise<number> {
   const begun = performance.now();
   let sent = 0;
-  const sendOn = async (): Promise<void> => {
+  const keepSending = async (): Promise<void> => {
     while (sent < messages) await send(textOf(sent++));
   };
-  await Promise.all(Array.from({ length: IN_FLIGHT }, sendOn));
+  await Promise.all(Array.from({ length: IN_FLIGHT }, keepSending));
   return messages / ((performance.now() - begun) / 1_000);
 }
 
@@ -128,7 +129,7 @@ async function failover({ atFollower, killLeader }: ReplicaTrio): Promise<number
   const answered: number[] = [];
   killLeader();
   const begun = performance.now();
-  while (answered.length === 0 && performance.now() - begun < TURN_MS) {
+  while (answered.length === 0 && performance.now() - begun < ROUND_TIMEOUT_MS) {
     await wait(4);
     atFollower(textOf(0)).then(
       () => answered.push(performance.now() - begun),

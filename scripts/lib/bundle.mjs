@@ -27,7 +27,9 @@ runScript(() =>
       say(`  dist/${target} in ${secondsSince(begin)} s`);
     }
     // The site builds `web` without the rest of the app.
-    const hasApp = programs.every((one) => existsSync(join(root, 'dist', one, 'licences.json')));
+    const hasApp = programs.every((target) =>
+      existsSync(join(root, 'dist', target, 'licences.json')),
+    );
     if (hasApp && wanted.some((target) => programs.includes(target))) {
       writeFileSync(join(root, 'dist', 'licences.txt'), licencesOfApp());
     }

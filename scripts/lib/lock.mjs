@@ -43,16 +43,16 @@ export async function withLock(name, work) {
   mkdirSync(folder, { recursive: true });
   const { socket, close } = await openSocket();
   const self = { pid: process.pid, socket };
-  let turn = await tryTake(folder, self);
-  for (let told = false; turn === null; turn = await tryTake(folder, self)) {
-    if (!told) {
+  let number = await tryAcquire(folder, self);
+  for (let hasReportedWait = false; number === null; number = await tryAcquire(folder, self)) {
+    if (!hasReportedWait) {
       const other = (await holderOf(folder))?.pid ?? 'ending';
       say(`• Waiting for another run of this (process ${other}) to finish …`);
     }
-    told = true;
+    hasReportedWait = true;
     await wait(pollMs);
   }
-  const file = join(folder, String(turn));
+  const file = join(folder, String(number));
   const release = () => {
     if (existsSync(file)) writeFileSync(file, '');
     close();
@@ -71,7 +71,7 @@ async function openSocket() {
   const name = `lockstep-${randomBytes(8).toString('hex')}`;
   const folder = Buffer.byteLength(tmpdir()) > socketFolderMax ? '/tmp' : tmpdir();
   const socket = isWindows ? `\\\\.\\pipe\\${name}` : join(folder, name);
-  const server = createServer((visitor) => visitor.destroy());
+  const server = createServer((client) => client.destroy());
   server.listen(socket).unref();
   await once(server, 'listening');
   return { socket, close: () => void server.close() };
@@ -82,23 +82,23 @@ async function openSocket() {
  * @param {Holder} self
  * @returns {Promise<number | null>} the number of the lock file that this process created; null if it did not get the lock
  */
-async function tryTake(folder, self) {
-  const last = turnsIn(folder).at(-1) ?? 0;
+async function tryAcquire(folder, self) {
+  const last = numbersIn(folder).at(-1) ?? 0;
   if ((await holderOf(folder, last)) !== null) return null;
-  const turn = last + 1;
-  if (!make(folder, turn, self)) return null;
-  const turns = turnsIn(folder);
-  if (turns.at(-1) !== turn) {
+  const number = last + 1;
+  if (!createLockFile(folder, number, self)) return null;
+  const numbers = numbersIn(folder);
+  if (numbers.at(-1) !== number) {
     // `last` was outdated: other processes have already used this number and later ones.
-    rmSync(join(folder, String(turn)));
+    rmSync(join(folder, String(number)));
     return null;
   }
-  for (const past of turns.slice(0, -1)) rmSync(join(folder, String(past)), { force: true });
-  return turn;
+  for (const past of numbers.slice(0, -1)) rmSync(join(folder, String(past)), { force: true });
+  return number;
 }
 
 /** @param {string} folder @returns {readonly number[]} in order */
-function turnsIn(folder) {
+function numbersIn(folder) {
   const names = readdirSync(folder).filter((name) => /^\d+$/.test(name));
   return names.map(Number).toSorted((a, b) => a - b);
 }
@@ -106,14 +106,14 @@ function turnsIn(folder) {
 /**
  * Creates the file by a hard link, so that it appears atomically with its content.
  * @param {string} folder
- * @param {number} turn
+ * @param {number} number
  * @param {Holder} self
  */
-function make(folder, turn, self) {
+function createLockFile(folder, number, self) {
   const draft = join(folder, `${randomUUID()}.new`);
   writeFileSync(draft, JSON.stringify(self));
   try {
-    linkSync(draft, join(folder, String(turn)));
+    linkSync(draft, join(folder, String(number)));
     return true;
   } catch (error) {
     if (/** @type {NodeJS.ErrnoException} */ (error).code === 'EEXIST') return false;
@@ -124,14 +124,14 @@ function make(folder, turn, self) {
 }
 
 /**
- * The process that holds this turn, if it is alive.
+ * The process that the lock file with this number names, if it is alive.
  * @param {string} folder
- * @param {number} [turn]
+ * @param {number} [number]
  * @returns {Promise<Holder | null>}
  */
-async function holderOf(folder, turn = turnsIn(folder).at(-1) ?? 0) {
+async function holderOf(folder, number = numbersIn(folder).at(-1) ?? 0) {
   try {
-    const holder = JSON.parse(readFileSync(join(folder, String(turn)), 'utf8'));
+    const holder = JSON.parse(readFileSync(join(folder, String(number)), 'utf8'));
     return (await isOpen(holder.socket)) ? holder : null;
   } catch {
     // The lock is free, or a later holder has removed the file, which the next poll detects.
@@ -142,11 +142,11 @@ async function holderOf(folder, turn = turnsIn(folder).at(-1) ?? 0) {
 /** @param {string} socket @returns {Promise<boolean>} */
 function isOpen(socket) {
   return new Promise((settle) => {
-    const visit = connect(socket, () => {
-      visit.destroy();
+    const probe = connect(socket, () => {
+      probe.destroy();
       settle(true);
     });
-    visit.once('error', (/** @type {NodeJS.ErrnoException} */ { code }) =>
+    probe.once('error', (/** @type {NodeJS.ErrnoException} */ { code }) =>
       // Any other error means that the holder is busy or belongs to another user.
       settle(code !== 'ENOENT' && code !== 'ECONNREFUSED'),
     );

@@ -23,7 +23,7 @@ const SEED = '--seed=1';
 export const tiers = {
   check: async () => {
     const { passed, failures } = await runChecks();
-    return outcomeFrom(passed, failures, failures.length === 0 ? 0 : 1);
+    return outcomeOfPrograms(passed, failures, failures.length === 0 ? 0 : 1);
   },
   unit: (suite, args) => runVitest(suite, ['--project=unit:*', ...args]),
   integration: (suite, args) => runVitest(suite, ['--project=integration:*', ...args]),
@@ -67,7 +67,7 @@ function sumOf(a, b) {
  * Builds the outcome of a tier that runs other programs than Vitest.
  * @param {number} passed @param {readonly string[]} failed @param {number} code @returns {Outcome}
  */
-function outcomeFrom(passed, failed, code) {
+function outcomeOfPrograms(passed, failed, code) {
   const failures = failed.map((name) => ({ file: null, name, message: '' }));
   return { passed, skipped: 0, failures, flaky: [], code };
 }
@@ -75,10 +75,12 @@ function outcomeFrom(passed, failed, code) {
 /** @param {'sim' | 'fuzz'} name @param {readonly string[]} args @returns {Promise<Outcome>} */
 async function runTool(name, args) {
   const code = await runGroup(projectNode, [join(root, 'e2e', name, 'run.ts'), ...args], {
-    env: toolsFirst(),
+    env: pathWithProjectTools(),
     limitMs: 10 * minuteMs,
   });
-  return code === 0 ? outcomeFrom(1, [], 0) : outcomeFrom(0, [[name, ...args].join(' ')], code);
+  return code === 0
+    ? outcomeOfPrograms(1, [], 0)
+    : outcomeOfPrograms(0, [[name, ...args].join(' ')], code);
 }
 
 /**
@@ -94,30 +96,37 @@ async function runVitest(suite, args) {
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
     const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...args], {
       // Hundreds of peers and workers load the same files, so share a compile cache.
-      env: { ...toolsFirst(), NODE_COMPILE_CACHE: join(folder, 'compiled'), LOCKSTEP_SUITE: suite },
+      env: {
+        ...pathWithProjectTools(),
+        NODE_COMPILE_CACHE: join(folder, 'compiled'),
+        LOCKSTEP_SUITE: suite,
+      },
       limitMs: 40 * minuteMs,
     });
-    return await outcomeOf(report, code);
+    return await readOutcome(report, code);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
 }
 
 /** @param {string} file @param {number} code @returns {Promise<Outcome>} */
-async function outcomeOf(file, code) {
+async function readOutcome(file, code) {
   let text;
   try {
     text = await readFile(file, 'utf8');
   } catch {
     const why = 'Vitest ended before it wrote its report; the output above says why.';
-    return outcomeFrom(0, [why], code === 0 ? 1 : code);
+    return outcomeOfPrograms(0, [why], code === 0 ? 1 : code);
   }
   const outcome = { ...readReport(text), flaky: [], code };
   if (code === 0 || outcome.failures.length > 0) return outcome;
-  return sumOf(outcome, outcomeFrom(0, ['Something failed outside of any test; see above.'], code));
+  return sumOf(
+    outcome,
+    outcomeOfPrograms(0, ['Something failed outside of any test; see above.'], code),
+  );
 }
 
 /** Tests start `node` and tools by name, and must find the repository's. @returns {NodeJS.ProcessEnv} */
-function toolsFirst() {
+function pathWithProjectTools() {
   return { PATH: `${join(nodeModules, '.bin')}${delimiter}${process.env['PATH'] ?? ''}` };
 }

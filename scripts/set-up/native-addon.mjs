@@ -14,7 +14,7 @@ import { Complaint, step } from '../lib/terminal.mjs';
 import { canInstallPackages, installSystemPackages, missingCompiler } from './system-libraries.mjs';
 
 const packageFolder = join(nodeModules, 'better-sqlite3');
-const placed = join(packageFolder, 'build', 'Release', 'better_sqlite3.node');
+const addonFile = join(packageFolder, 'build', 'Release', 'better_sqlite3.node');
 /** The Node-API version that the prebuilt binary needs. */
 const nodeApi = 10;
 /** These flags resolve Node-API symbols at run time, so that one binary works in every host. */
@@ -29,13 +29,13 @@ const compileLimitMs = 600_000;
 
 /** Whether a compiled binary is in place. */
 export function addonIsPlaced() {
-  return existsSync(placed);
+  return existsSync(addonFile);
 }
 
 /** Whether the binary in place is the quick build, which would distort a benchmark. */
 export function addonIsQuick() {
   const optimised = statSync(cachedFile('optimised'), { throwIfNoEntry: false });
-  return addonIsPlaced() && statSync(placed).size !== optimised?.size;
+  return addonIsPlaced() && statSync(addonFile).size !== optimised?.size;
 }
 
 /**
@@ -61,8 +61,8 @@ export async function installAddon(wanted) {
       build === 'quick' ? 'Compiling SQLite' : 'Compiling an optimised SQLite (minutes)';
     await step(title, () => compile(cached, flagsOf[build]));
   }
-  await copyAtomically(cached, placed);
-  await tryLoading();
+  await copyAtomically(cached, addonFile);
+  await requireAddonLoads();
 }
 
 /** @param {string} source @param {string} target */
@@ -117,14 +117,14 @@ function headersFolder() {
   return hasHeaders || nodePackage === null ? prefix : nodePackage;
 }
 
-async function tryLoading() {
+async function requireAddonLoads() {
   const program =
     "const D = require('better-sqlite3'); const d = new D(':memory:');" +
     "if (d.prepare('select 1 as one').get().one !== 1) process.exit(2); d.close()";
   for (const node of new Set([projectNode, machineNode()])) {
     const result = await capture(node, ['-e', program], { limitMs: 30_000 });
     if (result.code !== 0) {
-      await rm(placed, { force: true });
+      await rm(addonFile, { force: true });
       throw new Complaint(
         `${tail(result.output)}\n\nThe compiled SQLite does not load in ${node}. Delete ` +
           `${cacheFolder()} and run this again.`,

@@ -26,7 +26,7 @@ const packagesOfLibrary = /** @type {const} */ ([
   [/^libcups/, ['libcups2t64', 'libcups2']],
 ]);
 /** Installed along with any missing library: Electron loads these with dlopen, so the linker never lists them. */
-const always = [
+const dlopenedPackages = [
   ['libxss1'],
   ['libxtst6'],
   ['libgtk-3-0t64', 'libgtk-3-0'],
@@ -49,7 +49,7 @@ export async function missingLibraries(executable) {
   const missing = [...stdout.matchAll(/^\s*(\S+) => not found/gm)].map((match) => match[1] ?? '');
   if (missing.length === 0) return [];
   const known = packagesOfLibrary.filter(([pattern]) => missing.some((name) => pattern.test(name)));
-  return [...known.map(([, names]) => names), ...always];
+  return [...known.map(([, names]) => names), ...dlopenedPackages];
 }
 
 /**
