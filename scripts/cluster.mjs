@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as wait } from 'node:timers/promises';
-import { openCommand, sayIfUnsandboxed } from './lib/open-app.mjs';
+import { appCommandOf, sayIfUnsandboxed } from './lib/open-app.mjs';
 import { readOptions, wholeNumber } from './lib/options.mjs';
 import { cliBundle, isWindows, projectNode, root } from './lib/paths.mjs';
 import { Complaint, runScript, say } from './lib/terminal.mjs';
@@ -70,7 +70,7 @@ function readClusterOptions() {
 async function openLab(folder) {
   if (!hasDisplay()) throw new Complaint('The lab is a window: it needs a display.');
   sayIfUnsandboxed();
-  const { command, args, env } = openCommand(['--data', folder, '--lab']);
+  const { command, args, env } = appCommandOf(['--data', folder, '--lab']);
   await whenEnded(spawn(command, args, { cwd: root, env, stdio: ['ignore', 'ignore', 'inherit'] }));
 }
 
@@ -205,7 +205,7 @@ async function runWindows(plans) {
     const first =
       plan.id === 1 && !existsSync(plan.folder) ? ['--start-group', '--group-name', 'Cluster'] : [];
     const tile = ['--tile', `${plan.id}/${plans.length}`];
-    const { command, args, env } = openCommand([...peerArguments(plan), ...tile, ...first]);
+    const { command, args, env } = appCommandOf([...peerArguments(plan), ...tile, ...first]);
     return spawn(command, args, {
       cwd: root,
       env,

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { watch } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './lib/paths.mjs';
-import { openCommand, sayIfUnsandboxed } from './lib/open-app.mjs';
+import { appCommandOf, sayIfUnsandboxed } from './lib/open-app.mjs';
 import { Complaint, runScript, say } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
@@ -53,6 +53,6 @@ runScript(async () => {
 });
 
 function open() {
-  const { command, args, env } = openCommand(process.argv.slice(2));
+  const { command, args, env } = appCommandOf(process.argv.slice(2));
   return spawn(command, args, { cwd: root, env, stdio: 'inherit' });
 }

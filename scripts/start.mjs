@@ -3,7 +3,7 @@
  * prints a notice and starts the headless peer instead.
  */
 import { becomePeer } from './lib/headless.mjs';
-import { openCommand, sayIfUnsandboxed } from './lib/open-app.mjs';
+import { appCommandOf, sayIfUnsandboxed } from './lib/open-app.mjs';
 import { passThrough } from './lib/processes.mjs';
 import { runScript, say } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';
@@ -18,7 +18,7 @@ runScript(async () => {
     return becomePeer(peerArguments(args));
   }
   sayIfUnsandboxed();
-  const { command, args: all, env } = openCommand(args, { usesPublicRelays: true });
+  const { command, args: all, env } = appCommandOf(args, { usesPublicRelays: true });
   return passThrough(command, all, { env });
 });
 

@@ -15,7 +15,7 @@ import { say } from './terminal.mjs';
  * @param {{ usesPublicRelays?: boolean }} [options]
  * @returns {{ command: string, args: readonly string[], env: NodeJS.ProcessEnv }}
  */
-export function openCommand(appArguments, { usesPublicRelays = false } = {}) {
+export function appCommandOf(appArguments, { usesPublicRelays = false } = {}) {
   const switches = reasonAgainstSandbox() ? ['--no-sandbox'] : [];
   return {
     command: requireElectron().executable,

@@ -48,7 +48,7 @@ export function byLogOrder(a: Message, b: Message): number {
   return seqOf(a) - seqOf(b);
 }
 
-export function bytesOf(records: readonly Message[]): number {
+export function totalSizeOf(records: readonly Message[]): number {
   return records.reduce((sum, record) => sum + sizeOf(record), 0);
 }
 
@@ -139,7 +139,7 @@ export class RecordIndex {
   async stateOf(message: Message, room: number): Promise<readonly Message[]> {
     const { group, history } = this.#deps;
     // Signature checks take most of the time, so the size is estimated without them.
-    if (bytesOf(this.#recordsOf(message, () => true)) > room) return [];
+    if (totalSizeOf(this.#recordsOf(message, () => true)) > room) return [];
     const records = this.#recordsOf(message);
     if (records.length === 0) return [];
     const isEffective = (record: Message): boolean =>

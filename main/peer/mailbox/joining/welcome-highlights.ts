@@ -2,7 +2,7 @@
 import type { MessageId, PeerKey } from '../../../../shared/model.ts';
 import type { Message } from '../../../../shared/protocol/types.ts';
 import type { GroupParts } from '../../group/parts.ts';
-import { bytesOf, type LogScope, RecordIndex } from './record-index.ts';
+import { totalSizeOf, type LogScope, RecordIndex } from './record-index.ts';
 
 interface HighlightScope extends LogScope {
   /** Whether the welcome contains this device's admission, or it needs none. */
@@ -25,7 +25,7 @@ export async function highlightRecords(
   let free = room;
   const keep = (records: readonly Message[]): void => {
     const added = records.filter(({ id }) => !kept.has(id));
-    const bytes = bytesOf(added);
+    const bytes = totalSizeOf(added);
     if (bytes > free || !added.every(({ author }) => scope.isIntroduced(author))) return;
     free -= bytes;
     for (const record of added) kept.set(record.id, record);

@@ -13,7 +13,7 @@ import type { History } from '../../group/history.ts';
 import type { GroupParts } from '../../group/parts.ts';
 import { encodeCredentials } from '../../network/connection/credentials.ts';
 import type { LetterComposer, ReplicaSnapshot } from '../letter-composer.ts';
-import { byLogOrder, bytesOf } from './record-index.ts';
+import { byLogOrder, totalSizeOf } from './record-index.ts';
 import { highlightRecords } from './welcome-highlights.ts';
 
 const WELCOME_BYTES_MAX = 64 * 1024;
@@ -55,7 +55,7 @@ export async function composeWelcome(
   const empty = { ...blank, recipients: [recipientOf(who)], fork: new Uint8Array(0), welcome };
   const room = WELCOME_BYTES_MAX - encodeLetter(empty).length - 1024;
   const entries = await store.readEntries({ from: 1, to: commit, bytesMax: room });
-  if (entries.length === commit && bytesOf([...entries, ...pending]) <= room) {
+  if (entries.length === commit && totalSizeOf([...entries, ...pending]) <= room) {
     return composer.withEntries({ ...empty, messages: pending }, entries);
   }
   const messages = await partialRecords(deps, { who, commit, pending }, uncommitted, room);
@@ -74,7 +74,7 @@ async function partialRecords(
   const admitted = new Set(control.filter(({ body }) => isAdmission(body)).map(subjectOf));
   const isIntroduced = (device: PeerKey): boolean =>
     admitted.has(device) || group.roster.admittedDevices.get(device)?.admission === null;
-  const free = room - bytesOf(control);
+  const free = room - totalSizeOf(control);
   const highlights = await highlightRecords(
     deps,
     { commit: scope.commit, uncommitted, isIntroduced },
@@ -180,7 +180,7 @@ async function newestRecords(
     ...pending,
   ].filter((record) => !isCovered(record));
   const newest = new Set<Message>();
-  let used = bytesOf(chosen);
+  let used = totalSizeOf(chosen);
   for (const isPicture of [false, true]) {
     for (const record of records.toReversed()) {
       if ((recordTypeOf(record.body) === REDUCED_PICTURE) !== isPicture) continue;
