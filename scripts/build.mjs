@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { programs, staleTargets, targets } from './lib/freshness.mjs';
 import { projectNode, root } from './lib/paths.mjs';
 import { capture } from './lib/processes.mjs';
-import { Complaint, runScript, say, step } from './lib/terminal.mjs';
+import { UserError, runScript, say, step } from './lib/terminal.mjs';
 import { setUp } from './set-up.mjs';
 
 /**
@@ -25,7 +25,7 @@ async function bundle(options) {
   const { code, output } = await step('Building', () =>
     capture(projectNode, [program, ...options]),
   );
-  if (code !== 0) throw new Complaint(`${output.trimEnd()}\n\nThe build failed; see above.`);
+  if (code !== 0) throw new UserError(`${output.trimEnd()}\n\nThe build failed; see above.`);
   process.stderr.write(output);
 }
 

@@ -9,13 +9,13 @@ import { readManifest } from './lib/files.mjs';
 import { root } from './lib/paths.mjs';
 import { notesOf } from './lib/release-notes.mjs';
 import { releaseProblems } from './lib/release-preconditions.mjs';
-import { Complaint, runScript } from './lib/terminal.mjs';
+import { UserError, runScript } from './lib/terminal.mjs';
 
 runScript(async () => {
   const { version } = readManifest();
   const changelog = readFileSync(join(root, 'CHANGELOG.md'), 'utf8');
   const problems = releaseProblems({ version, changelog, env: process.env });
-  if (problems.length > 0) throw new Complaint(problems.join('\n'));
+  if (problems.length > 0) throw new UserError(problems.join('\n'));
   process.stdout.write(`${notesOf(version, changelog)}\n`);
   return 0;
 });

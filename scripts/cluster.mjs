@@ -19,7 +19,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { appCommandOf, sayIfUnsandboxed } from './lib/open-app.mjs';
 import { readOptions, wholeNumber } from './lib/options.mjs';
 import { cliBundle, isWindows, projectNode, root } from './lib/paths.mjs';
-import { Complaint, runScript, say } from './lib/terminal.mjs';
+import { UserError, runScript, say } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
@@ -68,7 +68,7 @@ function readClusterOptions() {
  * @param {string} folder
  */
 async function openLab(folder) {
-  if (!hasDisplay()) throw new Complaint('The lab is a window: it needs a display.');
+  if (!hasDisplay()) throw new UserError('The lab is a window: it needs a display.');
   sayIfUnsandboxed();
   const { command, args, env } = appCommandOf(['--data', folder, '--lab']);
   await whenEnded(spawn(command, args, { cwd: root, env, stdio: ['ignore', 'ignore', 'inherit'] }));
@@ -86,7 +86,7 @@ async function planPeers(count, folder, { fileServers, relays }) {
   const file = join(folder, 'cluster.json');
   const ports = existsSync(file) ? readPorts(file) : [];
   for (let port = firstPort; ports.length < count; port++) {
-    if (port > 65_535) throw new Complaint('No free port was found from 6001 up.');
+    if (port > 65_535) throw new UserError('No free port was found from 6001 up.');
     if (!ports.includes(port) && (await isFree(port))) ports.push(port);
   }
   writeFileSync(file, `${JSON.stringify({ ports })}\n`);
@@ -121,7 +121,7 @@ async function startServers(kind, folder) {
       child.unref();
       return url;
     }
-    throw new Complaint(`A ${kind.replace('-', ' ')} could not listen on ${host}:${port}.`);
+    throw new UserError(`A ${kind.replace('-', ' ')} could not listen on ${host}:${port}.`);
   });
   const urls = await Promise.all(starting);
   const ports = urls.map((url) => Number(new URL(url).port));
@@ -137,7 +137,7 @@ function readPorts(file) {
   } catch {
     // A corrupt file is treated like one with unexpected content.
   }
-  throw new Complaint(`${file} is damaged. Remove it for new ports, or choose another --data.`);
+  throw new UserError(`${file} is damaged. Remove it for new ports, or choose another --data.`);
 }
 
 /** @param {unknown} value */
@@ -181,7 +181,7 @@ async function untilListening(port, child, ending) {
   }
   if (ending.aborted) return;
   const what = `Peer 1 does not listen on ${host}:${port}`;
-  if (!isRunning(child)) throw new Complaint(`${what}: it has ended.`);
+  if (!isRunning(child)) throw new UserError(`${what}: it has ended.`);
   say(`${what} after ${listenMs / 1000} s; the others try on until it does.`);
 }
 

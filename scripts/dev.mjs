@@ -7,7 +7,7 @@ import { watch } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './lib/paths.mjs';
 import { appCommandOf, sayIfUnsandboxed } from './lib/open-app.mjs';
-import { Complaint, runScript, say } from './lib/terminal.mjs';
+import { UserError, runScript, say } from './lib/terminal.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
 
@@ -15,7 +15,7 @@ import { hasDisplay, setUp } from './set-up.mjs';
 const quietMs = 150;
 
 runScript(async () => {
-  if (!hasDisplay()) throw new Complaint('npm run dev opens a window, and there is no display.');
+  if (!hasDisplay()) throw new UserError('npm run dev opens a window, and there is no display.');
   await setUp({ electron: true });
   await buildIfStale();
   sayIfUnsandboxed();

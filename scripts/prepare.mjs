@@ -4,7 +4,7 @@
  */
 import { buildIfStale } from './build.mjs';
 import { makeServerFolder } from './lib/pack-server.mjs';
-import { Complaint, runScript } from './lib/terminal.mjs';
+import { UserError, runScript } from './lib/terminal.mjs';
 import { installForServer, serverCanBeBuilt } from './set-up/dependencies.mjs';
 
 runScript(async () => {
@@ -12,7 +12,7 @@ runScript(async () => {
   // npm also runs this hook after a developer's `npm install`, when no package is being made.
   if (resolved === undefined) return;
   if (clone !== undefined && resolved === 'null') {
-    throw new Complaint(
+    throw new UserError(
       'npm would install a link to a folder that it deletes afterwards (github.com/npm/cli/issues/6984). ' +
         'Add --install-links, then it works.',
     );

@@ -9,7 +9,7 @@
 import { pathToFileURL } from 'node:url';
 import { withLock } from './lib/lock.mjs';
 import { nodePackage } from './lib/paths.mjs';
-import { Complaint, runScript, say } from './lib/terminal.mjs';
+import { UserError, runScript, say } from './lib/terminal.mjs';
 import { dependenciesArePresent, installDependencies } from './set-up/dependencies.mjs';
 import {
   findElectron,
@@ -52,7 +52,7 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  */
 
 /**
- * Installs whatever is wanted and missing. Throws a Complaint that tells the user what to do.
+ * Installs whatever is wanted and missing. Throws a UserError that tells the user what to do.
  * @param {Wanted} wanted
  */
 export async function setUp(wanted) {
@@ -71,7 +71,7 @@ export async function setUp(wanted) {
 function requireNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   if (major > oldestNode[0] || (major === oldestNode[0] && minor >= oldestNode[1])) return;
-  throw new Complaint(
+  throw new UserError(
     `Lockstep's scripts need Node ${oldestNode.join('.')} or newer; this is ${process.versions.node}. ` +
       'Install a current Node from https://nodejs.org, then run this again.',
   );
@@ -124,7 +124,7 @@ async function installElectronAndSystemPackages(wanted, needsStandIn) {
   if (needsStandIn) await installStandIn();
   const runtime = wanted.electron ? findElectron() : null;
   if (wanted.electron && runtime === null) {
-    throw new Complaint('Electron was installed but is not there. Delete node_modules, try again.');
+    throw new UserError('Electron was installed but is not there. Delete node_modules, try again.');
   }
   const libraries = runtime ? await missingLibraries(runtime.executable) : [];
   const display = wanted.displayServer ? missingDisplayServer() : [];
@@ -132,7 +132,7 @@ async function installElectronAndSystemPackages(wanted, needsStandIn) {
   for (const { names, reason } of missingTestPackages(wanted))
     await installSystemPackages(reason, names);
   if (runtime && (await missingLibraries(runtime.executable)).length > 0) {
-    throw new Complaint(
+    throw new UserError(
       `Libraries that Electron needs are still missing. See which with: ldd ${runtime.executable}`,
     );
   }

@@ -3,7 +3,7 @@
  * Without `--short` or `--long` it runs the files of both suites.
  */
 import { targets } from './lib/freshness.mjs';
-import { Complaint, runScript } from './lib/terminal.mjs';
+import { UserError, runScript } from './lib/terminal.mjs';
 import { tiers } from './lib/tiers.mjs';
 import { buildIfStale } from './build.mjs';
 import { hasDisplay, setUp } from './set-up.mjs';
@@ -19,7 +19,7 @@ runScript(async () => {
   const wine = name === 'processes' && suite !== 'short';
   await setUp({ electron: windows, displayServer, sleep: windows, wine, workerd, ...ofLongSuite });
   if (!Object.hasOwn(tiers, name)) {
-    throw new Complaint(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
+    throw new UserError(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
   }
   await buildIfStale(targets);
   return (await tiers[/** @type {keyof typeof tiers} */ (name)](suite, args)).code;

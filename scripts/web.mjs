@@ -4,7 +4,7 @@ import { buildIfStale } from './build.mjs';
 import { isOnProjectNode, projectNode, root } from './lib/paths.mjs';
 import { passThrough } from './lib/processes.mjs';
 import { serveFolder } from './lib/serve-folder.mjs';
-import { Complaint, runScript, say, step } from './lib/terminal.mjs';
+import { UserError, runScript, say, step } from './lib/terminal.mjs';
 import { setUp } from './set-up.mjs';
 
 /** The ports are fixed, because a browser stores its groups per origin, and a group stores the URLs of its relays. */
@@ -36,7 +36,7 @@ runScript(async () => {
     ...RELAY_PORTS.map((port) => startTestRelay({ port })),
     ...FILE_SERVER_PORTS.map((port) => startTestFileServer({ port })),
   ]).catch((error) => {
-    throw new Complaint(`Is npm run web running already? ${error.message}`);
+    throw new UserError(`Is npm run web running already? ${error.message}`);
   });
   const mailbox = [
     ...urls.map((url) => `--mailbox ${url}`),

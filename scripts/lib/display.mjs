@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { hasDisplay } from '../set-up.mjs';
-import { Complaint } from './terminal.mjs';
+import { UserError } from './terminal.mjs';
 
 const startLimitMs = 15_000;
 
@@ -38,7 +38,7 @@ function displayNumber(server) {
   return new Promise((settle, fail) => {
     const timer = setTimeout(() => {
       server.kill('SIGKILL');
-      fail(new Complaint(`Xvfb was not ready within ${startLimitMs / 1000} s.`));
+      fail(new UserError(`Xvfb was not ready within ${startLimitMs / 1000} s.`));
     }, startLimitMs);
     let text = '';
     const pipe = /** @type {import('node:stream').Readable} */ (server.stdio[3]);
@@ -50,7 +50,7 @@ function displayNumber(server) {
     });
     const gone = (/** @type {unknown} */ reason) => {
       clearTimeout(timer);
-      fail(new Complaint(`Xvfb could not start (${String(reason)}). Is it installed?`));
+      fail(new UserError(`Xvfb could not start (${String(reason)}). Is it installed?`));
     };
     server.once('error', gone).once('exit', gone);
   });

@@ -8,7 +8,7 @@ import { readManifest } from './files.mjs';
 import { licencesOfServer } from './licences.mjs';
 import { root } from './paths.mjs';
 import { runNpm } from './processes.mjs';
-import { Complaint } from './terminal.mjs';
+import { UserError } from './terminal.mjs';
 
 /** The pages of docs/ that the package's README links to. */
 const PAGES = ['phone.md', 'using.md', 'reference.md', 'limits.md'];
@@ -19,7 +19,7 @@ export async function packServer() {
   const folder = makeServerFolder({ hasPage: true });
   const args = ['pack', '--silent', '--pack-destination', release];
   const { code, output, stdout } = await runNpm(args, { cwd: folder });
-  if (code !== 0) throw new Complaint(`${output.trimEnd()}\n\nnpm could not make the package.`);
+  if (code !== 0) throw new UserError(`${output.trimEnd()}\n\nnpm could not make the package.`);
   return join(release, stdout.trim());
 }
 

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { dirname, delimiter } from 'node:path';
 import { isWindows, machineNode, root } from './paths.mjs';
-import { Complaint } from './terminal.mjs';
+import { UserError } from './terminal.mjs';
 
 // Each child adds listeners for termination signals, and set-up runs dozens of small programs at once.
 process.setMaxListeners(100);
@@ -96,7 +96,7 @@ export function passThrough(command, args, options = {}) {
     };
     child.once('error', (error) => {
       finish();
-      fail(new Complaint(`${command} could not be started: ${error.message}`));
+      fail(new UserError(`${command} could not be started: ${error.message}`));
     });
     child.once('close', (code, signal) => {
       finish();
@@ -138,7 +138,7 @@ export function runGroup(command, args, options) {
     };
     child.once('error', (error) => {
       finish();
-      fail(new Complaint(`${command} could not be started: ${error.message}`));
+      fail(new UserError(`${command} could not be started: ${error.message}`));
     });
     child.once('exit', (code, signal) => {
       finish();

@@ -20,8 +20,8 @@ export function releaseProblems({ changelog, env, version }) {
     tag !== undefined &&
       env['IS_PRIVATE'] === 'true' &&
       'The repository is private, so neither the site nor the app could offer its downloads.',
-    complaintOf(() => siteAddress(LOCKSTEP_SITE)),
-    complaintOf(() => forwarderAddress(LOCKSTEP_FORWARDER)),
+    errorMessageOf(() => siteAddress(LOCKSTEP_SITE)),
+    errorMessageOf(() => forwarderAddress(LOCKSTEP_FORWARDER)),
     Boolean(LOCKSTEP_FORWARDER || CLOUDFLARE_ACCOUNT_ID) &&
       LOCKSTEP_SITE === '' &&
       'A forwarder serves a site, and the variable LOCKSTEP_SITE is missing.',
@@ -32,7 +32,7 @@ export function releaseProblems({ changelog, env, version }) {
 }
 
 /** @param {() => unknown} check */
-function complaintOf(check) {
+function errorMessageOf(check) {
   try {
     check();
     return false;

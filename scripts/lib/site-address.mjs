@@ -1,5 +1,5 @@
 /** Validates the URLs that the site's publisher gives in LOCKSTEP_SITE and LOCKSTEP_FORWARDER. */
-import { Complaint } from './terminal.mjs';
+import { UserError } from './terminal.mjs';
 
 /**
  * The URL without a trailing slash; null if there is no site.
@@ -10,7 +10,7 @@ export function siteAddress(value = process.env['LOCKSTEP_SITE']) {
   const url = URL.canParse(value) ? new URL(value) : null;
   // An invite link's fragment is a secret, so the page that reads it must be authentic.
   if (url?.protocol !== 'https:' || /[?#]/.test(value)) {
-    throw new Complaint(`LOCKSTEP_SITE is an address like https://chat.example, not ${value}`);
+    throw new UserError(`LOCKSTEP_SITE is an address like https://chat.example, not ${value}`);
   }
   return url.href.replace(/\/$/, '');
 }
@@ -24,7 +24,7 @@ export function forwarderAddress(value = process.env['LOCKSTEP_FORWARDER']) {
   const href = URL.canParse(value) ? new URL(value).href : '';
   // Accept only URLs that can be written as a source in a content security policy.
   if (!/^https:\/\/[a-z\d.-]+(?::\d+)?\/[\w./~%-]*$/.test(href)) {
-    throw new Complaint(
+    throw new UserError(
       `LOCKSTEP_FORWARDER is an address like https://lockstep-forwarder.NAME.workers.dev, not ${value}`,
     );
   }

@@ -1,6 +1,6 @@
 /**
  * Console output of the scripts. Everything goes to stderr, so that stdout holds only a script's result (a path, a
- * peer's JSON lines). A failure that the user can fix is a Complaint: one sentence that says what to do, without a
+ * peer's JSON lines). A failure that the user can fix is a UserError: one sentence that says what to do, without a
  * stack trace.
  */
 import { isWindows } from './paths.mjs';
@@ -8,7 +8,7 @@ import { isWindows } from './paths.mjs';
 const progressEveryMs = 15_000;
 
 /** An expected failure whose message tells the user how to fix it. */
-export class Complaint extends Error {}
+export class UserError extends Error {}
 
 /** @param {string} line */
 export function say(line) {
@@ -65,7 +65,7 @@ export function runScript(body) {
       process.exitCode = code ?? 0;
     },
     (/** @type {unknown} */ error) => {
-      if (error instanceof Complaint) say(`\n${error.message}`);
+      if (error instanceof UserError) say(`\n${error.message}`);
       else say(error instanceof Error ? (error.stack ?? error.message) : String(error));
       process.exitCode = 1;
     },

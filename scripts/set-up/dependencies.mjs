@@ -15,7 +15,7 @@ import { join, relative } from 'node:path';
 import { readManifest } from '../lib/files.mjs';
 import { nodeModules, nodePackage, projectNode, root } from '../lib/paths.mjs';
 import { runNpm, tail } from '../lib/processes.mjs';
-import { Complaint, step } from '../lib/terminal.mjs';
+import { UserError, step } from '../lib/terminal.mjs';
 
 /** @typedef {{ version?: string, optional?: boolean }} Locked */
 
@@ -120,14 +120,14 @@ async function install(folder, command) {
   ];
   const { code, output } = await runNpm([command, ...options], { cwd: folder, env, limitMs });
   if (code !== 0) {
-    throw new Complaint(
+    throw new UserError(
       `${tail(output)}\n\nnpm ${command} failed; its reason is above. Most often the package ` +
         'registry cannot be reached: check the network or proxy, then run this again.',
     );
   }
   // npm treats the Node package as optional, because there is one per platform.
   if (nodePackage === null || existsSync(join(folder, relative(root, projectNode)))) return;
-  throw new Complaint(
+  throw new UserError(
     'npm has left out the package with Node 24, which it does when a download fails. Check the network or proxy, then ' +
       'run this again.',
   );

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { readIfPresent, readManifest } from '../lib/files.mjs';
 import { nodeModules, projectNode } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
-import { Complaint, say, step } from '../lib/terminal.mjs';
+import { UserError, say, step } from '../lib/terminal.mjs';
 import {
   standInExecutable,
   standInFolder,
@@ -43,7 +43,7 @@ export function findElectron() {
   if (override) {
     const executable = join(override, inDist);
     if (!existsSync(executable)) {
-      throw new Complaint(
+      throw new UserError(
         `ELECTRON_OVERRIDE_DIST_PATH is ${override}, but there is no ${inDist} in it. Point it at ` +
           'the folder that holds the program, or unset it.',
       );
@@ -63,7 +63,7 @@ export function findElectron() {
 /** Like {@link findElectron}, for a caller that can't go on without one. */
 export function requireElectron() {
   const runtime = findElectron();
-  if (runtime === null) throw new Complaint('No Electron is here; run: node scripts/set-up.mjs');
+  if (runtime === null) throw new UserError('No Electron is here; run: node scripts/set-up.mjs');
   return runtime;
 }
 
@@ -82,7 +82,7 @@ export async function installOfficialElectron() {
   const reason = await downloadOfficial();
   if (reason === null) return true;
   if (!standInIsPossible()) {
-    throw new Complaint(
+    throw new UserError(
       `Electron ${pinnedVersion()} could not be downloaded (${reason}). Check the network or ` +
         'proxy, or set ELECTRON_MIRROR to a mirror, then run this again.',
     );

@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { readManifest } from '../lib/files.mjs';
 import { cacheFolder, machineNode, nodeModules, nodePackage, projectNode } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
-import { Complaint, step } from '../lib/terminal.mjs';
+import { UserError, step } from '../lib/terminal.mjs';
 import { canInstallPackages, installSystemPackages, missingCompiler } from './system-libraries.mjs';
 
 const packageFolder = join(nodeModules, 'better-sqlite3');
@@ -99,7 +99,7 @@ async function compile(target, flags) {
     );
     const built = join(work, 'build', 'Release', 'better_sqlite3.node');
     if (result.code !== 0 || !existsSync(built)) {
-      throw new Complaint(
+      throw new UserError(
         `${tail(result.output)}\n\nSQLite could not be compiled; the reason is above. It needs a ` +
           'C++20 compiler, make and Python 3. Install them, then run this again.',
       );
@@ -125,7 +125,7 @@ async function requireAddonLoads() {
     const result = await capture(node, ['-e', program], { limitMs: 30_000 });
     if (result.code !== 0) {
       await rm(addonFile, { force: true });
-      throw new Complaint(
+      throw new UserError(
         `${tail(result.output)}\n\nThe compiled SQLite does not load in ${node}. Delete ` +
           `${cacheFolder()} and run this again.`,
       );

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { withLock } from '../lib/lock.mjs';
 import { findInPath } from '../lib/paths.mjs';
 import { capture, tail } from '../lib/processes.mjs';
-import { Complaint, step } from '../lib/terminal.mjs';
+import { UserError, step } from '../lib/terminal.mjs';
 
 /** @typedef {readonly (readonly string[])[]} Packages each with its alternative names, the newest first */
 
@@ -139,13 +139,13 @@ export async function installSystemPackages(reason, wanted) {
   if (wanted.length === 0) return;
   const newest = unique(wanted.map((names) => names.at(-1) ?? ''));
   if (!hasApt()) {
-    throw new Complaint(
+    throw new UserError(
       `System packages are missing that are needed to ${reason}. Install what your system calls ` +
         `these Debian packages, then run this again: ${newest.join(' ')}`,
     );
   }
   if (!canInstallPackages()) {
-    throw new Complaint(
+    throw new UserError(
       `System packages are missing that are needed to ${reason}. Run this, then try again:\n\n` +
         `  sudo apt-get update && sudo apt-get install -y ${newest.join(' ')}`,
     );
@@ -193,7 +193,7 @@ async function apt(args) {
     limitMs: aptLimitMs,
   });
   if (result.code !== 0) {
-    throw new Complaint(
+    throw new UserError(
       `${tail(result.output)}\n\napt-get ${args[0]} failed; its reason is above. Mend that (often ` +
         'the network, or another apt-get that is running), then run this again.',
     );

@@ -7,7 +7,7 @@ import { mkdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { cacheFolder, isWindows } from '../lib/paths.mjs';
 import { runNpm, tail } from '../lib/processes.mjs';
-import { Complaint, step } from '../lib/terminal.mjs';
+import { UserError, step } from '../lib/terminal.mjs';
 
 /** The workerd version used by the wrangler that scripts/lib/build-forwarder.mjs names. */
 const version = '1.20261208.1';
@@ -45,7 +45,7 @@ export async function installWorkerd() {
     });
     const fetched = join(work, 'node_modules', '@cloudflare', `workerd-${machine}`, 'bin', program);
     if (code !== 0 || !existsSync(fetched)) {
-      throw new Complaint(
+      throw new UserError(
         `${tail(output)}\n\nnpm could not install workerd. Check the network, then run this again.`,
       );
     }
