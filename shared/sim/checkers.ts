@@ -253,7 +253,7 @@ export class Checkers {
   }
 
   /** Records the permanent loss of a data folder. Leaders may still count what it had acknowledged. */
-  lose({ disk, self }: { readonly disk: Disk; readonly self: Member }): void {
+  lose({ disk, self }: Pick<Host, 'disk' | 'self'>): void {
     this.#lost.set(self.key, disk);
   }
 
@@ -394,10 +394,8 @@ export class Checkers {
     const delivered = inspection.entryAt(inspection.commitIndex);
     const canonical = this.canonical[inspection.commitIndex - 1];
     const differs = delivered !== undefined && canonical !== undefined && delivered !== canonical;
-    if (differs && host.folder !== 'spoilt') {
-      if (!isSame(delivered, canonical)) {
-        violated('same-history', `host ${host.name} no longer holds what it delivered`);
-      }
+    if (differs && host.folder !== 'spoilt' && !isSame(delivered, canonical)) {
+      violated('same-history', `host ${host.name} no longer holds what it delivered`);
     }
     if (inspection.leading !== null && inspection.leading !== host.led)
       this.#onLeading(host, inspection.leading);
@@ -412,15 +410,11 @@ export class Checkers {
     const { role } = inspection;
     const n = inspection.provisionalPosition(id);
     if (n === null || !('run' in role)) return;
-    const { run: of } = role;
     // A Byzantine leader may give each follower a different order.
-    if (this.#hosts.some(({ id, liar }) => liar !== null && id === of.leader)) return;
+    if (this.#hosts.some(({ id, liar }) => liar !== null && id === role.run.leader)) return;
     const name = `${role.run.leader}.${role.run.nonce}.${role.run.counter}`;
-    let run = this.#runs.get(name);
-    if (run === undefined) {
-      run = { ids: new Map(), places: new Map() };
-      this.#runs.set(name, run);
-    }
+    const run: ObservedRun = this.#runs.get(name) ?? { ids: new Map(), places: new Map() };
+    this.#runs.set(name, run);
     if ((run.ids.get(n) ?? id) !== id || (run.places.get(id) ?? n) !== n) {
       violated('provisional-order', `host ${host.name} has ${id} at ${n} in run ${name}`);
     }

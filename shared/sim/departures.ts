@@ -57,13 +57,11 @@ export class SimDepartures {
     const departed = new Set(
       said.flatMap(([, { kind, who }]) => (kind === 'departure' ? [who] : [])),
     );
-    const left = hosts.filter(
-      ({ ownFolder, self }) => !departed.has((ownFolder?.self ?? self).key),
-    );
+    const left = hosts.filter(({ original }) => !departed.has(original.self.key));
     const stands = ([id, departure]: (typeof said)[number]): boolean =>
       left.some(
-        ({ disk, ownFolder, departures, running }) =>
-          (ownFolder?.disk ?? disk).holds(id) || (running && departures.includes(departure)),
+        ({ original, departures, running }) =>
+          original.disk.holds(id) || (running && departures.includes(departure)),
       );
     return new Set([...departed, ...said.filter(stands).map(([, { who }]) => who)]);
   }

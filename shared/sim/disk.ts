@@ -90,8 +90,18 @@ export class Disk {
     }
   }
 
+  /** Stores the entry that founds or forks a group, with the promise of its epoch. */
+  storeFirstEntry(entry: Entry, { isFinal }: { readonly isFinal: boolean }): void {
+    const ops: WriteOp[] = [
+      { kind: 'promise', epoch: entry.epoch },
+      { kind: 'append', entries: [entry] },
+    ];
+    if (isFinal) ops.push({ kind: 'commit', seq: entry.seq });
+    this.apply({ ops });
+  }
+
   /** Applies one atomic write. */
-  apply(write: Write): void {
+  apply(write: Pick<Write, 'ops'>): void {
     for (const op of write.ops) this.#applyOp(op);
     const last = this.log.at(-1);
     if (last !== undefined && compareEpochs(this.promised, last.epoch) < 0) {
@@ -219,18 +229,13 @@ export class Disk {
   answer(read: Read): Input {
     const { request } = read;
     if (read.kind === 'find-ids') {
-      return { kind: 'ids-found', request, found: this.findIds(read.ids) };
+      return { kind: 'ids-found', request, found: read.ids.filter((id) => this.seqs.has(id)) };
     }
-    return { kind: 'entries-read', request, entries: this.readEntries(read) };
-  }
-
-  /** The given ids that are in the stored log. */
-  findIds(ids: readonly MessageId[]): MessageId[] {
-    return ids.filter((id) => this.seqs.has(id));
+    return { kind: 'entries-read', request, entries: this.#readEntries(read) };
   }
 
   /** A batch of the stored log. */
-  readEntries(read: Extract<Read, { kind: 'read-entries' }>): Entry[] {
+  #readEntries(read: Extract<Read, { kind: 'read-entries' }>): Entry[] {
     const entries: Entry[] = [];
     let bytes = 0;
     for (let seq = read.from; seq <= read.to; seq++) {

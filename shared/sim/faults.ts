@@ -9,7 +9,7 @@ import { decodeMessage } from '../protocol/wire/codec.ts';
 import { isQuorum } from './checkers.ts';
 import { isRemoved } from './departures.ts';
 import { Disk } from './disk.ts';
-import type { Host, RefusalReason } from './host.ts';
+import { type Host, type NetworkDirection, type RefusalReason, idsOf } from './host.ts';
 import { memberFor } from './machines.ts';
 import type { SimAction, Operation } from './operations.ts';
 import type { Simulation } from './simulation.ts';
@@ -87,8 +87,7 @@ export class FaultInjector {
         sim.drain(host);
         break;
       case 'say':
-        sim.write(host, act.text);
-        sim.drain(host);
+        sim.writeAndDrain(host, act.text);
         break;
       case 'crash':
         sim.crash(host, act);
@@ -136,27 +135,24 @@ export class FaultInjector {
       case 'come-again':
         this.#comeAgain(host);
         break;
-      default:
-        this.#changeFolder(host, act.kind);
+      case 'snapshot':
+        if (this.#isOnOwnFolder(host)) host.snapshot = host.disk.clone();
+        break;
+      case 'restore':
+        if (this.#isOnOwnFolder(host) && host.state === 'down') this.#restore(host);
+        break;
+      case 'wipe':
+        if (this.#isOnOwnFolder(host) && host.state === 'down') this.#wipe(host);
+        break;
+      case 'copy':
+        if (this.#isOnOwnFolder(host) && host.state === 'up') this.#copy(host);
+        break;
     }
   }
 
-  #changeFolder(host: Host, kind: 'snapshot' | 'restore' | 'wipe' | 'copy'): void {
-    if (this.#departed.has(host.self.key)) return;
-    switch (kind) {
-      case 'snapshot':
-        if (host.folder === 'own') host.snapshot = host.disk.clone();
-        break;
-      case 'restore':
-        this.#restore(host);
-        break;
-      case 'wipe':
-        this.#wipe(host);
-        break;
-      case 'copy':
-        this.#copy(host);
-        break;
-    }
+  /** False too for a peer that has left permanently. */
+  #isOnOwnFolder({ folder, self }: Host): boolean {
+    return folder === 'own' && !this.#departed.has(self.key);
   }
 
   /** Disarms all traps. */
@@ -169,20 +165,20 @@ export class FaultInjector {
     if (this.#departed.has(host.self.key)) return;
     if (host.running || host.folder === 'copied' || host.folder === 'moved') return;
     const { ownFolder } = host;
-    if (ownFolder !== null && host.folder === 'empty' && this.#sim.checkers.isBoundTo(host.self)) {
-      // The new key became a voter before the old one did, so the original folder is now useless.
-      this.#sim.checkers.forget(({ author }) => author === ownFolder.self.key);
-      host.ownFolder = null;
-      host.folder = 'own';
-    } else if (ownFolder !== null) {
-      host.disk = ownFolder.disk;
-      host.self = ownFolder.self;
+    if (ownFolder !== null) {
+      if (host.folder === 'empty' && this.#sim.checkers.isBoundTo(host.self)) {
+        // The new key became a voter before the old one did, so the original folder is now useless.
+        this.#sim.checkers.forget(({ author }) => author === ownFolder.self.key);
+      } else {
+        host.disk = ownFolder.disk;
+        host.self = ownFolder.self;
+      }
       host.ownFolder = null;
       host.folder = 'own';
     }
     // A peer that never got into a group still has the seeds it was given.
     const others = this.#sim.hosts.filter((other) => other.self.key !== host.self.key);
-    const seeds = host.disk.log.length === 0 ? others.map(({ id }) => id) : [];
+    const seeds = host.disk.log.length === 0 ? idsOf(others) : [];
     this.#sim.start(host, seeds);
   }
 
@@ -247,18 +243,14 @@ export class FaultInjector {
   #comeAgain(host: Host): void {
     const sim = this.#sim;
     if (host.state !== 'up' || host.liar === null) return;
-    sim.crash(host, { power: false, survivors: 0 });
+    sim.crash(host);
     if (sim.hosts.length >= MACHINES_MAX) return;
     sim.coverage.cameAgain++;
     host.folder = 'moved';
-    const id = 1 + Math.max(...sim.hosts.map((other) => other.id));
-    const next = sim.addHost(id, memberFor(id, sim.hosts.length));
+    const next = sim.addHost(1 + Math.max(...idsOf(sim.hosts)));
     next.disk = host.disk.clone();
     next.liar = host.liar;
-    sim.start(
-      next,
-      sim.hosts.map((other) => other.id),
-    );
+    sim.start(next, idsOf(sim.hosts));
   }
 
   #rename(host: Host): void {
@@ -275,7 +267,6 @@ export class FaultInjector {
    * promises.
    */
   #restore(host: Host): void {
-    if (host.state !== 'down' || host.folder !== 'own') return;
     const { snapshot } = host;
     if (snapshot === null || !this.#isTellable(host, snapshot)) {
       this.start(host);
@@ -307,18 +298,12 @@ export class FaultInjector {
 
   /** Restarts with a new key under the same id, which is refused if the id is bound. */
   #wipe(host: Host): void {
-    if (host.state !== 'down' || host.folder !== 'own') return;
     if (this.#sim.options.amnesia) {
       host.disk = new Disk(this.#sim.groupHash);
       this.#sim.checkers.forget(({ author }) => author === host.self.key);
       this.start(host);
-      return;
-    }
-    if (!this.#sim.checkers.isBound(host.id)) {
-      this.start(host);
-      return;
-    }
-    this.#startEmpty(host);
+    } else if (this.#sim.checkers.isBound(host.id)) this.#startEmpty(host);
+    else this.start(host);
   }
 
   #startEmpty(host: Host): void {
@@ -327,16 +312,12 @@ export class FaultInjector {
     host.self = memberFor(host.id, 1_000 + host.process);
     host.folder = 'empty';
     const others = this.#sim.hosts.filter((other) => other.id !== host.id);
-    this.#sim.start(
-      host,
-      others.map(({ id }) => id),
-    );
+    this.#sim.start(host, idsOf(others));
   }
 
   /** Starts a clone of the data folder on a second host, while all running peers are connected to the original. */
   #copy(host: Host): void {
     const sim = this.#sim;
-    if (host.state !== 'up' || host.folder !== 'own') return;
     const seen = sim.hosts.every(
       (other) =>
         other === host ||
@@ -349,10 +330,7 @@ export class FaultInjector {
     const copy = sim.addHost(host.id, host.self);
     copy.disk = host.disk.clone();
     copy.folder = 'copied';
-    sim.start(
-      copy,
-      sim.hosts.map(({ id }) => id),
-    );
+    sim.start(copy, idsOf(sim.hosts));
   }
 
   #split(sides: readonly (readonly number[])[]): void {
@@ -367,7 +345,7 @@ export class FaultInjector {
 
   #eachDirection(
     { from, to }: { readonly from: readonly number[]; readonly to: readonly number[] },
-    act: (direction: Parameters<Simulation['network']['unblock']>[0]) => void,
+    act: (direction: NetworkDirection) => void,
   ): void {
     for (const direction of this.#sim.network.directions()) {
       if (from.includes(direction.from.index) && to.includes(direction.to.index)) act(direction);
@@ -401,9 +379,10 @@ export class FaultInjector {
     const sim = this.#sim;
     const until = sim.now + trap.forMs;
     const [sender, receiver] = [from.index, to.index];
+    const everyone = sim.hosts.map(({ index }) => index);
     switch (trap.act) {
       case 'kill-sender':
-        sim.crash(from, { power: false, survivors: 0 });
+        sim.crash(from);
         this.#follow({ at: until, act: { kind: 'start', host: sender } });
         return false;
       case 'kill-receiver':
@@ -422,11 +401,7 @@ export class FaultInjector {
         this.#blockFor(until, [sender], [receiver]);
         return true;
       case 'isolate-sender':
-        this.#blockFor(
-          until,
-          [sender],
-          sim.hosts.map(({ index }) => index),
-        );
+        this.#blockFor(until, [sender], everyone);
         return true;
       case 'break-link':
         this.apply({ kind: 'break', a: sender, b: receiver });

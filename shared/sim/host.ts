@@ -4,18 +4,11 @@
  */
 import type { InvariantChecker } from '../protocol/invariants.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
-import type { Disconnect, KnownPeer, ConnectedPeer } from '../protocol/ready.ts';
-import {
-  type Epoch,
-  EPOCH_ZERO,
-  type PeerId,
-  type PeerKey,
-  type Seq,
-  type VoterSet,
-} from '../protocol/types.ts';
+import type { Disconnect, ConnectedPeer } from '../protocol/ready.ts';
+import type { Replica } from '../protocol/replica.ts';
+import { type Epoch, EPOCH_ZERO, type PeerId, type Seq, type VoterSet } from '../protocol/types.ts';
 import type { Random } from '../util/random.ts';
 import type { ByzantinePeer } from './byzantine-peer.ts';
-import type { ReplicaUnderTest } from './core-under-test.ts';
 import type { SimDeparture } from './departures.ts';
 import type { Disk, DiskQueue } from './disk.ts';
 import type { Timed } from './event-queue.ts';
@@ -87,7 +80,7 @@ export class Host {
   state: HostState = 'down';
   /** The machine is up, so a dial is at least refused. */
   machineUp = true;
-  replica: ReplicaUnderTest | null = null;
+  replica: Replica | null = null;
   queue: DiskQueue | null = null;
   nonce = 0;
   /** Identifies the current process; unique across all hosts. */
@@ -124,7 +117,7 @@ export class Host {
   /** Those voter sets as of the last `Ready` that advanced the commit index. */
   voterSetsAtCommit: readonly VoterSet[] = [];
 
-  constructor(index: number, self: Member, parts: HostOptions) {
+  constructor(index: number, self: Member, parts: Pick<Host, 'disk' | 'random' | 'timers'>) {
     this.index = index;
     this.id = self.id;
     this.self = self;
@@ -153,17 +146,14 @@ export class Host {
     return this.state === 'up' || this.state === 'paused';
   }
 
-  /** This host's stored record of a peer. */
-  remembers(key: PeerKey): KnownPeer | undefined {
-    return this.disk.known.get(key);
+  /** The host's own disk and identity, even while it runs on another data folder. */
+  get original(): Pick<Host, 'disk' | 'self'> {
+    return this.ownFolder ?? this;
   }
 }
 
-/** Constructor arguments of a host. */
-export interface HostOptions {
-  readonly disk: Disk;
-  readonly random: Random;
-  readonly timers: HostTimers;
+export function idsOf(hosts: readonly Host[]): PeerId[] {
+  return hosts.map(({ id }) => id);
 }
 
 /** Why a peer was refused. */
@@ -188,6 +178,14 @@ export type NetworkItem =
       readonly local: boolean;
     };
 
+export interface InFlight {
+  readonly item: NetworkItem;
+  /** When the item is due. */
+  at: number;
+  /** The tie-break number: of two frames due at the same time, the one sent first arrives first. */
+  readonly order: number;
+}
+
 /** One direction of one pair. */
 export class NetworkDirection {
   readonly from: Host;
@@ -199,20 +197,13 @@ export class NetworkDirection {
   blocked = false;
   /** Items at the head of the queue that were already in flight when the direction was blocked. */
   passing = 0;
-  times: number[] = [];
-  /** Tie-break numbers: of two frames due at the same time, the one sent first arrives first. */
-  orders: number[] = [];
-  items: NetworkItem[] = [];
+  inFlight: InFlight[] = [];
   lastAt = 0;
 
-  constructor(
-    pair: HostPair,
-    ends: { readonly from: Host; readonly to: Host },
-    fire: (d: NetworkDirection) => void,
-  ) {
+  constructor(pair: HostPair, from: Host, to: Host, fire: (direction: NetworkDirection) => void) {
     this.pair = pair;
-    this.from = ends.from;
-    this.to = ends.to;
+    this.from = from;
+    this.to = to;
     this.actor = actor(() => fire(this));
   }
 }
@@ -235,8 +226,20 @@ export class HostPair {
   ) {
     this.a = a;
     this.b = b;
-    this.ab = new NetworkDirection(this, { from: a, to: b }, fire.arrive);
-    this.ba = new NetworkDirection(this, { from: b, to: a }, fire.arrive);
+    this.ab = new NetworkDirection(this, a, b, fire.arrive);
+    this.ba = new NetworkDirection(this, b, a, fire.arrive);
     this.dial = actor(() => fire.dial(this));
+  }
+
+  directionFrom(host: Host): NetworkDirection {
+    return host === this.a ? this.ab : this.ba;
+  }
+
+  directionTo(host: Host): NetworkDirection {
+    return host === this.a ? this.ba : this.ab;
+  }
+
+  otherEnd(host: Host): Host {
+    return host === this.a ? this.b : this.a;
   }
 }

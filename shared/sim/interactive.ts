@@ -4,18 +4,14 @@
  * and a run can be shared as a short list.
  */
 import { defaultConfig } from '../protocol/config.ts';
-import { foundGroup } from '../protocol/membership/membership.ts';
-import { Replica } from '../protocol/replica.ts';
 import type { TraceListener } from '../trace/events.ts';
-import type { CoreUnderTest } from './core-under-test.ts';
+import { realCore } from './core-under-test.ts';
 import { FaultInjector } from './faults.ts';
 import { memberFor } from './machines.ts';
 import type { SimAction } from './operations.ts';
 import { type SimOptions, drawOptions } from './options.ts';
 import { Simulation } from './simulation.ts';
 import { Violation } from './violation.ts';
-
-const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
 
 /** Inter-city latencies, so that the arrows in a sequence diagram slant. Everything else is as in the app. */
 const CALM: Partial<SimOptions> = {
@@ -57,7 +53,7 @@ export class InteractiveRun {
     const ids = names.map((_, index) => index + 1);
     const options = { ...drawOptions(seed, 0), ...CALM, ids };
     const hooks = { log: null, onSend: () => true, onStopped: () => {}, onTrace };
-    this.#sim = new Simulation(core, options, hooks, HABITS);
+    this.#sim = new Simulation(realCore, options, hooks, HABITS);
     this.#faults = new FaultInjector(this.#sim, () => {});
     const hosts = names.map((name, index) =>
       this.#sim.addHost(index + 1, { ...memberFor(index + 1, index), name }),
@@ -73,18 +69,12 @@ export class InteractiveRun {
 
   /** Time of the next event; Infinity if there is none. */
   get nextAt(): number {
-    return this.broken === null ? (this.#sim.queue.peek()?.at ?? Infinity) : Infinity;
+    return this.broken === null ? this.#sim.nextAt : Infinity;
   }
 
   /** Runs all events up to and including this time. */
   runTo(at: number): void {
-    while (this.nextAt <= at) {
-      this.#attempt(() => {
-        const next = this.#sim.queue.pop();
-        this.#sim.now = next?.at ?? at;
-        next?.fire();
-      });
-    }
+    while (this.nextAt <= at) this.#attempt(() => this.#sim.runNextEvent());
     this.#sim.now = Math.max(this.#sim.now, at);
   }
 

@@ -14,7 +14,6 @@ import type {
   ConnectedPeer,
   Ready,
   ReplicaStart,
-  WriteOp,
 } from '../protocol/ready.ts';
 import type { ChainHash, Message, MessageId, PeerId } from '../protocol/types.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
@@ -78,7 +77,7 @@ export interface SimulationHooks {
   /** A process exited by itself. */
   onStopped: (host: Host) => void;
   /** Receives every trace event of the run; none by default. */
-  readonly onTrace?: TraceListener | null;
+  readonly onTrace?: TraceListener | undefined;
 }
 
 /** All hosts, the network and the checkers of one run. */
@@ -132,12 +131,12 @@ export abstract class SimCluster {
   }
 
   get #isWatched(): boolean {
-    return (this.hooks.onTrace ?? null) !== null;
+    return this.hooks.onTrace !== undefined;
   }
 
-  #frameWatch(): FrameObserver | null {
+  #frameWatch(): FrameObserver | undefined {
     const { onTrace } = this.hooks;
-    if (onTrace === undefined || onTrace === null) return null;
+    if (onTrace === undefined) return undefined;
     return {
       sent: (way, frame, message, due) => {
         const [from, to] = [way.from.id, way.to.id];
@@ -188,10 +187,23 @@ export abstract class SimCluster {
   /** Called after a process has handled its `Ready`. */
   protected afterTurn(_host: Host, _ready: Ready, _look: Inspection): void {}
 
+  /** Advances the time to the next event, and runs it. */
+  runNextEvent(): void {
+    const next = this.queue.pop();
+    if (next === undefined) return;
+    this.now = next.at;
+    next.fire();
+  }
+
+  /** Time of the next event; Infinity if there is none. */
+  get nextAt(): number {
+    return this.queue.peek()?.at ?? Infinity;
+  }
+
   /** Adds a stopped host with an empty disk and, optionally, an existing identity. */
   addHost(id: PeerId, self: Member = memberFor(id, this.hosts.length)): Host {
     const index = this.hosts.length;
-    const parts = {
+    const host: Host = new Host(index, self, {
       disk: new Disk(this.groupHash),
       random: this.chanceAt(index, id),
       timers: {
@@ -201,8 +213,7 @@ export abstract class SimCluster {
         turn: actor(() => this.drain(host)),
         leave: actor(() => this.close(host, false)),
       },
-    };
-    const host: Host = new Host(index, self, parts);
+    });
     const { drift } = this.options;
     host.rate = 1 + drift * (2 * host.random.unit() - 1);
     this.hosts.push(host);
@@ -236,12 +247,7 @@ export abstract class SimCluster {
       number: disk.promised.number + 1,
     });
     this.checkers.onFork(entry);
-    const ops: readonly WriteOp[] = [
-      { kind: 'promise', epoch: entry.epoch },
-      { kind: 'append', entries: [entry] },
-      { kind: 'commit', seq },
-    ];
-    disk.apply({ number: 0, ops, urgent: true });
+    disk.storeFirstEntry(entry, { isFinal: true });
   }
 
   /** Makes this stopped peer follow the fork created by `other`. */
@@ -317,10 +323,10 @@ export abstract class SimCluster {
     this.drain(host);
   }
 
-  /** Kills the process at once. */
-  crash(host: Host, how: { readonly power: boolean; readonly survivors: number }): void {
+  /** Kills the process at once. By default its machine keeps its power, and no queued write reaches the disk. */
+  crash(host: Host, how = { power: false, survivors: 0 }): void {
     if (!host.running) return;
-    host.queue?.crash(Math.min(how.survivors, host.queue.length));
+    host.queue?.crash(how.survivors);
     host.machineUp = !how.power;
     this.end(host, 'down', how.power);
     this.coverage.crashes++;
@@ -332,8 +338,7 @@ export abstract class SimCluster {
     host.state = state;
     host.diskFull = false;
     host.slowFactor = 1;
-    const { timers } = host;
-    for (const each of Object.values(timers)) this.queue.cancel(each);
+    for (const timer of Object.values(host.timers)) this.queue.cancel(timer);
     this.hooks.log?.(`${this.#stamp(host)} is ${state}`);
     this.#testify(host, { kind: 'ends', how: state === 'down' ? 'crashed' : state });
     this.network.hostDown(host, silent);
@@ -343,13 +348,9 @@ export abstract class SimCluster {
     if (host.state !== 'up') return;
     host.state = 'paused';
     this.#testify(host, { kind: 'freezes' });
-    const { timers } = host;
-    for (const each of [timers.tick, timers.disk, timers.read, timers.turn]) {
-      this.queue.cancel(each);
-    }
-    for (const pair of this.network.pairsOf(host)) {
-      this.queue.cancel((pair.a === host ? pair.ba : pair.ab).actor);
-    }
+    const { tick, disk, read, turn } = host.timers;
+    for (const timer of [tick, disk, read, turn]) this.queue.cancel(timer);
+    for (const pair of this.network.pairsOf(host)) this.queue.cancel(pair.directionTo(host).actor);
     this.coverage.pauses++;
   }
 
@@ -406,8 +407,7 @@ export abstract class SimCluster {
       return;
     }
     for (const pair of this.network.pairsOf(host)) {
-      const other = pair.a === host ? pair.b : pair.a;
-      if (isRemoved(host, other.self.key)) this.network.refuse(pair, host, 'REMOVED');
+      if (isRemoved(host, pair.otherEnd(host).self.key)) this.network.refuse(pair, host, 'REMOVED');
     }
     this.give(host, { kind: 'former', keys: formerMembersAt(host) });
   }
@@ -415,9 +415,7 @@ export abstract class SimCluster {
   /** Steps the replica with one input, without processing its output. */
   give(host: Host, input: Input): void {
     this.steps++;
-    if (this.hooks.log !== null) {
-      this.hooks.log(`${this.#stamp(host)} ${describeInput(input)}`);
-    }
+    this.hooks.log?.(`${this.#stamp(host)} ${describeInput(input)}`);
     if (this.#isWatched) this.#testify(host, traceInput(input, readText));
     host.replica?.step(host.localTime(this.now), input);
   }
@@ -548,7 +546,7 @@ export abstract class SimCluster {
       return;
     }
     if (host.diskFull) {
-      this.crash(host, { power: false, survivors: 0 });
+      this.crash(host);
       this.hooks.onStopped(host);
       return;
     }

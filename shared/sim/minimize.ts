@@ -43,20 +43,21 @@ export function minimize(core: CoreUnderTest, options: SimOptions, outcome: RunO
     best = { options, operations, healAt, failure: next.failure, states: next.states };
     return true;
   };
+  const removeOperations = (): void => {
+    for (let size = Math.ceil(best.operations.length / 2); size >= 1; size = Math.floor(size / 2)) {
+      for (let at = 0; at < best.operations.length;) {
+        if (!attempt(best.options, best.operations.toSpliced(at, size))) at += size;
+      }
+    }
+  };
   if (!attempt(options, outcome.operations)) {
     // An event coincided with the healing, so heal after a number of events instead of at a time.
     healAt = undefined;
     if (!attempt(options, outcome.operations)) return { ...best, healAt };
   }
-  leaveOut(
-    (operations) => attempt(best.options, operations),
-    () => best.operations,
-  );
+  removeOperations();
   for (const plain of PLAIN) attempt({ ...best.options, ...plain }, best.operations);
-  leaveOut(
-    (operations) => attempt(best.options, operations),
-    () => best.operations,
-  );
+  removeOperations();
   return best;
 }
 
@@ -71,16 +72,3 @@ const PLAIN: readonly Partial<SimOptions>[] = [
   { visitors: 0 },
   { deadLink: false },
 ];
-
-function leaveOut(
-  attempt: (operations: readonly Operation[]) => boolean,
-  current: () => readonly Operation[],
-): void {
-  for (let size = Math.ceil(current().length / 2); size >= 1; size = Math.floor(size / 2)) {
-    for (let at = 0; at < current().length;) {
-      const operations = current();
-      const fewer = [...operations.slice(0, at), ...operations.slice(at + size)];
-      if (!attempt(fewer)) at += size;
-    }
-  }
-}

@@ -12,6 +12,7 @@ import {
   type Actor,
   type NetworkDirection,
   type Host,
+  type InFlight,
   type NetworkItem,
   HostPair,
   type RefusalReason,
@@ -63,7 +64,7 @@ export interface NetworkHooks {
   /** True if this connection may open. If not, the hook has notified the refused peer. */
   readonly admit: (pair: HostPair) => boolean;
   /** No observer by default. */
-  readonly watch?: FrameObserver | null;
+  readonly watch?: FrameObserver | undefined;
 }
 
 /** How a connection ends. */
@@ -142,10 +143,9 @@ export class SimNetwork {
 
   /** Drops everything in flight from this host, except the notifications that connections closed. */
   loseAllFrom(host: Host): void {
-    for (const { ab, ba } of this.pairsOf(host)) {
-      const { items, orders } = ab.from === host ? ab : ba;
-      const frames = orders.filter((_, place) => isFrame(items[place] as NetworkItem));
-      for (const frame of frames) this.lose(frame);
+    for (const pair of this.pairsOf(host)) {
+      const frames = pair.directionFrom(host).inFlight.filter(({ item }) => isFrame(item));
+      for (const { order } of frames) this.lose(order);
     }
   }
 
@@ -160,10 +160,9 @@ export class SimNetwork {
   /** Drops one in-flight frame while later ones still arrive, which TCP would never do. */
   lose(frame: number): void {
     for (const direction of this.directions()) {
-      const { items, times, orders } = direction;
-      const place = orders.indexOf(frame);
+      const place = direction.inFlight.findIndex(({ order }) => order === frame);
       if (place < 0) continue;
-      for (const list of [items, times, orders]) list.splice(place, 1);
+      direction.inFlight.splice(place, 1);
       if (place < direction.passing) direction.passing -= 1;
       this.#hooks.watch?.lost(frame, true);
       this.#schedule(direction);
@@ -178,7 +177,7 @@ export class SimNetwork {
   /** Delivers the items that queued up while the host's process was paused. */
   wake(host: Host): void {
     for (const pair of this.pairsOf(host)) {
-      this.#schedule(pair.a === host ? pair.ba : pair.ab);
+      this.#schedule(pair.directionTo(host));
       this.#dialSoon(pair);
     }
   }
@@ -187,13 +186,18 @@ export class SimNetwork {
   hostDown(host: Host, silent: boolean): void {
     host.links.clear();
     for (const pair of this.pairsOf(host)) {
-      const [out, back] = pair.a === host ? [pair.ab, pair.ba] : [pair.ba, pair.ab];
+      const back = pair.directionTo(host);
       this.#clear(back);
       back.told = false;
       if (pair.up) {
         pair.up = false;
         const afterMs = silent ? this.#timeout(host) : this.#delay(host);
-        this.#end(out, { lossy: silent, local: silent, afterMs, reason: null });
+        this.#end(pair.directionFrom(host), {
+          lossy: silent,
+          local: silent,
+          afterMs,
+          reason: null,
+        });
       }
     }
   }
@@ -201,12 +205,12 @@ export class SimNetwork {
   /** A process starts on `host`; peers still connected to its predecessor are notified. */
   hostUp(host: Host): void {
     for (const pair of this.pairsOf(host)) {
-      const out = pair.a === host ? pair.ab : pair.ba;
-      const head = out.items[0];
-      if (head?.kind === 'link-down' && head.local && !out.blocked) {
+      const out = pair.directionFrom(host);
+      const head = out.inFlight[0];
+      if (head !== undefined && isLocalClose(head.item) && !out.blocked) {
         const noticed = this.#hooks.now() + this.#delay(host) + this.#options.verdictMs;
-        out.times[0] = Math.min(out.times[0] as number, noticed);
-        out.lastAt = out.times[0];
+        head.at = Math.min(head.at, noticed);
+        out.lastAt = head.at;
         this.#schedule(out);
       }
       this.#dialSoon(pair);
@@ -232,10 +236,9 @@ export class SimNetwork {
     pair.refusedUntil = this.#hooks.now() + REFUSED_MS;
     if (!pair.up) return;
     pair.up = false;
-    const [out, back] = pair.a === by ? [pair.ab, pair.ba] : [pair.ba, pair.ab];
     const afterMs = this.#delay(by);
-    this.#end(out, { lossy: false, local: false, afterMs, reason });
-    this.#end(back, { lossy: true, local: true, afterMs: 0, reason: null });
+    this.#end(pair.directionFrom(by), { lossy: false, local: false, afterMs, reason });
+    this.#end(pair.directionTo(by), { lossy: true, local: true, afterMs: 0, reason: null });
   }
 
   /**
@@ -244,7 +247,7 @@ export class SimNetwork {
    */
   block(direction: NetworkDirection, { now, breaks }: { now: boolean; breaks: boolean }): void {
     if (now) direction.passing = 0;
-    else if (!direction.blocked) direction.passing = direction.items.length;
+    else if (!direction.blocked) direction.passing = direction.inFlight.length;
     direction.blocked = true;
     const { pair } = direction;
     this.#schedule(direction);
@@ -300,62 +303,50 @@ export class SimNetwork {
     const at = Math.max(direction.lastAt + spacingMs, this.#hooks.now() + afterMs);
     const order = this.#queue.nextOrder();
     direction.lastAt = at;
-    direction.times.push(at);
-    direction.orders.push(order);
-    direction.items.push(item);
+    direction.inFlight.push({ item, at, order });
     if (isFrame(item)) this.#hooks.watch?.sent(direction, order, item, at);
-    if (direction.items.length === 1) this.#schedule(direction);
+    if (direction.inFlight.length === 1) this.#schedule(direction);
   }
 
   /** Schedules delivery of the direction's first item, if it can arrive. */
   #schedule(direction: NetworkDirection): void {
-    const head = direction.items[0];
-    const { state } = direction.to;
-    const isLocal = head?.kind === 'link-down' && head.local;
-    const stuck = direction.blocked && direction.passing === 0 && !isLocal;
-    if (head === undefined || stuck || state !== 'up') {
+    const head = direction.inFlight[0];
+    const isBlocked = direction.blocked && direction.passing === 0;
+    if (
+      head === undefined ||
+      (isBlocked && !isLocalClose(head.item)) ||
+      direction.to.state !== 'up'
+    ) {
       this.#queue.cancel(direction.actor);
       return;
     }
-    const at = direction.times[0] as number;
     const now = this.#hooks.now();
-    if (at < now) this.#queue.schedule(direction.actor, now);
-    else this.#queue.schedule(direction.actor, at, direction.orders[0]);
+    if (head.at < now) this.#queue.schedule(direction.actor, now);
+    else this.#queue.schedule(direction.actor, head.at, head.order);
   }
 
   #clear(direction: NetworkDirection): void {
-    this.#trackLost(direction, 0);
-    direction.items = [];
-    direction.times = [];
-    direction.orders = [];
-    direction.lastAt = 0;
-    direction.passing = 0;
+    this.#truncate(direction, 0);
     this.#queue.cancel(direction.actor);
   }
 
-  /** Reports the items from index `from` on as lost. */
-  #trackLost({ items, orders }: NetworkDirection, from: number): void {
-    const { watch } = this.#hooks;
-    if (!watch) return;
-    for (let i = from; i < items.length; i++) {
-      if (isFrame(items[i] as NetworkItem)) watch.lost(orders[i] as number, false);
+  /** Loses all items in flight but the first `keep`. */
+  #truncate(direction: NetworkDirection, keep: number): void {
+    for (const { item, order } of direction.inFlight.splice(keep)) {
+      if (isFrame(item)) this.#hooks.watch?.lost(order, false);
     }
+    direction.passing = Math.min(direction.passing, keep);
+    direction.lastAt = direction.inFlight.at(-1)?.at ?? 0;
   }
 
   /** Ends one direction of a connection that is down. */
   #end(direction: NetworkDirection, ending: Ending): void {
-    const { items, times, orders, to } = direction;
+    const { inFlight, to } = direction;
     const lossy = ending.lossy && this.#habits.losesFrames;
-    const some = lossy ? 0 : direction.from.random.below(items.length + 1);
+    const some = lossy ? 0 : direction.from.random.below(inFlight.length + 1);
     // A peer that receives a refusal reason has received everything before it.
-    const keep = ending.reason === null ? some : items.length;
-    this.#trackLost(direction, keep);
-    items.length = keep;
-    times.length = keep;
-    orders.length = keep;
-    direction.passing = Math.min(direction.passing, keep);
-    direction.lastAt = times[keep - 1] ?? 0;
-    const knows = direction.told || items.some((item) => item.kind === 'link-up');
+    this.#truncate(direction, ending.reason === null ? some : inFlight.length);
+    const knows = direction.told || inFlight.some(({ item }) => item.kind === 'link-up');
     if (!to.running || !knows) {
       this.#clear(direction);
       this.#dialSoon(direction.pair);
@@ -365,36 +356,36 @@ export class SimNetwork {
     const verdictMs = reason === null ? this.#options.verdictMs : 0;
     const at = Math.max(direction.lastAt, this.#hooks.now() + ending.afterMs + verdictMs);
     direction.lastAt = at;
-    items.push({ kind: 'link-down', reason, local });
-    times.push(at);
-    orders.push(this.#queue.nextOrder());
+    const order = this.#queue.nextOrder();
+    inFlight.push({ item: { kind: 'link-down', reason, local }, at, order });
     this.#schedule(direction);
     if (verdictMs > 0) this.#dialSoon(direction.pair);
   }
 
   #arrive(direction: NetworkDirection): void {
-    const { items, times, orders } = direction;
+    const { inFlight } = direction;
     const now = this.#hooks.now();
     let count = 1;
-    const most = direction.blocked && direction.passing > 0 ? direction.passing : items.length;
+    const most = direction.blocked && direction.passing > 0 ? direction.passing : inFlight.length;
     const max = Math.min(most, this.#habits.burstMax);
-    while (count < max && (times[count] as number) <= now) count++;
+    while (count < max && (inFlight[count] as InFlight).at <= now) count++;
     direction.passing = Math.max(0, direction.passing - count);
-    const burst = items.splice(0, count);
-    times.splice(0, count);
-    const frames = orders.splice(0, count);
+    const burst = inFlight.splice(0, count);
     this.#schedule(direction);
     if (!direction.pair.up && this.#isOver(direction)) this.#dialSoon(direction.pair);
-    for (const [i, item] of burst.entries()) {
+    for (const { item, order } of burst) {
       this.#track(direction, item);
-      if (isFrame(item)) this.#hooks.watch?.arrived(frames[i] as number);
+      if (isFrame(item)) this.#hooks.watch?.arrived(order);
     }
-    this.#hooks.receive(direction, burst);
+    this.#hooks.receive(
+      direction,
+      burst.map(({ item }) => item),
+    );
   }
 
   /** No item of an earlier connection is left, except possibly its close, which a new connection supersedes. */
   #isOver(direction: NetworkDirection): boolean {
-    if (direction.items.length === 0) return !direction.told;
+    if (direction.inFlight.length === 0) return !direction.told;
     return this.#options.verdictMs > 0 && isHeldBack(direction);
   }
 
@@ -403,7 +394,7 @@ export class SimNetwork {
     if (item.kind === 'link-up') {
       direction.told = true;
       const older = to.links.get(from.id);
-      to.links.set(from.id, pair.ab === direction ? pair.ba : pair.ab);
+      to.links.set(from.id, pair.directionFrom(to));
       // Two hosts share an id: the connection to the other one closes and is redialled later.
       if (older !== undefined && older.pair !== pair) this.breakLink(older.pair);
     } else if (item.kind === 'link-down') {
@@ -433,15 +424,11 @@ export class SimNetwork {
   connect(first: NetworkDirection, afterMs: readonly [number, number]): void {
     const { pair } = first;
     pair.up = true;
-    const both = first === pair.ab ? [pair.ab, pair.ba] : [pair.ba, pair.ab];
-    for (const direction of both) if (direction.items.length > 0) this.#clear(direction);
-    const hellos = both.map(({ from }) => this.#hooks.hello(from));
+    const both = [first, pair.directionFrom(first.to)];
+    for (const direction of both) if (direction.inFlight.length > 0) this.#clear(direction);
     for (const [i, direction] of both.entries()) {
-      this.#push(
-        direction,
-        { kind: 'link-up', peer: hellos[i] as ConnectedPeer },
-        afterMs[i] as number,
-      );
+      const peer = this.#hooks.hello(direction.from);
+      this.#push(direction, { kind: 'link-up', peer }, afterMs[i] as number);
     }
   }
 }
@@ -451,8 +438,13 @@ function isFrame(item: NetworkItem): item is ProtocolMessage {
 }
 
 /** True if only an unreported close is queued, which a new connection makes unnecessary. */
-function isHeldBack({ items: [first, ...others] }: NetworkDirection): boolean {
-  return first?.kind === 'link-down' && first.reason === null && others.length === 0;
+function isHeldBack({ inFlight }: NetworkDirection): boolean {
+  const item = inFlight[0]?.item;
+  return inFlight.length === 1 && item?.kind === 'link-down' && item.reason === null;
+}
+
+function isLocalClose(item: NetworkItem): boolean {
+  return item.kind === 'link-down' && item.local;
 }
 
 function isWanted({ a, b }: HostPair): boolean {

@@ -34,9 +34,7 @@ export type SimAction =
       readonly power: boolean;
       readonly survivors: number;
     }
-  | { readonly kind: 'start'; readonly host: number }
-  | { readonly kind: 'pause'; readonly host: number }
-  | { readonly kind: 'resume'; readonly host: number }
+  | { readonly kind: 'start' | 'pause' | 'resume' | 'leave' | 'rename'; readonly host: number }
   /**
    * Blocks traffic from the hosts in `from` to those in `to`. `now`: including frames in flight; `breaks`: connections
    * time out.
@@ -63,12 +61,10 @@ export type SimAction =
       readonly seeds: readonly number[];
       readonly name?: string;
     }
-  | { readonly kind: 'leave'; readonly host: number }
   /** A permanent leave: the peer announces it and never returns. */
   | { readonly kind: 'depart'; readonly host: number }
   /** An admin removes the peer on host `whom`. */
   | { readonly kind: 'remove'; readonly host: number; readonly whom: number }
-  | { readonly kind: 'rename'; readonly host: number }
   /** Takes a copy of the disk. */
   | { readonly kind: 'snapshot'; readonly host: number }
   /** Starts a stopped peer from its snapshot, if other peers can detect the rollback. */

@@ -5,16 +5,15 @@
  */
 import { defaultConfig } from '../protocol/config.ts';
 import { describeReplica } from '../protocol/describe.ts';
-import { foundGroup } from '../protocol/membership/membership.ts';
 import type { ProtocolMessage } from '../protocol/messages.ts';
 import type { CoreEvent, Input, Inspection, Ready, ReplicaStart } from '../protocol/ready.ts';
-import { Replica } from '../protocol/replica.ts';
+import type { Replica } from '../protocol/replica.ts';
 import type { MessageId, PeerId } from '../protocol/types.ts';
 import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { assert, must } from '../util/assert.ts';
 import { Random } from '../util/random.ts';
 import { byAuthor } from './absence/envelope.ts';
-import type { CoreUnderTest, ReplicaUnderTest } from './core-under-test.ts';
+import { realCore } from './core-under-test.ts';
 import { isRemoved } from './departures.ts';
 import { Disk, type DiskQueue } from './disk.ts';
 import type { NetworkDirection, Host, RefusalReason } from './host.ts';
@@ -33,8 +32,6 @@ interface Rule {
   readonly does: 'hold' | 'lose';
   readonly pattern: FramePattern;
 }
-
-const core: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };
 
 /** Peers never dial by themselves: the script makes all connections. */
 const STILL: SimOptions = {
@@ -94,7 +91,7 @@ export class ScriptedCluster extends SimCluster {
         this.#goesOnItsWay(from, { from: from.id, to, message }),
       onStopped: () => {},
     };
-    super(core, STILL, hooks, {
+    super(realCore, STILL, hooks, {
       burstMax: 1,
       timeoutMs: [Infinity, 0],
       losesFrames: false,
@@ -125,7 +122,7 @@ export class ScriptedCluster extends SimCluster {
     return this.#find(id) ?? this.addHost(id);
   }
 
-  replica(id: PeerId): ReplicaUnderTest {
+  replica(id: PeerId): Replica {
     return must(this.host(id).replica, `peer ${id} does not run`);
   }
 
@@ -142,21 +139,14 @@ export class ScriptedCluster extends SimCluster {
   /** Writes entry 1 to the disk of a new machine, and starts it. */
   found(id: PeerId): void {
     const host = this.hostFor(id);
-    const entry = core.found(host.self, {
+    const entry = realCore.found(host.self, {
       id: '01890000-0000-7000-8000-ffffffffffff',
       sentAt: 0,
       chainHash: this.chainHash,
       groupHash: this.groupHash,
     });
     this.checkers.begin(entry);
-    host.disk.apply({
-      number: 0,
-      ops: [
-        { kind: 'promise', epoch: entry.epoch },
-        { kind: 'append', entries: [entry] },
-      ],
-      urgent: true,
-    });
+    host.disk.storeFirstEntry(entry, { isFinal: false });
     this.startPeer(id);
   }
 
@@ -263,9 +253,9 @@ export class ScriptedCluster extends SimCluster {
   }
 
   #direction(from: PeerId, to: PeerId): NetworkDirection {
-    const pair = this.network.pairOf(this.hostFor(from), this.hostFor(to));
-    const { ab, ba } = must(pair, 'nobody has a link with itself');
-    return ab.from.id === from ? ab : ba;
+    const sender = this.hostFor(from);
+    const pair = this.network.pairOf(sender, this.hostFor(to));
+    return must(pair, 'nobody has a link with itself').directionFrom(sender);
   }
 
   /** Opens a new connection between two running peers, unless the network between them is cut. */
@@ -335,12 +325,7 @@ export class ScriptedCluster extends SimCluster {
   /** Lets `ms` pass. */
   run(ms: number): void {
     const end = this.now + ms;
-    for (let next = this.queue.peek(); next !== undefined; next = this.queue.peek()) {
-      if (next.at > end) break;
-      this.queue.pop();
-      this.now = next.at;
-      next.fire();
-    }
+    while (this.nextAt <= end) this.runNextEvent();
     this.now = end;
   }
 

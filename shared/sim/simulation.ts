@@ -19,12 +19,10 @@ import { byAuthor } from './absence/envelope.ts';
 import { SimMailbox } from './absence/mailbox.ts';
 import type { Known } from './core-under-test.ts';
 import { isRemoved, type SimDeparture } from './departures.ts';
-import type { Disk } from './disk.ts';
 import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
 import { SimCluster } from './machines.ts';
 import { LEAD_AT_ONCE_MS } from './options.ts';
 import { violated } from './violation.ts';
-import type { Member } from '../model.ts';
 
 /** The legitimate refusal reasons for each kind of data folder. */
 const EXPECTED: Readonly<Record<FolderKind, readonly RefusalReason[]>> = {
@@ -52,19 +50,10 @@ export class Simulation extends SimCluster {
     const entry = this.#foundingEntry(members);
     this.checkers.begin(entry);
     for (const { disk } of members) {
-      disk.apply({
-        number: 0,
-        ops: [
-          { kind: 'promise', epoch: entry.epoch },
-          { kind: 'append', entries: [entry] },
-          { kind: 'commit', seq: 1 },
-        ],
-        urgent: true,
-      });
-      knownFrom(
-        members.map(({ self }) => self),
-        disk,
-      );
+      disk.storeFirstEntry(entry, { isFinal: true });
+      for (const { self: member } of members) {
+        disk.known.set(member.key, { member, bound: true, promised: EPOCH_ZERO, nonce: 0 });
+      }
     }
   }
 
@@ -101,6 +90,12 @@ export class Simulation extends SimCluster {
     this.submit(host, { id: messageId(this.#messages), body });
   }
 
+  /** Like {@link write}, and processes the output at once. */
+  writeAndDrain(host: Host, text?: string): void {
+    this.write(host, text);
+    this.drain(host);
+  }
+
   /** A learner records itself, unless it has done so under this id. */
   override start(host: Host, seeds: readonly PeerId[]): void {
     if (host.running) return;
@@ -108,8 +103,7 @@ export class Simulation extends SimCluster {
     if (!host.isLearner || host.state !== 'up' || host.folder !== 'own') return;
     if (this.learners.isRecorded(host)) return;
     this.learners.track(messageId(this.#messages + 1), host.self);
-    this.write(host, `learner ${host.id}`);
-    this.drain(host);
+    this.writeAndDrain(host, `learner ${host.id}`);
   }
 
   override fork(host: Host): void {
@@ -155,7 +149,7 @@ export class Simulation extends SimCluster {
     try {
       act();
     } catch {
-      this.crash(host, { power: false, survivors: 0 });
+      this.crash(host);
     }
   }
 
@@ -197,14 +191,13 @@ export class Simulation extends SimCluster {
    * byzantine-peer.ts.
    */
   protected override isBelieved(host: Host, by: Host, reason: RefusalReason): boolean {
-    if (by.liar === null || host.remembers(host.self.key)?.bound !== true) return true;
+    if (by.liar === null || host.disk.known.get(host.self.key)?.bound !== true) return true;
     if (reason !== 'ROLLED_BACK' && reason !== 'ID_IN_USE') return false;
     const { mayStop = hasVote } = this.core;
     if (!mayStop(by.self.key, host.self.key, host.disk.known)) return false;
     return violated('refusal', `host ${host.name} ends because host ${by.name} says so`);
   }
 
-  /** Lets both sides accept or refuse a connection before it opens. */
   protected override admit(pair: HostPair): boolean {
     if (this.mailbox?.keepsApart(pair) === true) return false;
     if (pair.a.id === pair.b.id) {
@@ -254,7 +247,7 @@ export class Simulation extends SimCluster {
     const members = host.replica?.status().members ?? [];
     const hasVote = ({ self }: Host): boolean =>
       members.some(({ key, voter }) => voter && key === self.key);
-    const [newcomer, holder] = [otherEnd(newer, host), otherEnd(older, host)];
+    const [newcomer, holder] = [newer.otherEnd(host), older.otherEnd(host)];
     if (!hasVote(holder)) this.network.refuse(older, host, 'ID_CLASH');
     this.network.refuse(newer, host, 'ID_CLASH');
     if (hasVote(holder) || !hasVote(newcomer)) this.refuse(newcomer, 'ID_CLASH');
@@ -272,14 +265,14 @@ export class Simulation extends SimCluster {
   /** The host's connection to another peer that has the joining peer's id. */
   #twinAt(host: Host, newcomer: Host): HostPair | undefined {
     return this.network.pairsOf(host).find((pair) => {
-      const other = otherEnd(pair, host);
+      const other = pair.otherEnd(host);
       return pair.up && other !== newcomer && other.id === newcomer.id;
     });
   }
 
   /** Checks that a peer refuses an old copy if it knows a higher promise than the copy has. */
   #mustBeUnknowing(host: Host, other: Host): void {
-    const known = other.folder === 'old' ? host.remembers(other.self.key) : undefined;
+    const known = other.folder === 'old' ? host.disk.known.get(other.self.key) : undefined;
     if (known === undefined || compareEpochs(known.promised, other.disk.promised) <= 0) return;
     violated('refusal', `host ${host.name} lets host ${other.name} in with an old folder`);
   }
@@ -370,18 +363,7 @@ function hasVote(key: PeerKey, _self: PeerKey, known: Known): boolean {
   return known.get(key)?.bound === true;
 }
 
-function otherEnd({ a, b }: HostPair, host: Host): Host {
-  return a === host ? b : a;
-}
-
 /** A UUIDv7 text that is unique in the run. */
 function messageId(number: number): MessageId {
   return `018bcfe5-6800-7000-8000-${number.toString(16).padStart(12, '0')}`;
-}
-
-/** Fills a disk's known-peer records for a pre-existing group. */
-function knownFrom(members: readonly Member[], disk: Disk): void {
-  for (const member of members) {
-    disk.known.set(member.key, { member, bound: true, promised: EPOCH_ZERO, nonce: 0 });
-  }
 }

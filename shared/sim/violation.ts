@@ -11,7 +11,6 @@ export type ViolationKind =
   | 'validity'
   | 'fifo'
   | 'one-leader'
-  | 'highest-leads'
   | 'never-blocks'
   | 'same-history'
   | 'quorum-stored'

@@ -123,9 +123,8 @@ export class Workload implements OperationSource {
   }
 
   follow(operation: Operation): void {
-    let i = this.#agenda.length;
-    while (i > 0 && (this.#agenda[i - 1] as Operation).at > operation.at) i--;
-    this.#agenda.splice(i, 0, operation);
+    const before = this.#agenda.findLastIndex(({ at }) => at <= operation.at);
+    this.#agenda.splice(before + 1, 0, operation);
   }
 
   heal(): void {
@@ -266,9 +265,7 @@ export class Workload implements OperationSource {
    */
   #restore(at: number, hosts: readonly Host[], up: Host): SimAction {
     const kept = hosts.find(({ state, snapshot }) => state === 'up' && snapshot !== null);
-    if (kept?.snapshot === undefined || kept.snapshot === null) {
-      return { kind: 'snapshot', host: up.index };
-    }
+    if (!kept?.snapshot) return { kind: 'snapshot', host: up.index };
     if (compareEpochs(kept.disk.promised, kept.snapshot.promised) <= 0) {
       const leader = hosts.find(({ led }) => led !== null) ?? up;
       this.#then(at + this.#while(), { kind: 'start', host: leader.index });

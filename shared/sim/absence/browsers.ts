@@ -2,13 +2,13 @@
  * Makes the learners (non-voting members) of a randomised run behave like browser peers: they join in batches, are suspended for
  * hours, and lose their storage.
  */
+import { HOUR_MS } from '../../util/durations.ts';
 import { Random } from '../../util/random.ts';
 import { Disk } from '../disk.ts';
 import { type Host, actor } from '../host.ts';
 import type { SimCluster } from '../machines.ts';
 import type { LearnerOptions } from '../options.ts';
 
-const HOUR_MS = 3_600_000;
 /** Above the ids of the other hosts, so that a learner would lead if it had a vote. */
 const FIRST_ID = 500;
 
