@@ -32,15 +32,12 @@ interface OpenElection {
 
 /** The elections as of the given time, oldest first. */
 export function electionsIn(
-  {
-    narrative,
-    journeys,
-  }: { readonly narrative: readonly NarrativeItem[]; readonly journeys: readonly Journey[] },
+  trace: { readonly narrative: readonly NarrativeItem[]; readonly journeys: readonly Journey[] },
   until: number,
 ): readonly TracedElection[] {
   const elections: TracedElection[] = [];
   let open = begin();
-  for (const item of narrative) {
+  for (const item of trace.narrative) {
     if (item.at > until) break;
     addToElection(open, item);
     const last = elections.at(-1);
@@ -52,7 +49,7 @@ export function electionsIn(
     const cause = causeOf(open.causes);
     const { at } = item;
     const from = Math.min(cause?.at ?? at, open.stoodAt ?? at);
-    const waited = journeys.filter((journey) => hasWaited(journey, at));
+    const waited = trace.journeys.filter((journey) => hasWaited(journey, at));
     const [stood, heldBack] = [[...open.stood], [...open.heldBack]];
     elections.push({ from, at, cause, stood, heldBack, ...end, waited });
     open = begin();

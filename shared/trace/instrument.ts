@@ -24,11 +24,7 @@ export type PayloadTextReader = (body: Uint8Array) => string;
 /** The event for a process start. */
 export function traceStart(
   self: Member,
-  {
-    log,
-    commitIndex,
-    pending,
-  }: { readonly log: readonly Entry[] } & Pick<DurableState, 'commitIndex' | 'pending'>,
+  stored: { readonly log: readonly Entry[] } & Pick<DurableState, 'commitIndex' | 'pending'>,
   read: PayloadTextReader,
 ): PeerTraceEvent {
   const { name, key } = self;
@@ -36,9 +32,9 @@ export function traceStart(
     kind: 'begins',
     name,
     key,
-    log: log.map((entry) => tracedEntryOf(entry, read)),
-    final: commitIndex,
-    waiting: pending.map((message) => tracedMessageOf(message, read)),
+    log: stored.log.map((entry) => tracedEntryOf(entry, read)),
+    final: stored.commitIndex,
+    waiting: stored.pending.map((message) => tracedMessageOf(message, read)),
   };
 }
 

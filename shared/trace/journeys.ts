@@ -89,9 +89,9 @@ export class JourneyTracker {
   #seeStored(peer: PeerId, at: number): void {
     const snapshot = this.#diagram.lane(peer)?.snapshots.at(-1);
     if (snapshot === undefined) return;
-    for (const { id, steps } of this.#open.values()) {
+    for (const { id, seq, steps } of this.#open.values()) {
       const isAuthor = steps[0]?.kind === 'written' && steps[0].peer === peer;
-      const isLogged = isOnDisk(snapshot, this.#open.get(id)?.seq ?? null, id);
+      const isLogged = seq !== null && seq <= snapshot.log.stored && isLoggedAt(snapshot, seq, id);
       if (!isLogged && !(isAuthor && isKept(snapshot, id))) continue;
       if (isAuthor && !steps.some(({ kind }) => kind === 'saved')) {
         this.#step(id, { at, kind: 'saved', peer });
@@ -120,10 +120,6 @@ export class JourneyTracker {
       this.#step(id, { at, kind: 'stored', peer: frame.from });
     }
   }
-}
-
-function isOnDisk(snapshot: PeerSnapshot, seq: Seq | null, id: MessageId): boolean {
-  return seq !== null && seq <= snapshot.log.stored && isLoggedAt(snapshot, seq, id);
 }
 
 function isLoggedAt({ log }: PeerSnapshot, seq: Seq, id: MessageId): boolean {

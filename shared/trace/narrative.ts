@@ -8,7 +8,6 @@ import type {
   TracedEntry,
   TraceEvent,
   FrameContent,
-  TracedStatus,
   ConnectionCondition,
   TracedMessage,
 } from './events.ts';
@@ -292,11 +291,8 @@ export class Narrator {
       return;
     const { log, status } = before;
     const isLeader = before.doing === 'leads';
-    const cells = snapshotEntriesBetween(
-      log,
-      isLeader ? log.final : Math.max(log.final, this.#final),
-      seq,
-    );
+    const after = isLeader ? log.final : Math.max(log.final, this.#final);
+    const cells = snapshotEntriesBetween(log, after, seq);
     this.#final = Math.max(this.#final, seq);
     for (const { content } of cells) {
       if (content.kind !== 'voters') continue;
@@ -346,21 +342,10 @@ export class Narrator {
       this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters });
       this.#campaigns.delete(peer);
     } else if (!status.established && (wasLeader || was.role !== 'leader')) {
-      this.#narrateAlone(at, peer, status, wasLeader);
+      const { voters, connected } = status;
+      const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
+      this.#add({ at, kind: 'led-for-now', peer, hears, voters: voters.length, wasLeader });
     }
-  }
-
-  #narrateAlone(at: number, peer: PeerId, status: TracedStatus, wasLeader: boolean): void {
-    const { voters, connected } = status;
-    const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
-    this.#add({
-      at,
-      kind: 'led-for-now',
-      peer,
-      hears,
-      voters: voters.length,
-      wasLeader,
-    });
   }
 
   /** Merges losses of contact with one cause into one item. */

@@ -65,7 +65,7 @@ export function snapshotChanges(
       return { doing: doingOf(status) };
     case 'logs': {
       const next = append(event.after === null ? log : cut(log, event.after), event.cells);
-      const write = { number: event.write, end: endOf(next) };
+      const write = { number: event.write, end: lastSeqOf(next) };
       const logged = new Set(event.cells.map(idIn));
       return {
         log: { ...next, writes: [...next.writes, write] },
@@ -117,7 +117,7 @@ function ending({ log, waiting }: PeerSnapshot): Partial<PeerSnapshot> {
 
 function storing({ log, waiting }: PeerSnapshot, upTo: number): Partial<PeerSnapshot> {
   const done = log.writes.findLast(({ number }) => number <= upTo);
-  const stored = done === undefined ? log.stored : Math.min(done.end, endOf(log));
+  const stored = done === undefined ? log.stored : Math.min(done.end, lastSeqOf(log));
   const writes = log.writes.filter(({ number }) => number > upTo);
   const isAwaited = waiting.some(({ write }) => write !== null && write <= upTo);
   return {
@@ -151,7 +151,8 @@ function doingOf(status: TracedStatus | null): PeerActivity {
   return status.established ? 'leads' : 'leads-for-now';
 }
 
-function endOf({ cells, length }: LogSnapshot): Seq {
+/** The number of the last entry; 0 if there is none. */
+export function lastSeqOf({ cells, length }: LogSnapshot): Seq {
   return cells[length - 1]?.seq ?? 0;
 }
 

@@ -18,7 +18,7 @@ import { JourneyTracker } from './journeys.ts';
 import { type NarrativeItem, Narrator } from './narrative.ts';
 import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
 
-export type { TracedFrame, HealthSample, Lane } from './diagram.ts';
+export type { TracedFrame, Lane } from './diagram.ts';
 
 interface OpenFrame extends TracedFrame {
   isQuiet: boolean;
@@ -34,11 +34,13 @@ interface OpenLane extends Lane {
 
 /** Accumulates trace events. */
 export class TraceTimeline implements DiagramData {
+  readonly #narrator = new Narrator(this);
+  readonly #lanes: OpenLane[] = [];
   /** Ascending by id. */
-  readonly lanes: readonly Lane[] = [];
+  readonly lanes: readonly Lane[] = this.#lanes;
   /** In the order in which they were sent. */
   readonly frames: readonly TracedFrame[] = [];
-  readonly narrative: readonly NarrativeItem[];
+  readonly narrative: readonly NarrativeItem[] = this.#narrator.narrative;
   readonly journeys = new JourneyTracker(this);
   /** The invariant checkers' verdicts, oldest first. Empty if no checker runs. */
   readonly judgements: readonly Timestamped<CheckerVerdict>[] = [];
@@ -55,12 +57,6 @@ export class TraceTimeline implements DiagramData {
   readonly #frames = new Map<number, OpenFrame>();
   /** The information already sent, keyed by sender and receiver; used to detect repetitions. */
   readonly #alreadySent = new Map<string, Map<string, number>>();
-  readonly #narrator: Narrator;
-
-  constructor() {
-    this.#narrator = new Narrator(this);
-    this.narrative = this.#narrator.narrative;
-  }
 
   readonly see = (event: TraceEvent): void => {
     this.until = event.at;
@@ -75,9 +71,9 @@ export class TraceTimeline implements DiagramData {
         this.#seeEnd(event);
         break;
       case 'splits':
-        for (const lane of this.lanes) {
+        for (const lane of this.#lanes) {
           const side = event.sides.findIndex((ids) => ids.includes(lane.id));
-          change(lane as OpenLane, event.at, { side: Math.max(0, side) });
+          change(lane, event.at, { side: Math.max(0, side) });
         }
         break;
       case 'judged':
@@ -89,14 +85,10 @@ export class TraceTimeline implements DiagramData {
       case 'notes':
         break;
       default: {
-        const lane = this.lane(event.peer);
+        const lane = this.lane(event.peer) as OpenLane | undefined;
         if (lane === undefined) break;
-        if (event.kind === 'hears') (lane as OpenLane).hearings.push(event);
-        change(
-          lane as OpenLane,
-          event.at,
-          snapshotChanges(event, lane.snapshots.at(-1) ?? EMPTY_PEER_SNAPSHOT),
-        );
+        if (event.kind === 'hears') lane.hearings.push(event);
+        change(lane, event.at, snapshotChanges(event, before ?? EMPTY_PEER_SNAPSHOT));
       }
     }
     this.journeys.apply(event);
@@ -110,16 +102,29 @@ export class TraceTimeline implements DiagramData {
   };
 
   lane(id: PeerId): Lane | undefined {
-    return this.lanes.find((lane) => lane.id === id);
+    return this.#lanes.find((lane) => lane.id === id);
   }
+
+  /** A peer's display name; its id if it has no lane. */
+  readonly nameOf = (id: PeerId): string => this.lane(id)?.name ?? String(id);
 
   frame(number: number): TracedFrame | undefined {
     return this.#frames.get(number);
   }
 
-  /** Index of the first frame sent at or after this time. */
-  firstFrameFrom(at: number): number {
-    return partitionPoint(this.frames, (frame) => frame.sentAt >= at);
+  /** The frames sent from `since` to `until`, both inclusive, the oldest first. */
+  framesSent(since: number, until = Infinity): readonly TracedFrame[] {
+    const first = partitionPoint(this.frames, ({ sentAt }) => sentAt >= since);
+    const end = partitionPoint(this.frames, ({ sentAt }) => sentAt > until);
+    return this.frames.slice(first, end);
+  }
+
+  stopAfter(at: number): number | undefined {
+    return this.stops[partitionPoint(this.stops, (stop) => stop > at)];
+  }
+
+  stopBefore(at: number): number | undefined {
+    return this.stops[partitionPoint(this.stops, (stop) => stop >= at) - 1];
   }
 
   #addLane({ kind, peer, name, key }: Extract<TraceEvent, { kind: 'begins' | 'seems' }>): void {
@@ -130,21 +135,8 @@ export class TraceTimeline implements DiagramData {
       known.isWatched = isWatched;
       return;
     }
-    const lane: OpenLane = {
-      id: peer,
-      key,
-      name,
-      isWatched,
-      snapshots: [],
-      spans: [],
-      hearings: [],
-    };
-    const lanes = this.lanes as Lane[];
-    lanes.splice(
-      partitionPoint(lanes, ({ id }) => id > peer),
-      0,
-      lane,
-    );
+    this.#lanes.push({ id: peer, key, name, isWatched, snapshots: [], spans: [], hearings: [] });
+    this.#lanes.sort((a, b) => a.id - b.id);
   }
 
   #seeSent({ at, frame, from, to, content, due }: Extract<TraceEvent, { kind: 'sent' }>): void {
@@ -244,10 +236,7 @@ export function snapshotAt({ snapshots }: Lane, at: number): PeerSnapshot | unde
 }
 
 /** The checkers' verdict as of this time; undefined if no checker runs. */
-export function verdictAt(
-  { judgements }: Pick<TraceTimeline, 'judgements'>,
-  at: number,
-): CheckerVerdict | undefined {
+export function verdictAt({ judgements }: TraceTimeline, at: number): CheckerVerdict | undefined {
   return judgements[partitionPoint(judgements, (judgement) => judgement.at > at) - 1];
 }
 

@@ -425,7 +425,7 @@ export const teachingEnglish = {
 
   marks: {
     wrote: quote,
-    numbered: (which: readonly NumberedMessage[]) => numbers(which),
+    numbered: numbers,
     final: (which: readonly NumberedMessage[]) => `${numbers(which)} final`,
     ended: 'crashes',
     left: 'leaves',

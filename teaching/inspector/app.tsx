@@ -4,7 +4,7 @@ import { FolderOpen, Save } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { texts } from '../i18n/index.ts';
 import { PlayButtons, TimeSlider } from '../playground/player-controls.tsx';
 import { usePlaybackKeys } from '../playground/use-keys.ts';
 import { usePlaybackLoop } from '../playground/use-playing.ts';
@@ -33,7 +33,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
   // The selected frame, or else the last one delivered.
   const explained = picked === null ? lastArrived(timeline, since, at) : timeline.frame(picked);
   const choice = useDiagram();
-  const nameOf: NameOf = useCallback((id) => timeline.lane(id)?.name ?? String(id), [timeline]);
+  const { nameOf } = timeline;
   const snapshots = usePeerSnapshots(timeline, at);
   const isLab = view.kind === 'lab';
   // An action takes effect in the present, so jump there if the user is viewing the past.
@@ -51,14 +51,8 @@ export function InspectorApp({ bridge, live, view }: Props) {
   const isRecording = view.kind === 'recording';
   usePlaybackLoop(isRecording && isFollowing, live.tick);
   const treat: SetConnectionCondition = (from, to, how) => act({ kind: 'treat', from, to, how });
-  usePlaybackKeys({
-    player: live,
-    zoom: choice.zoomBy,
-    seen: () => ({ timeline, since, at, explained, filter: choice.filter }),
-    lose: null,
-    undo: null,
-  });
-  const seen = { timeline, since, at, nameOf };
+  const seen = { timeline, since, at };
+  usePlaybackKeys({ ...seen, player: live, choice, explained, lose: null, undo: null });
   // A recording's later events are already known.
   const isPast = at < timeline.until;
   // Only the logs of traced peers are known.

@@ -10,9 +10,6 @@ export function labPeerActions(onAct: (act: LabAction) => void, canPause: boolea
     actionsFor: ({ id: peer, name }, snapshot) =>
       peerActionsFor(name, snapshot, (kind) => onAct({ kind, peer }), canPause),
     say: ({ id: peer }, text) => onAct({ kind: 'say', peer, text }),
-    proposal: () => {
-      said += 1;
-      return texts.phrases[(said - 1) % texts.phrases.length] ?? '';
-    },
+    proposal: () => texts.phrases[said++ % texts.phrases.length] ?? '',
   };
 }

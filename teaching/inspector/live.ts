@@ -4,7 +4,7 @@ import { DEFAULT_PLAYBACK_SPEED, playbackRateAt } from '../playground/run/playba
 import type { InspectorView } from '../../shared/ipc/inspector.ts';
 import type { MessageId } from '../../shared/model.ts';
 import { CONTROL_RECORD_SYMBOLS, type TraceEvent } from '../../shared/trace/events.ts';
-import { TraceTimeline, partitionPoint } from '../../shared/trace/timeline.ts';
+import { TraceTimeline } from '../../shared/trace/timeline.ts';
 
 export interface InspectorState {
   readonly timeline: TraceTimeline;
@@ -92,12 +92,12 @@ export class InspectorSession {
 
   readonly stepOn = (): void => {
     const { timeline, at } = this.store.getState();
-    this.go(timeline.stops[partitionPoint(timeline.stops, (stop) => stop > at)] ?? timeline.until);
+    this.go(timeline.stopAfter(at) ?? timeline.until);
   };
 
   readonly stepBack = (): void => {
     const { timeline, at, since } = this.store.getState();
-    this.go(timeline.stops[partitionPoint(timeline.stops, (stop) => stop >= at) - 1] ?? since);
+    this.go(timeline.stopBefore(at) ?? since);
   };
 
   readonly choose = (message: MessageId): void => {

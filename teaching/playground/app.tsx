@@ -1,8 +1,8 @@
 /** The playground's root: diagram and logs, the tour and narrative beside them, playback controls below. */
 import './app.css';
-import { useCallback, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { useMediaQuery } from '../../renderer/hooks/use-media-query.ts';
-import type { Language } from '../../shared/i18n/texts.ts';
 import { FrameCaption, explainedFrame } from './caption.tsx';
 import { PlaybackControls } from './controls.tsx';
 import { FreePlayCard } from './free-card.tsx';
@@ -11,8 +11,8 @@ import { PlaygroundHeader } from './header.tsx';
 import { LessonCard } from './lesson-card.tsx';
 import { CirclePane, ViewPicker } from './people-stage.tsx';
 import { PhonePage } from './phone/phone-page.tsx';
-import { type PlaygroundSession, lessonRun } from './run/session.ts';
-import { type NameOf, setTeachingLanguage, teachingLanguage, texts } from '../i18n/index.ts';
+import type { PlaygroundSession } from './run/session.ts';
+import { texts } from '../i18n/index.ts';
 import { SessionContext, usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 import { usePlaybackKeys } from './use-keys.ts';
 import { useReadingSpeed } from './use-reading-speed.ts';
@@ -30,70 +30,51 @@ import { usePeerSnapshots } from '../views/use-snapshots.ts';
 const PHONE = '(max-width: 640px), (max-height: 480px), (max-width: 900px) and (min-height: 640px)';
 
 export function PlaygroundApp({ session }: { readonly session: PlaygroundSession }) {
-  const [language, setLanguage] = useState(teachingLanguage);
-  const choose = (next: Language): void => {
-    setTeachingLanguage(next);
-    setLanguage(next);
-    // The tour's sample messages are localised too.
-    const { lesson } = session.store.getState().run;
-    if (lesson !== null) session.show(lessonRun(lesson));
-  };
+  const language = useStore(session.store, (state) => state.language);
   return (
     <SessionContext value={session}>
       {/* Changing the language remounts the page. */}
-      <Page key={language} onLanguage={choose} />
+      <Page key={language} />
     </SessionContext>
   );
 }
 
-function Page({ onLanguage }: { readonly onLanguage: (language: Language) => void }) {
+function Page() {
   const session = usePlaygroundSession();
-  const view = usePlaygroundState((all) => all);
+  const view = usePlaygroundState();
   const { timeline, at, run, picked, isPlaying, isRecorded } = view;
   const explained = explainedFrame(view);
   const choice = useDiagram();
-  const { since } = run;
-  const nameOf: NameOf = useCallback((id) => timeline.lane(id)?.name ?? String(id), [timeline]);
-  const { pick: onPick, lose: onDrag } = session;
   const snapshots = usePeerSnapshots(timeline, at);
-  const actions = useMemo(() => simulatedPeerActions(session), [session]);
+  const simulated = useMemo(() => simulatedPeerActions(session), [session]);
+  const actions = isRecorded ? null : simulated;
   usePlaybackLoop(isPlaying, session.tick);
-  usePlaybackKeys({
-    player: session,
-    zoom: choice.zoomBy,
-    seen: () => ({ timeline, since, at, explained, filter: choice.filter }),
-    lose: isRecorded ? null : onDrag,
-    undo: session.undo,
-  });
-  const seen = { timeline, since, at, nameOf };
+  const seen = { timeline, since: run.since, at };
+  const lose = isRecorded ? null : session.lose;
+  usePlaybackKeys({ ...seen, player: session, choice, explained, lose, undo: session.undo });
   const isPhone = useMediaQuery(PHONE);
   // First-time visitors get the circle view; the diagram suits counting and comparing.
   const [wanted, setWanted] = useState<boolean | null>(null);
   const isPeople = wanted ?? run.lesson !== null;
   useReadingSpeed(isPhone || isPeople);
-  const touched = { choice, snapshots, actions: isRecorded ? null : actions, onPick, onDrag };
-  if (isPhone) {
-    return <PhonePage {...touched} explained={explained} nameOf={nameOf} onLanguage={onLanguage} />;
-  }
-  const viewChoice = <ViewPicker isPeople={isPeople} onChoose={setWanted} />;
-  const below = (
-    <>
-      <FrameCaption frame={explained} nameOf={nameOf} />
-      <LogRows lanes={timeline.lanes} snapshots={snapshots} nameOf={nameOf} />
-    </>
-  );
+  if (isPhone) return <PhonePage choice={choice} snapshots={snapshots} actions={actions} />;
+  const Pane = isPeople ? CirclePane : DiagramPane;
   return (
     <div className="page">
-      <PlaygroundHeader onLanguage={onLanguage} />
-      {isPeople ? (
-        <CirclePane {...seen} {...touched} before={viewChoice} picked={picked}>
-          {below}
-        </CirclePane>
-      ) : (
-        <DiagramPane {...seen} {...touched} before={viewChoice} picked={picked}>
-          {below}
-        </DiagramPane>
-      )}
+      <PlaygroundHeader />
+      <Pane
+        {...seen}
+        choice={choice}
+        snapshots={snapshots}
+        actions={actions}
+        picked={picked}
+        onPick={session.pick}
+        onDrag={session.lose}
+        before={<ViewPicker isPeople={isPeople} onChoose={setWanted} />}
+      >
+        <FrameCaption />
+        <LogRows lanes={timeline.lanes} snapshots={snapshots} nameOf={timeline.nameOf} />
+      </Pane>
       <aside className="side">
         {isRecorded && (
           <section className="lesson" aria-label={texts.recording.title}>

@@ -9,7 +9,7 @@ import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 
 export function PlaybackControls() {
   const session = usePlaygroundSession();
-  const { at, end, run } = usePlaygroundState((view) => view);
+  const { at, end, run } = usePlaygroundState();
   return (
     <footer className="controls">
       <StepButtons />
@@ -22,8 +22,7 @@ export function PlaybackControls() {
 /** Step forward, step back and undo. */
 export function StepButtons() {
   const session = usePlaygroundSession();
-  const isPlaying = usePlaygroundState((view) => view.isPlaying);
-  const hasPast = usePlaygroundState((view) => view.undoable.length > 0);
+  const { isPlaying, undoable } = usePlaygroundState();
   return (
     <>
       <IconButton
@@ -39,7 +38,7 @@ export function StepButtons() {
         size={24}
         Icon={Undo2}
         aria-keyshortcuts="Control+Z"
-        disabled={!hasPast}
+        disabled={undoable.length === 0}
         onClick={session.undo}
       />
     </>
@@ -48,7 +47,7 @@ export function StepButtons() {
 
 export function SpeedPicker() {
   const session = usePlaygroundSession();
-  const speed = usePlaygroundState((view) => view.speed);
+  const { speed } = usePlaygroundState();
   return (
     <select
       aria-label={texts.speed}

@@ -9,10 +9,8 @@ const SIZES = Array.from({ length: PLAYGROUND_PEERS_MAX }, (_, index) => index +
 
 export function FreePlayCard() {
   const session = usePlaygroundSession();
-  const peers = usePlaygroundState(({ run }) => run.peers);
-  const isFull = usePlaygroundState(
-    ({ timeline }) => timeline.lanes.length >= PLAYGROUND_PEERS_MAX,
-  );
+  const { run, timeline } = usePlaygroundState();
+  const isFull = timeline.lanes.length >= PLAYGROUND_PEERS_MAX;
   const { free } = texts;
   return (
     <section className="lesson" aria-label={free.title}>
@@ -22,7 +20,7 @@ export function FreePlayCard() {
         <label>
           {free.peers}{' '}
           <select
-            value={peers}
+            value={run.peers}
             onChange={(event) => session.show(freeRun(Number(event.target.value)))}
           >
             {SIZES.map((count) => (

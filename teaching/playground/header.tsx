@@ -14,15 +14,15 @@ import { VerdictBadge } from '../views/verdict.tsx';
 
 const LANGUAGES: readonly Language[] = ['en', 'de'];
 
-export function PlaygroundHeader(props: { readonly onLanguage: (language: Language) => void }) {
-  const judgement = usePlaygroundState(({ timeline, at }) => verdictAt(timeline, at));
+export function PlaygroundHeader() {
+  const { timeline, at } = usePlaygroundState();
   return (
     <header className="top">
       <h1>{texts.title}</h1>
       <ModePicker />
-      <VerdictBadge judgement={judgement} />
+      <VerdictBadge judgement={verdictAt(timeline, at)} />
       <ShareButtons />
-      <PlaygroundLanguagePicker onLanguage={props.onLanguage} />
+      <PlaygroundLanguagePicker />
       <ThemeButton />
     </header>
   );
@@ -31,10 +31,10 @@ export function PlaygroundHeader(props: { readonly onLanguage: (language: Langua
 /** Switches between the tour and free play. */
 export function ModePicker({ onChoose }: { readonly onChoose?: () => void }) {
   const session = usePlaygroundSession();
-  const isRecorded = usePlaygroundState((view) => view.isRecorded);
-  const isTour = usePlaygroundState(({ run }) => run.lesson !== null);
-  const show = (run: PlaygroundRun): void => {
-    session.show(run);
+  const { isRecorded, run } = usePlaygroundState();
+  const isTour = run.lesson !== null;
+  const show = (next: PlaygroundRun): void => {
+    session.show(next);
     onChoose?.();
   };
   return (
@@ -49,14 +49,13 @@ export function ModePicker({ onChoose }: { readonly onChoose?: () => void }) {
   );
 }
 
-export function PlaygroundLanguagePicker(props: {
-  readonly onLanguage: (language: Language) => void;
-}) {
+export function PlaygroundLanguagePicker() {
+  const session = usePlaygroundSession();
   return (
     <select
       aria-label={texts.language}
       value={teachingLanguage}
-      onChange={({ target }) => props.onLanguage(target.value as Language)}
+      onChange={({ target }) => session.setLanguage(target.value as Language)}
     >
       {LANGUAGES.map((language) => (
         <option key={language} value={language} lang={language}>

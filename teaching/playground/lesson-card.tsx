@@ -5,15 +5,15 @@ import { Button } from '../../renderer/ui/button.tsx';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { frameToDrop, lessonRun } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
-import { type Lesson, type LessonAction, isTried, tour } from './tour.ts';
+import { type Lesson, type LessonAction, nextTryIndex, tour } from './tour.ts';
 import { usePlaygroundSession, usePlaygroundState } from './use-view.ts';
 
 export function LessonCard() {
   const lesson = useLesson();
-  const acts = usePlaygroundState(({ run }) => run.acts);
+  const { run } = usePlaygroundState();
   if (lesson === undefined) return null;
   const words = texts.lessons[lesson.id];
-  const next = lesson.tries.findIndex((attempt) => !isTried(lesson, attempt, acts));
+  const next = nextTryIndex(lesson, run.acts);
   return (
     <section className="lesson" aria-label={texts.tour}>
       <LessonSteps />
@@ -39,8 +39,8 @@ export function LessonCard() {
 
 /** The current lesson. */
 export function useLesson(): Lesson | undefined {
-  const id = usePlaygroundState(({ run }) => run.lesson);
-  return tour().find((lesson) => lesson.id === id);
+  const { run } = usePlaygroundState();
+  return tour().find(({ id }) => id === run.lesson);
 }
 
 /** Applies a lesson's action and resumes playback, so that its effect is visible. */
@@ -52,9 +52,8 @@ export function TryButton(props: {
 }) {
   const { attempt, isNext, words } = props;
   const session = usePlaygroundSession();
-  const isPossible = usePlaygroundState(
-    (view) => attempt.kind === 'do' || frameToDrop(attempt, view) !== undefined,
-  );
+  const state = usePlaygroundState();
+  const isPossible = attempt.kind === 'do' || frameToDrop(attempt, state) !== undefined;
   return (
     <Button
       look={isNext ? 'primary' : 'plain'}
@@ -69,9 +68,9 @@ export function TryButton(props: {
 /** Progress through the tour, with previous and next buttons. */
 export function LessonSteps() {
   const session = usePlaygroundSession();
-  const id = usePlaygroundState(({ run }) => run.lesson);
+  const { run } = usePlaygroundState();
   const lessons = tour();
-  const index = lessons.findIndex((lesson) => lesson.id === id);
+  const index = lessons.findIndex(({ id }) => id === run.lesson);
   const go = (to: number): void => {
     const next = lessons[to];
     if (next !== undefined) session.show(lessonRun(next.id));

@@ -1,35 +1,19 @@
 /** The main pane in circle view: the peers and their frames. Pressing a peer offers its actions. */
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import type { PeerId } from '../../shared/model.ts';
 import { PeerSheets } from './phone/peer-sheet.tsx';
 import { texts } from '../i18n/index.ts';
-import { PeerCircle, type PeerCircleProps } from '../views/circle.tsx';
-import type { PeerActions } from '../views/diagram/lane-head.tsx';
+import { PeerCircle } from '../views/circle.tsx';
+import type { PaneProps } from '../views/stage.tsx';
 
-export function CirclePane(
-  props: Omit<PeerCircleProps, 'onPeer'> & {
-    readonly actions: PeerActions | null;
-    readonly before: ReactNode;
-    readonly children: ReactNode;
-  },
-) {
-  const { before, children, actions, ...seen } = props;
-  const { snapshots, nameOf, timeline } = seen;
+export function CirclePane(props: PaneProps) {
+  const { before, children, actions, snapshots } = props;
   const [peer, setPeer] = useState<PeerId | null>(null);
   return (
     <main className="stage">
       <div className="diagram-bar">{before}</div>
-      <PeerCircle {...seen} onPeer={setPeer} />
-      {actions !== null && (
-        <PeerSheets
-          lanes={timeline.lanes}
-          snapshots={snapshots}
-          actions={actions}
-          nameOf={nameOf}
-          open={peer}
-          onClose={() => setPeer(null)}
-        />
-      )}
+      <PeerCircle {...props} onPeer={setPeer} />
+      <PeerSheets snapshots={snapshots} actions={actions} open={peer} onOpen={setPeer} />
       {children}
     </main>
   );

@@ -3,6 +3,7 @@ import { FolderOpen, Link, Save } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useListener } from '../../renderer/hooks/use-listener.ts';
+import { FileInput } from '../../renderer/ui/file-input.tsx';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
 import { timelineFromRecording } from '../../shared/trace/recording.ts';
 import { type SharedRun, runFromHash, parseRun, runToHash, serializeRun } from './run/share.ts';
@@ -15,7 +16,7 @@ const NOTICE_MS = 6_000;
 /** `onShared` is called once the user has chosen an option. */
 export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
   const session = usePlaygroundSession();
-  const isRecorded = usePlaygroundState((view) => view.isRecorded);
+  const { isRecorded } = usePlaygroundState();
   const file = useRef<HTMLInputElement>(null);
   const [notice, setNotice] = useState('');
   useEffect(() => {
@@ -65,16 +66,11 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
         size={24}
         Icon={FolderOpen}
       />
-      <input
+      <FileInput
         ref={file}
-        type="file"
         accept=".json,.jsonl"
         aria-label={texts.open}
-        hidden
-        onChange={(event) => {
-          void open(event.target.files?.[0]);
-          event.target.value = '';
-        }}
+        onFiles={([chosen]) => void open(chosen)}
       />
       {/* A portal, because the buttons may be inside a closed sheet. */}
       {createPortal(

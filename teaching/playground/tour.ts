@@ -120,15 +120,14 @@ export const tour = (): readonly Lesson[] => [
   },
 ];
 
-/** Whether the user has applied this action, judging by the operations since the lesson began. */
-export function isTried(
-  { before }: Lesson,
-  attempt: LessonAction,
-  acts: readonly Operation[],
-): boolean {
+/** The index of the first action that the user has not applied since the lesson began; -1 if there is none. */
+export function nextTryIndex({ before, tries }: Lesson, acts: readonly Operation[]): number {
   const done = acts.slice(before.length).map(({ act }) => act);
-  if (attempt.kind === 'lose') return done.some(({ kind }) => kind === 'lose');
-  return attempt.acts.every((act) =>
-    done.some((other) => JSON.stringify(other) === JSON.stringify(act)),
+  const isDone = (act: SimAction): boolean =>
+    done.some((other) => JSON.stringify(other) === JSON.stringify(act));
+  return tries.findIndex((attempt) =>
+    attempt.kind === 'lose'
+      ? !done.some(({ kind }) => kind === 'lose')
+      : !attempt.acts.every(isDone),
   );
 }

@@ -1,11 +1,9 @@
 /** Global keyboard shortcuts for playback, active unless the focused element needs the key. */
 import { useListener } from '../../renderer/hooks/use-listener.ts';
-import {
-  type TracedFrame,
-  type TraceTimeline,
-  partitionPoint,
-} from '../../shared/trace/timeline.ts';
-import { type FrameFilter, isFrameShown } from '../views/diagram/filter.ts';
+import { type TracedFrame, partitionPoint } from '../../shared/trace/timeline.ts';
+import { isFrameShown } from '../views/diagram/filter.ts';
+import type { DiagramOptions } from '../views/diagram/use-diagram.ts';
+import type { TimelineProps } from '../views/timeline-props.ts';
 
 /** Elements that handle arrow and letter keys themselves. */
 const TAKEN =
@@ -24,24 +22,15 @@ export interface Player {
   readonly pick: (frame: number) => void;
 }
 
-/** The callbacks behind the shortcuts. */
-interface PlaybackKeyHandlers {
+/** What is on screen, and the commands behind the shortcuts. */
+interface PlaybackKeyHandlers extends TimelineProps {
   readonly player: Player;
-  readonly zoom: (by: 1 | -1) => void;
-  readonly seen: () => Seen;
+  readonly choice: DiagramOptions;
+  /** The frame that the caption explains, if any. */
+  readonly explained: TracedFrame | undefined;
   /** Null for real peers, whose frames cannot be dropped. */
   readonly lose: ((frame: number) => void) | null;
   readonly undo: (() => void) | null;
-}
-
-/** What is on screen. */
-interface Seen {
-  readonly timeline: TraceTimeline;
-  readonly since: number;
-  readonly at: number;
-  /** The frame that the caption explains, if any. */
-  readonly explained: TracedFrame | undefined;
-  readonly filter: FrameFilter;
 }
 
 export function usePlaybackKeys(moves: PlaybackKeyHandlers): void {
@@ -67,45 +56,43 @@ function leaveButton({ detail }: MouseEvent): void {
 }
 
 function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (() => void) | null {
+  const { player, choice, explained, lose } = moves;
   switch (key) {
     case ' ':
-      return isPressed ? null : moves.player.toggle;
+      return isPressed ? null : player.toggle;
     case 'ArrowRight':
-      return moves.player.stepOn;
+      return player.stepOn;
     case 'ArrowLeft':
-      return moves.player.stepBack;
+      return player.stepBack;
     case 'Home':
-      return () => moves.player.go(-Infinity);
+      return () => player.go(-Infinity);
     case 'End':
-      return () => moves.player.go(Infinity);
+      return () => player.go(Infinity);
     case 'ArrowDown':
       return () => pickNext(moves, 1);
     case 'ArrowUp':
       return () => pickNext(moves, -1);
     case '+':
-      return () => moves.zoom(1);
+      return () => choice.zoomBy(1);
     case '-':
-      return () => moves.zoom(-1);
+      return () => choice.zoomBy(-1);
     case 'Delete':
-    case 'Backspace': {
-      const { explained } = moves.seen();
-      const { lose } = moves;
+    case 'Backspace':
       return explained === undefined || lose === null ? null : () => lose(explained.number);
-    }
     default:
       return null;
   }
 }
 
 /** Selects the frame after or before the explained one. */
-function pickNext({ player, seen }: PlaybackKeyHandlers, by: 1 | -1): void {
-  const { at, explained, filter, timeline, since } = seen();
+function pickNext(moves: PlaybackKeyHandlers, by: 1 | -1): void {
+  const { at, choice, explained, player, timeline, since } = moves;
   const { frames } = timeline;
   const end = partitionPoint(frames, ({ sentAt }) => sentAt > at);
   const start = explained === undefined ? end : frames.indexOf(explained);
   for (let i = start + by; i >= 0 && i < end; i += by) {
     const frame = frames[i];
     if (frame === undefined || frame.sentAt < since) return;
-    if (isFrameShown(frame, filter)) return player.pick(frame.number);
+    if (isFrameShown(frame, choice.filter)) return player.pick(frame.number);
   }
 }

@@ -1,4 +1,4 @@
-/** React context for the playground session, and a selector hook for its state. */
+/** React context for the playground session, and a hook for its state. */
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../shared/util/assert.ts';
@@ -10,6 +10,6 @@ export function usePlaygroundSession(): PlaygroundSession {
   return must(useContext(SessionContext), 'a session around the component');
 }
 
-export function usePlaygroundState<T>(select: (view: PlaygroundState) => T): T {
-  return useStore(usePlaygroundSession().store, select);
+export function usePlaygroundState(): PlaygroundState {
+  return useStore(usePlaygroundSession().store);
 }

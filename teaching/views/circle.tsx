@@ -7,6 +7,7 @@ import { useRef } from 'react';
 import { Avatar } from '../../renderer/ui/avatar.tsx';
 import { coloursOf } from '../../renderer/store/colours.ts';
 import type { PeerId } from '../../shared/model.ts';
+import type { FrameContent } from '../../shared/trace/events.ts';
 import {
   type PeerSnapshot,
   snapshotEntries,
@@ -17,15 +18,15 @@ import { type NameOf, texts } from '../i18n/index.ts';
 import { frameProgress } from './diagram/arrows.tsx';
 import { type CirclePosition, circlePositions, circleDetailLevel } from './circle-layout.ts';
 import { frameCategoryOf } from './diagram/frame-style.ts';
+import { activityText } from './diagram/lane-head.tsx';
 import { FRAME_LATENCY_MAX_MS } from './diagram/scene.ts';
 import { useSize } from './use-size.ts';
 import type { TimelineProps } from './timeline-props.ts';
-import { framesBetween } from './frames-between.ts';
 
 /** How long a frame's label stays after delivery, in simulated milliseconds. */
 const LINGER_MS = 25;
 
-export interface PeerCircleProps extends TimelineProps {
+interface PeerCircleProps extends TimelineProps {
   readonly picked: number | null;
   /** The peers' snapshots at the playhead. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
@@ -34,8 +35,8 @@ export interface PeerCircleProps extends TimelineProps {
 }
 
 export function PeerCircle(props: PeerCircleProps) {
-  const { at, snapshots, nameOf, onPeer, onPick, picked, timeline, since } = props;
-  const { lanes } = timeline;
+  const { at, snapshots, onPeer, onPick, picked, timeline, since } = props;
+  const { lanes, nameOf } = timeline;
   const section = useRef<HTMLElement>(null);
   const size = useSize(section);
   const scale = scaleFor(size);
@@ -81,23 +82,19 @@ export function PeerCircle(props: PeerCircleProps) {
             .filter(({ end }) => end === null || end.at > at || end.fate === 'lost')
             .map(dotOf)}
         </svg>
-        {lanes.map((lane, index) => {
-          const said = heard.find(({ from }) => from === lane.id);
-          return (
-            <Peer
-              key={lane.id}
-              lane={lane}
-              snapshot={snapshots[index]}
-              colour={colours.get(lane.key) ?? 0}
-              place={places[index] ?? { x: 0, y: 0 }}
-              width={width}
-              says={said === undefined ? null : texts.frameLabel(said.content, nameOf)}
-              topic={said === undefined ? null : frameCategoryOf(said.content)}
-              nameOf={nameOf}
-              onPress={() => onPeer(lane.id)}
-            />
-          );
-        })}
+        {lanes.map((lane, index) => (
+          <Peer
+            key={lane.id}
+            lane={lane}
+            snapshot={snapshots[index]}
+            colour={colours.get(lane.key) ?? 0}
+            place={placeOf(lane.id)}
+            width={width}
+            says={heard.find(({ from }) => from === lane.id)?.content}
+            nameOf={nameOf}
+            onPress={() => onPeer(lane.id)}
+          />
+        ))}
       </div>
     </section>
   );
@@ -109,12 +106,11 @@ function scaleFor({ height, width }: { readonly width: number; readonly height: 
 }
 
 /** Frames in flight or just delivered, the newest first. */
-function framesAt({ frames }: TraceTimeline, since: number, at: number): readonly TracedFrame[] {
-  const seen: TracedFrame[] = [];
-  for (const frame of framesBetween(frames, Math.max(since, at - FRAME_LATENCY_MAX_MS), at)) {
-    if (!frame.isQuiet && (frame.end === null || frame.end.at > at - LINGER_MS)) seen.push(frame);
-  }
-  return seen;
+function framesAt(timeline: TraceTimeline, since: number, at: number): readonly TracedFrame[] {
+  return timeline
+    .framesSent(Math.max(since, at - FRAME_LATENCY_MAX_MS), at)
+    .filter(({ end, isQuiet }) => !isQuiet && (end === null || end.at > at - LINGER_MS))
+    .reverse();
 }
 
 /** A line between each pair of connected peers. */
@@ -145,14 +141,12 @@ function Peer(props: {
   readonly colour: number;
   readonly place: CirclePosition;
   readonly width: number;
-  readonly says: string | null;
-  readonly topic: string | null;
+  readonly says: FrameContent | undefined;
   readonly nameOf: NameOf;
   readonly onPress: () => void;
 }) {
-  const { colour, lane, snapshot, nameOf, onPress, place, says, topic, width } = props;
+  const { colour, lane, snapshot, nameOf, onPress, place, says, width } = props;
   const doing = snapshot?.doing ?? 'gone';
-  const leader = snapshot?.status?.leader ?? null;
   const side =
     Math.abs(place.x - width / 2) < 20 ? 'middle' : place.x < width / 2 ? 'left' : 'right';
   return (
@@ -162,14 +156,12 @@ function Peer(props: {
         <strong>
           {lane.name} <span className="lane-number">{lane.id}</span>
         </strong>
-        <span className="circle-doing">
-          {texts.doing(doing, leader === null ? null : nameOf(leader))}
-        </span>
+        <span className="circle-doing">{activityText(snapshot, nameOf)}</span>
         {snapshot !== undefined && <Messages snapshot={snapshot} />}
       </button>
-      {says !== null && doing !== 'gone' && (
-        <q className="circle-says" data-side={side} data-topic={topic}>
-          {says}
+      {says !== undefined && doing !== 'gone' && (
+        <q className="circle-says" data-side={side} data-topic={frameCategoryOf(says)}>
+          {texts.frameLabel(says, nameOf)}
         </q>
       )}
     </div>

@@ -4,13 +4,12 @@ import { useState } from 'react';
 import type { PeerId } from '../../shared/model.ts';
 import type { PeerHealth, ConnectionCondition } from '../../shared/trace/events.ts';
 import {
-  type HealthSample,
   type Lane,
   type TraceTimeline,
   partitionPoint,
   snapshotAt,
 } from '../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { texts } from '../i18n/index.ts';
 
 /** The default phi threshold at which a peer is suspected. */
 const SUSPECT_AT = 8;
@@ -27,11 +26,10 @@ export type SetConnectionCondition = (from: PeerId, to: PeerId, how: ConnectionC
 export function ConnectionsPanel(props: {
   readonly timeline: TraceTimeline;
   readonly at: number;
-  readonly nameOf: NameOf;
   /** Null in read-only views. */
   readonly treat: SetConnectionCondition | null;
 }) {
-  const { at, nameOf, timeline, treat } = props;
+  const { at, timeline, treat } = props;
   const { lanes } = timeline;
   const [chosen, setChosen] = useState<PeerId | null>(null);
   const peer = chosen ?? (lanes.length > ALL_UP_TO ? (lanes[0]?.id ?? null) : null);
@@ -70,7 +68,7 @@ export function ConnectionsPanel(props: {
           {ways.map(({ from, to }) => (
             <Way
               key={`${from.id} ${to.id}`}
-              names={texts.arrow(nameOf(from.id), nameOf(to.id))}
+              names={texts.arrow(from.name, to.name)}
               samples={samplesOf(to, from.id, at)}
               how={stateOf(timeline, from.id, to.id, at)}
               onTreat={treat === null ? null : (how) => treat(from.id, to.id, how)}
@@ -144,7 +142,7 @@ function samplesOf(lane: Lane, of: PeerId, at: number): readonly PeerHealth[] {
   const { hearings } = lane;
   const doing = snapshotAt(lane, at)?.doing ?? 'gone';
   if (doing === 'gone' || doing === 'frozen') return [];
-  const end = partitionPoint(hearings, (each: HealthSample) => each.at > at);
+  const end = partitionPoint(hearings, (sample) => sample.at > at);
   return hearings
     .slice(Math.max(0, end - SAMPLES), end)
     .flatMap(({ others }) => others.filter((other) => other.of === of));

@@ -14,7 +14,8 @@ import type { TimelineProps } from './timeline-props.ts';
 const SHOWN = 40;
 
 export function ElectionsPanel(props: TimelineProps & { readonly onGo: (at: number) => void }) {
-  const { timeline, since, at, nameOf, onGo } = props;
+  const { timeline, since, at, onGo } = props;
+  const { nameOf } = timeline;
   const stop = lastStop(timeline, at);
   const elections = useMemo(
     () =>

@@ -1,10 +1,6 @@
 /** The newest frames as a table: the diagram's text alternative, for screen readers and worksheets. */
 import './frames-as-text.css';
-import {
-  type TracedFrame,
-  type TraceTimeline,
-  partitionPoint,
-} from '../../shared/trace/timeline.ts';
+import type { TracedFrame, TraceTimeline } from '../../shared/trace/timeline.ts';
 import { texts } from '../i18n/index.ts';
 import { type FrameFilter, isFrameShown } from './diagram/filter.ts';
 import { frameCategoryOf } from './diagram/frame-style.ts';
@@ -19,7 +15,8 @@ interface Props extends TimelineProps {
 }
 
 export function FramesAsText(props: Props) {
-  const { timeline, since, at, nameOf } = props;
+  const { timeline, since, at } = props;
+  const { nameOf } = timeline;
   const { columns, fates } = texts;
   return (
     <section
@@ -71,10 +68,8 @@ function newest({ timeline: { frames }, since, at, filter }: Props): TracedFrame
 }
 
 /** Counts the frames with new information: those about elections, and those about messages. */
-function countsOf({ frames }: TraceTimeline, since: number, at: number): readonly [number, number] {
-  const first = partitionPoint(frames, ({ sentAt }) => sentAt >= since);
-  const last = partitionPoint(frames, ({ sentAt }) => sentAt > at);
-  const seen = frames.slice(first, last).filter(({ isQuiet }) => !isQuiet);
+function countsOf(timeline: TraceTimeline, since: number, at: number): readonly [number, number] {
+  const seen = timeline.framesSent(since, at).filter(({ isQuiet }) => !isQuiet);
   const elections = seen.filter(({ content }) => frameCategoryOf(content) === 'election').length;
   return [elections, seen.length - elections];
 }

@@ -15,8 +15,8 @@ export function JourneysPanel(
     readonly onChoose: (id: MessageId) => void;
   },
 ) {
-  const { at, chosen, nameOf, onChoose } = props;
-  const begun = props.timeline.journeys.all.filter(({ steps }) => (steps[0]?.at ?? Infinity) <= at);
+  const { at, chosen, onChoose, timeline } = props;
+  const begun = timeline.journeys.all.filter(({ steps }) => (steps[0]?.at ?? Infinity) <= at);
   const wanted = begun.find(({ id }) => id === chosen);
   const newest = begun.slice(-CHOICE).toReversed();
   const journey = wanted ?? newest[0];
@@ -44,7 +44,7 @@ export function JourneysPanel(
           .map((step, index) => (
             <li key={`${step.kind} ${step.peer} ${step.at}`}>
               <time>{index > 0 && ways.later(step.at - (journey.steps[0]?.at ?? 0))}</time>
-              {ways.steps[step.kind](nameOf(step.peer))}
+              {ways.steps[step.kind](timeline.nameOf(step.peer))}
             </li>
           ))}
       </ol>

@@ -4,10 +4,10 @@
  */
 import './logs.css';
 import { type CSSProperties, memo, useRef } from 'react';
-import type { TracedEntry } from '../../shared/trace/events.ts';
 import {
   type PeerSnapshot,
-  snapshotEntries,
+  lastSeqOf,
+  snapshotEntriesBetween,
   entryStateIn,
 } from '../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../shared/trace/timeline.ts';
@@ -32,25 +32,20 @@ export interface LogsProps {
 export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: LogsProps) {
   const frame = useRef<HTMLDivElement>(null);
   const { width } = useSize(frame);
-  const last = Math.max(0, ...snapshots.map(lastSeq));
-  const waiting = Math.max(0, ...snapshots.map((snapshot) => snapshot?.waiting.length ?? 0));
+  const { last, waiting } = extentOf(snapshots);
   const room = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
   const first = Math.max(1, last - room + Math.min(waiting, room - 1) + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
   const rows = lanes.map((lane, index) => {
     const snapshot = snapshots[index];
     if (snapshot === undefined) return null;
-    const { log, waiting, doing } = snapshot;
-    const cells = snapshotEntries(log);
-    const before = (cells[0]?.seq ?? 1) - 1;
+    const { waiting, doing } = snapshot;
     return (
       <tr key={lane.id} data-gone={doing === 'gone'}>
         <th scope="row">{lane.name}</th>
-        {numbers.map((seq) => {
-          const cell = cells[seq - before - 1];
-          if (cell === undefined) return <td key={seq} aria-label={texts.nothing} />;
-          return <LogCell key={seq} cell={cell} state={entryStateIn(log, seq)} nameOf={nameOf} />;
-        })}
+        {numbers.map((seq) => (
+          <LogCell key={seq} snapshot={snapshot} seq={seq} nameOf={nameOf} />
+        ))}
         {waiting.slice(0, WAITING_SHOWN).map(({ id, text, place }) => (
           <td key={id}>
             <span className="cell" data-state="waiting" title={texts.legend.waiting}>
@@ -80,18 +75,26 @@ export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: LogsProp
   );
 });
 
-/** The number of the last entry. */
-export function lastSeq(snapshot: PeerSnapshot | undefined): number {
-  return snapshot?.log.cells[snapshot.log.length - 1]?.seq ?? 0;
+/** The highest number in any of the logs, and the most pending messages at any peer. */
+export function extentOf(snapshots: LogsProps['snapshots']): { last: number; waiting: number } {
+  const present = snapshots.filter((snapshot) => snapshot !== undefined);
+  return {
+    last: Math.max(0, ...present.map(({ log }) => lastSeqOf(log))),
+    waiting: Math.max(0, ...present.map(({ waiting }) => waiting.length)),
+  };
 }
 
+/** The table cell of a peer's entry with this number; empty if its log has none. */
 export function LogCell(props: {
-  readonly cell: TracedEntry;
-  readonly state: ReturnType<typeof entryStateIn>;
+  readonly snapshot: PeerSnapshot | undefined;
+  readonly seq: number;
   readonly nameOf: NameOf;
 }) {
-  const { cell, state, nameOf } = props;
-  const { content, seq, epoch } = cell;
+  const { snapshot, seq, nameOf } = props;
+  const [cell] = snapshot === undefined ? [] : snapshotEntriesBetween(snapshot.log, seq - 1, seq);
+  if (snapshot === undefined || cell === undefined) return <td aria-label={texts.nothing} />;
+  const { content, epoch } = cell;
+  const state = entryStateIn(snapshot.log, seq);
   const text = texts.cellContent(content, nameOf(epoch[1]));
   return (
     <td>
@@ -100,12 +103,12 @@ export function LogCell(props: {
         data-state={state}
         data-kind={content.kind}
         style={{ '--epoch': `var(--epoch-${epoch[0] % EPOCH_COLOURS})` } as CSSProperties}
-        title={`#${seq} ${text}: ${texts.legend[state]}. ${texts.epoch(epoch, nameOf)}`}
+        title={`#${cell.seq} ${text}: ${texts.legend[state]}. ${texts.epoch(epoch, nameOf)}`}
       >
         <i className="cell-epoch" aria-hidden>
           {texts.inEpoch(epoch[0])}
         </i>
-        <b>{seq}</b> {text}
+        <b>{cell.seq}</b> {text}
         <span className="sr-only">, {texts.legend[state]}</span>
       </span>
     </td>

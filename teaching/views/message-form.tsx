@@ -12,7 +12,6 @@ export function PeerMessageForm(props: {
   readonly onSay: (text: string) => void;
 }) {
   const { canSend, draft, name, onSay } = props;
-  const form = useRef<HTMLFormElement>(null);
   const input = useRef<HTMLInputElement>(null);
   // Select the text on mount only. The page re-renders on each event, and selecting again would make the next key overwrite the draft.
   useLayoutEffect(() => {
@@ -22,7 +21,6 @@ export function PeerMessageForm(props: {
   const text = draft.text ?? '';
   return (
     <form
-      ref={form}
       className="say-form"
       onSubmit={(event) => {
         event.preventDefault();
@@ -34,7 +32,7 @@ export function PeerMessageForm(props: {
         if (event.key === 'Escape') draft.end();
       }}
       onBlur={(event) => {
-        if (!form.current?.contains(event.relatedTarget)) draft.leave();
+        if (!event.currentTarget.contains(event.relatedTarget)) draft.leave();
       }}
     >
       <input

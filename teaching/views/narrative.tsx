@@ -2,29 +2,22 @@
 import './narrative.css';
 import { memo, useLayoutEffect, useRef } from 'react';
 import { partitionPoint } from '../../shared/trace/timeline.ts';
-import { type NarrativeItem, narrativeItemAt } from '../../shared/trace/narrative.ts';
-import { type NameOf, texts } from '../i18n/index.ts';
+import { narrativeItemAt } from '../../shared/trace/narrative.ts';
+import { texts } from '../i18n/index.ts';
+import type { TimelineProps } from './timeline-props.ts';
 import { useSize } from './use-size.ts';
 
 /** Sentences rendered; older ones are reached by seeking back. */
 const SHOWN = 80;
 
-interface Props {
-  readonly narrative: readonly NarrativeItem[];
-  readonly since: number;
+interface Props extends TimelineProps {
   /** Time of the latest narrative item, which stays the same until the next one. */
   readonly at: number;
-  readonly nameOf: NameOf;
   readonly onGo: (at: number) => void;
 }
 
-export const NarrativePanel = memo(function NarrativePanel({
-  narrative,
-  since,
-  at,
-  nameOf,
-  onGo,
-}: Props) {
+export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at, onGo }: Props) {
+  const { narrative, nameOf } = timeline;
   const end = useRef<HTMLLIElement>(null);
   const list = useRef<HTMLOListElement>(null);
   const { height } = useSize(list);

@@ -21,7 +21,7 @@ export function SideTabs(
     readonly message?: MessageId | null;
   },
 ) {
-  const { at, message = null, nameOf, onGo, timeline, since, treat = null } = props;
+  const { at, message = null, onGo, timeline, since, treat = null } = props;
   const [tab, setTab] = useState<(typeof TABS)[number]>('story');
   const [chosen, setChosen] = useState<MessageId | null>(null);
   useEffect(() => {
@@ -29,7 +29,7 @@ export function SideTabs(
     setChosen(message);
     setTab('ways');
   }, [message]);
-  const seen = { timeline, since, at, nameOf, onGo };
+  const seen = { timeline, since, at, onGo };
   return (
     <Tabs.Root className="side-tabs" value={tab} onValueChange={setTab}>
       <Tabs.List className="side-tabs-list" aria-label={texts.side} activateOnFocus>
@@ -40,7 +40,7 @@ export function SideTabs(
         ))}
       </Tabs.List>
       <Tabs.Panel className="side-panel" value="story">
-        <NarrativePanel {...seen} narrative={timeline.narrative} at={lastStop(timeline, at)} />
+        <NarrativePanel {...seen} at={lastStop(timeline, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="elections">
         <ElectionsPanel {...seen} />
@@ -49,7 +49,7 @@ export function SideTabs(
         <JourneysPanel {...seen} chosen={chosen} onChoose={setChosen} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="links">
-        <ConnectionsPanel timeline={timeline} at={at} nameOf={nameOf} treat={treat} />
+        <ConnectionsPanel timeline={timeline} at={at} treat={treat} />
       </Tabs.Panel>
     </Tabs.Root>
   );

@@ -9,7 +9,7 @@ import { SpaceTimeDiagram } from './diagram/space-time.tsx';
 import type { DiagramOptions } from './diagram/use-diagram.ts';
 import type { DiagramProps } from './diagram/scene.ts';
 
-interface Props extends Omit<DiagramProps, 'filter' | 'zoom'> {
+export interface PaneProps extends Omit<DiagramProps, 'filter' | 'zoom'> {
   readonly choice: DiagramOptions;
   /** The peers' snapshots at the playhead. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
@@ -20,10 +20,10 @@ interface Props extends Omit<DiagramProps, 'filter' | 'zoom'> {
   readonly children: ReactNode;
 }
 
-export function DiagramPane(props: Props) {
+export function DiagramPane(props: PaneProps) {
   const { before, children, choice, actions, snapshots, ...seen } = props;
   const { filter, isText, zoom } = choice;
-  const { nameOf, timeline } = seen;
+  const { timeline } = seen;
   const colours = coloursOf(timeline.lanes.map(({ key }) => key));
   return (
     <main className="stage">
@@ -39,7 +39,7 @@ export function DiagramPane(props: Props) {
             lane={lane}
             snapshot={snapshots[index]}
             colour={colours.get(lane.key) ?? 0}
-            nameOf={nameOf}
+            nameOf={timeline.nameOf}
             size={laneHeadSize(room)}
             actions={actions}
           />

@@ -1,6 +1,5 @@
 /** The props that the views of a timeline share. */
 import type { TraceTimeline } from '../../shared/trace/timeline.ts';
-import type { NameOf } from '../i18n/index.ts';
 
 /** The part of a timeline that a view shows. */
 export interface TimelineProps {
@@ -8,5 +7,4 @@ export interface TimelineProps {
   readonly since: number;
   /** The playhead. */
   readonly at: number;
-  readonly nameOf: NameOf;
 }

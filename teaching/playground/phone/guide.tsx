@@ -9,19 +9,19 @@ import { narrativeItemAt } from '../../../shared/trace/narrative.ts';
 import { FrameCaption, isActionPaused } from '../caption.tsx';
 import { TryButton, useLesson } from '../lesson-card.tsx';
 import { type PlaygroundState, freeRun, lessonRun } from '../run/session.ts';
-import { type NameOf, texts } from '../../i18n/index.ts';
-import { isTried, tour } from '../tour.ts';
+import { texts } from '../../i18n/index.ts';
+import { nextTryIndex, tour } from '../tour.ts';
 import { usePlaygroundSession, usePlaygroundState } from '../use-view.ts';
 
 /** The number of narrative sentences that fit below the circle. */
 const SENTENCES = 3;
 
-export function PhoneGuide({ nameOf }: { readonly nameOf: NameOf }) {
-  const view = usePlaygroundState((all) => all);
+export function PhoneGuide() {
+  const view = usePlaygroundState();
   const lesson = useLesson();
-  const { isCalm, isRecorded, picked, timeline, run } = view;
-  const happened = useHappened(view, nameOf);
-  if (picked !== null) return <FrameCaption frame={timeline.frame(picked)} nameOf={nameOf} />;
+  const { isCalm, isRecorded, picked, run } = view;
+  const happened = useHappened(view);
+  if (picked !== null) return <FrameCaption />;
   if (isActionPaused(view)) return <Card>{texts.held}</Card>;
   if (isRecorded)
     return <Card title={texts.recording.title}>{happened ?? texts.recording.text}</Card>;
@@ -33,7 +33,7 @@ export function PhoneGuide({ nameOf }: { readonly nameOf: NameOf }) {
   const isNew = run.acts.length === lesson.before.length;
   // Also true after seeking back to the start.
   const isAtStart = isNew || happened === null;
-  const next = lesson.tries.findIndex((attempt) => !isTried(lesson, attempt, run.acts));
+  const next = nextTryIndex(lesson, run.acts);
   const attempt = lesson.tries[next];
   if (attempt === undefined && isCalm) return <Question key={lesson.id} {...words} />;
   return (
@@ -92,10 +92,10 @@ function Question(props: { readonly question: string; readonly answer: string })
 }
 
 /** The narrative's last sentences; null while it is empty. */
-function useHappened({ at, timeline, run }: PlaygroundState, nameOf: NameOf): ReactNode {
+function useHappened({ at, timeline, run }: PlaygroundState): ReactNode {
   const stop = lastStop(timeline, at);
   return useMemo(() => {
-    const { narrative } = timeline;
+    const { narrative, nameOf } = timeline;
     const end = partitionPoint(narrative, (each) => each.at > stop);
     const recent = narrative
       .slice(Math.max(0, end - SENTENCES), end)
@@ -106,5 +106,5 @@ function useHappened({ at, timeline, run }: PlaygroundState, nameOf: NameOf): Re
         {texts.tell(narrativeItemAt(happening, stop), nameOf)}
       </span>
     ));
-  }, [timeline, run.since, stop, nameOf]);
+  }, [timeline, run.since, stop]);
 }

@@ -1,17 +1,12 @@
 /** The overflow sheet: free play, speed, language and links. */
-import type { Language } from '../../../shared/i18n/texts.ts';
 import { SpeedPicker } from '../controls.tsx';
 import { PlaygroundLanguagePicker, ModePicker, ThemeButton } from '../header.tsx';
 import { ShareButtons } from '../share-buttons.tsx';
 import { texts } from '../../i18n/index.ts';
 import { BottomSheet } from './sheet.tsx';
 
-export function MoreSheet(props: {
-  readonly isOpen: boolean;
-  readonly onClose: () => void;
-  readonly onLanguage: (language: Language) => void;
-}) {
-  const { isOpen, onClose, onLanguage } = props;
+export function MoreSheet(props: { readonly isOpen: boolean; readonly onClose: () => void }) {
+  const { isOpen, onClose } = props;
   return (
     <BottomSheet title={texts.title} isOpen={isOpen} onClose={onClose}>
       <ModePicker onChoose={onClose} />
@@ -19,7 +14,7 @@ export function MoreSheet(props: {
         {texts.speed} <SpeedPicker />
       </label>
       <label>
-        {texts.language} <PlaygroundLanguagePicker onLanguage={onLanguage} />
+        {texts.language} <PlaygroundLanguagePicker />
       </label>
       <div>
         <ThemeButton />

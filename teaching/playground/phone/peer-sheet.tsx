@@ -4,30 +4,34 @@ import { Button } from '../../../renderer/ui/button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
 import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
 import type { Lane } from '../../../shared/trace/timeline.ts';
-import { type NameOf, texts } from '../../i18n/index.ts';
-import { type PeerActions, canPeerSend } from '../../views/diagram/lane-head.tsx';
+import { texts } from '../../i18n/index.ts';
+import { type PeerActions, activityText, canPeerSend } from '../../views/diagram/lane-head.tsx';
 import { PeerMessageForm } from '../../views/message-form.tsx';
 import { usePeerDraft } from '../../views/use-draft.ts';
+import { usePlaygroundState } from '../use-view.ts';
 import { BottomSheet } from './sheet.tsx';
 
 /** One sheet per peer, so that each keeps its draft; at most one is open. */
 export function PeerSheets(props: {
-  readonly lanes: readonly Lane[];
   /** One snapshot per lane, in the same order. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
-  readonly actions: PeerActions;
-  readonly nameOf: NameOf;
+  /** Null in read-only views, which have no sheets. */
+  readonly actions: PeerActions | null;
   readonly open: PeerId | null;
-  readonly onClose: () => void;
+  readonly onOpen: (peer: PeerId | null) => void;
 }) {
-  const { lanes, snapshots, open, ...rest } = props;
-  return lanes.map((lane, index) => (
+  const { actions, snapshots, open, onOpen } = props;
+  const { timeline } = usePlaygroundState();
+  if (actions === null) return null;
+  return timeline.lanes.map((lane, index) => (
     <PeerSheet
       key={lane.id}
-      {...rest}
       lane={lane}
       snapshot={snapshots[index]}
+      title={`${lane.name} ${activityText(snapshots[index], timeline.nameOf)}`}
+      actions={actions}
       isOpen={lane.id === open}
+      onClose={() => onOpen(null)}
     />
   ));
 }
@@ -35,17 +39,15 @@ export function PeerSheets(props: {
 function PeerSheet(props: {
   readonly lane: Lane;
   readonly snapshot: PeerSnapshot | undefined;
+  readonly title: string;
   readonly actions: PeerActions;
-  readonly nameOf: NameOf;
   readonly isOpen: boolean;
   readonly onClose: () => void;
 }) {
-  const { actions, isOpen, lane, snapshot, nameOf, onClose } = props;
+  const { actions, isOpen, lane, snapshot, title, onClose } = props;
   const draft = usePeerDraft(actions.proposal);
-  const leader = snapshot?.status?.leader ?? null;
-  const doing = texts.doing(snapshot?.doing ?? 'gone', leader === null ? null : nameOf(leader));
   return (
-    <BottomSheet title={`${lane.name} ${doing}`} isOpen={isOpen} onClose={onClose}>
+    <BottomSheet title={title} isOpen={isOpen} onClose={onClose}>
       {draft.text !== null && (
         <PeerMessageForm
           name={lane.name}

@@ -1,34 +1,22 @@
 /** The phone layout: one panel at a time, with all controls at the bottom. */
 import './phone.css';
 import { Tabs } from '@base-ui/react/tabs';
-import {
-  ArrowRightLeft,
-  BookOpen,
-  ListOrdered,
-  type LucideIcon,
-  Menu,
-  MessagesSquare,
-  Users,
-} from 'lucide-react';
+import { ArrowRightLeft, BookOpen, ListOrdered, Menu, MessagesSquare, Users } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { IconButton } from '../../../renderer/ui/icon-button.tsx';
 import type { PeerId } from '../../../shared/model.ts';
-import type { PeerSnapshot } from '../../../shared/trace/peer-snapshot.ts';
-import type { TracedFrame } from '../../../shared/trace/timeline.ts';
 import { verdictAt } from '../../../shared/trace/timeline.ts';
-import type { Language } from '../../../shared/i18n/texts.ts';
 import { FrameCaption } from '../caption.tsx';
 import { StepButtons } from '../controls.tsx';
 import { FreePlayCard } from '../free-card.tsx';
 import { LessonCard, LessonSteps } from '../lesson-card.tsx';
-import { type NameOf, texts } from '../../i18n/index.ts';
+import { texts } from '../../i18n/index.ts';
 import { usePlaygroundSession, usePlaygroundState } from '../use-view.ts';
 import { PeerCircle } from '../../views/circle.tsx';
-import type { PeerActions } from '../../views/diagram/lane-head.tsx';
 import { LogColumns } from '../../views/log-columns.tsx';
 import { SideTabs } from '../../views/side-tabs.tsx';
 import { SpaceTimeDiagram } from '../../views/diagram/space-time.tsx';
-import type { DiagramOptions } from '../../views/diagram/use-diagram.ts';
+import type { PaneProps } from '../../views/stage.tsx';
 import { VerdictBadge } from '../../views/verdict.tsx';
 import { PhoneGuide } from './guide.tsx';
 import { MoreSheet } from './more-sheet.tsx';
@@ -40,27 +28,15 @@ const PARTS = {
   diagram: ArrowRightLeft,
   logs: ListOrdered,
   story: MessagesSquare,
-} as const satisfies Record<string, LucideIcon>;
+};
 
 type Part = keyof typeof PARTS;
 
-interface Props {
-  readonly snapshots: readonly (PeerSnapshot | undefined)[];
-  readonly actions: PeerActions | null;
-  readonly choice: DiagramOptions;
-  readonly explained: TracedFrame | undefined;
-  readonly nameOf: NameOf;
-  readonly onPick: (frame: number) => void;
-  readonly onDrag: (frame: number) => void;
-  readonly onLanguage: (language: Language) => void;
-}
-
-export function PhonePage(props: Props) {
+export function PhonePage(props: Pick<PaneProps, 'actions' | 'choice' | 'snapshots'>) {
+  const { actions, choice, snapshots } = props;
   const session = usePlaygroundSession();
-  const { actions, choice, explained, snapshots, nameOf, onDrag, onLanguage, onPick } = props;
-  const view = usePlaygroundState((all) => all);
-  const { at, isPlaying, isRecorded, picked, timeline, run } = view;
-  const seen = { timeline, since: run.since, at, nameOf, picked, onPick };
+  const { at, isPlaying, isRecorded, picked, timeline, run } = usePlaygroundState();
+  const seen = { timeline, since: run.since, at, picked, onPick: session.pick };
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
   const [isMore, setIsMore] = useState(false);
@@ -84,7 +60,7 @@ export function PhonePage(props: Props) {
       <main className="phone-main">
         <Tabs.Panel className="phone-part phone-peers" value="peers">
           <PeerCircle {...seen} snapshots={snapshots} onPeer={setPeer} />
-          <PhoneGuide nameOf={nameOf} />
+          <PhoneGuide />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="lesson">
           {run.lesson === null ? <FreePlayCard /> : <LessonCard />}
@@ -95,17 +71,17 @@ export function PhonePage(props: Props) {
             filter={choice.filter}
             zoom={choice.zoom}
             isPhone
-            onDrag={onDrag}
+            onDrag={session.lose}
             head={({ id, name }) => (
               <button type="button" onClick={() => setPeer(id)}>
                 {name}
               </button>
             )}
           />
-          <FrameCaption frame={explained} nameOf={nameOf} />
+          <FrameCaption />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="logs">
-          <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={nameOf} />
+          <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={timeline.nameOf} />
           <VerdictBadge judgement={verdictAt(timeline, at)} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
@@ -127,17 +103,8 @@ export function PhonePage(props: Props) {
           })}
         </Tabs.List>
       </nav>
-      {actions !== null && (
-        <PeerSheets
-          lanes={timeline.lanes}
-          snapshots={snapshots}
-          actions={actions}
-          nameOf={nameOf}
-          open={peer}
-          onClose={() => setPeer(null)}
-        />
-      )}
-      <MoreSheet isOpen={isMore} onClose={() => setIsMore(false)} onLanguage={onLanguage} />
+      <PeerSheets snapshots={snapshots} actions={actions} open={peer} onOpen={setPeer} />
+      <MoreSheet isOpen={isMore} onClose={() => setIsMore(false)} />
     </Tabs.Root>
   );
 }

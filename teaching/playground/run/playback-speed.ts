@@ -1,6 +1,5 @@
 /** Adaptive playback speed: slow while frames are in flight, faster while the group is idle. */
 import { type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
-import { framesBetween } from '../../views/frames-between.ts';
 
 /** Speed-up factor while the group is idle. */
 const HURRY = 14;
@@ -29,9 +28,7 @@ export function playbackRateAt(timeline: TraceTimeline, at: number, speed: numbe
 }
 
 /** Whether a frame with new information is in flight. */
-function isUnderWay({ frames }: TraceTimeline, at: number): boolean {
-  for (const frame of framesBetween(frames, at - 200, at)) {
-    if (!frame.isQuiet && (frame.end === null || frame.end.at > at)) return true;
-  }
-  return false;
+function isUnderWay(timeline: TraceTimeline, at: number): boolean {
+  const recent = timeline.framesSent(at - 200, at);
+  return recent.some(({ end, isQuiet }) => !isQuiet && (end === null || end.at > at));
 }

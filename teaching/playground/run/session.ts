@@ -3,16 +3,12 @@
  * free. An action in the past branches the run: it is simulated again up to that time and continues from there.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Language } from '../../../shared/i18n/texts.ts';
 import type { PeerId } from '../../../shared/model.ts';
-import {
-  type TracedFrame,
-  TraceTimeline,
-  partitionPoint,
-  snapshotAt,
-} from '../../../shared/trace/timeline.ts';
+import { type TracedFrame, TraceTimeline, snapshotAt } from '../../../shared/trace/timeline.ts';
 import type { SimAction, Operation } from '../../../shared/sim/operations.ts';
 import { InteractiveRun } from '../../../shared/sim/interactive.ts';
-import { texts } from '../../i18n/index.ts';
+import { setTeachingLanguage, teachingLanguage, texts } from '../../i18n/index.ts';
 import { READING_SPEED, DEFAULT_PLAYBACK_SPEED, playbackRateAt } from './playback-speed.ts';
 import { type Lesson, type LessonId, SETTLED_MS, type LessonAction, tour } from '../tour.ts';
 
@@ -47,6 +43,7 @@ export interface PlaygroundState {
   readonly isRecorded: boolean;
   /** The undo stack: the run before each action, the newest last. */
   readonly undoable: readonly Past[];
+  readonly language: Language;
 }
 
 interface Past {
@@ -70,27 +67,28 @@ export const SPEEDS = [READING_SPEED, DEFAULT_PLAYBACK_SPEED, 0.2, 1] as const;
 export class PlaygroundSession {
   readonly store: StoreApi<PlaygroundState>;
   /** Null for a recording. */
-  #play: InteractiveRun | null;
+  #play: InteractiveRun | null = null;
   /** When Play was last pressed. Playback continues for a while after that, even if the group is idle. */
   #playedFrom = 0;
 
   constructor(run: PlaygroundRun) {
-    const { play, timeline } = playTo(run, run.since);
-    this.#play = play;
     this.store = createStore<PlaygroundState>(() => ({
-      ...shown(run, play, timeline),
+      ...this.#simulate(run, run.since),
       ...STILL,
       speed: DEFAULT_PLAYBACK_SPEED,
       undoable: [],
+      language: teachingLanguage,
     }));
   }
 
   /** Replaces the current run. */
   show(run: PlaygroundRun, at = run.since): void {
-    const { play, timeline } = playTo(run, Math.max(at, run.since));
-    this.#play = play;
     this.#playedFrom = 0;
-    this.store.setState({ ...shown(run, play, timeline), ...STILL, undoable: [] });
+    this.store.setState({
+      ...this.#simulate(run, Math.max(at, run.since)),
+      ...STILL,
+      undoable: [],
+    });
   }
 
   /** Replaces the current run with a recording. */
@@ -169,10 +167,7 @@ export class PlaygroundSession {
     const { run, at } = this.store.getState();
     const last = run.acts.at(-1);
     if (last?.act.kind !== 'split' || last.at < at) return;
-    const before = { ...run, acts: run.acts.slice(0, -1) };
-    const { play, timeline } = playTo(before, last.at);
-    this.#play = play;
-    this.store.setState(shown(before, play, timeline));
+    this.store.setState(this.#simulate({ ...run, acts: run.acts.slice(0, -1) }, last.at));
   }
 
   /** Drops a frame. If it was already delivered, the run branches from before its delivery. */
@@ -201,14 +196,14 @@ export class PlaygroundSession {
     while (play !== null && (timeline.stops.at(-1) ?? 0) <= at && play.nextAt <= limit) {
       play.runTo(play.nextAt);
     }
-    const next = timeline.stops[partitionPoint(timeline.stops, (stop) => stop > at)];
+    const next = timeline.stopAfter(at);
     const isCalm = next === undefined;
     this.#update(next ?? limit, { ...STILL, isHeld: !isCalm, isCalm });
   };
 
   readonly stepBack = (): void => {
     const { timeline, at, run } = this.store.getState();
-    this.go(timeline.stops[partitionPoint(timeline.stops, (stop) => stop >= at) - 1] ?? run.since);
+    this.go(timeline.stopBefore(at) ?? run.since);
     this.store.setState({ isHeld: true });
   };
 
@@ -220,6 +215,14 @@ export class PlaygroundSession {
 
   setSpeed(speed: number): void {
     this.store.setState({ speed });
+  }
+
+  setLanguage(language: Language): void {
+    setTeachingLanguage(language);
+    this.store.setState({ language });
+    // The tour's sample messages are localised too.
+    const { lesson } = this.store.getState().run;
+    if (lesson !== null) this.show(lessonRun(lesson));
   }
 
   readonly pick = (picked: number | null): void => {
@@ -254,11 +257,24 @@ export class PlaygroundSession {
     const at = Math.ceil(seen * 1_000) / 1_000;
     if (at < this.#play.now) {
       const acts = run.acts.filter((operation) => operation.at <= at);
-      const { play, timeline } = playTo({ ...run, acts }, at);
-      this.#play = play;
-      this.store.setState(shown({ ...run, acts }, play, timeline));
+      this.store.setState(this.#simulate({ ...run, acts }, at));
     } else this.#update(at, {});
     return { play: this.#play, at };
+  }
+
+  /** Replaces the simulation with one of this run, from its start up to `until`. Returns the state that shows it. */
+  #simulate(run: PlaygroundRun, until: number) {
+    const timeline = new TraceTimeline();
+    const names = texts.names.slice(0, run.peers);
+    const play = new InteractiveRun({ seed: run.seed, names }, timeline.see);
+    for (const { at, act } of run.acts) {
+      if (at > until) break;
+      play.runTo(at);
+      play.act(act);
+    }
+    play.runTo(until);
+    this.#play = play;
+    return { run, timeline, at: play.now, end: play.now, isRecorded: false };
   }
 }
 
@@ -267,40 +283,14 @@ export function frameToDrop(
   { seq, to }: Extract<LessonAction, { kind: 'lose' }>,
   { timeline, run }: Pick<PlaygroundState, 'timeline' | 'run'>,
 ): TracedFrame | undefined {
-  const first = timeline.firstFrameFrom(run.since);
-  return timeline.frames
-    .slice(first)
+  return timeline
+    .framesSent(run.since)
     .find(
       ({ content, to: receiver }) =>
         receiver === to &&
         content.kind === 'accept' &&
         content.cells.some((cell) => cell.seq === seq),
     );
-}
-
-function shown(
-  run: PlaygroundRun,
-  play: InteractiveRun,
-  timeline: TraceTimeline,
-): Pick<PlaygroundState, 'run' | 'timeline' | 'at' | 'end' | 'isRecorded'> {
-  const { now } = play;
-  return { run, timeline, at: now, end: now, isRecorded: false };
-}
-
-/** Simulates a run from its start. */
-function playTo(
-  { peers, seed, acts }: PlaygroundRun,
-  until: number,
-): { play: InteractiveRun; timeline: TraceTimeline } {
-  const timeline = new TraceTimeline();
-  const play = new InteractiveRun({ seed, names: texts.names.slice(0, peers) }, timeline.see);
-  for (const { at, act } of acts) {
-    if (at > until) break;
-    play.runTo(at);
-    play.act(act);
-  }
-  play.runTo(until);
-  return { play, timeline };
 }
 
 /** A lesson's initial run. */

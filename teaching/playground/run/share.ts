@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
+import { parseJson } from '../../../shared/util/parse-json.ts';
 import type { PlaygroundRun } from './session.ts';
 
 /** Peers that fit on the page. */
@@ -25,9 +26,7 @@ const act = v.variant('kind', [
     power: v.literal(false),
     survivors: v.literal(0),
   }),
-  v.strictObject({ kind: v.literal('start'), host }),
-  v.strictObject({ kind: v.literal('pause'), host }),
-  v.strictObject({ kind: v.literal('resume'), host }),
+  v.strictObject({ kind: v.picklist(['start', 'pause', 'resume']), host }),
   v.strictObject({
     kind: v.literal('split'),
     sides: v.pipe(v.array(v.array(host)), v.maxLength(2)),
@@ -67,12 +66,8 @@ export function serializeRun({ run, at }: SharedRun): string {
 
 /** Null if the text is not a valid run. */
 export function parseRun(json: string): SharedRun | null {
-  try {
-    const result = v.safeParse(shared, JSON.parse(json));
-    return result.success && isInOrder(result.output.run.acts) ? result.output : null;
-  } catch {
-    return null;
-  }
+  const result = v.safeParse(shared, parseJson(json));
+  return result.success && isInOrder(result.output.run.acts) ? result.output : null;
 }
 
 function isInOrder(acts: readonly { readonly at: number }[]): boolean {

@@ -1,5 +1,5 @@
 /** The frames of the visible time range, as arrows between lanes. */
-import { type TracedFrame, partitionPoint } from '../../../shared/trace/timeline.ts';
+import type { TracedFrame } from '../../../shared/trace/timeline.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
 import { Arrow } from './arrow.tsx';
@@ -13,21 +13,11 @@ const GAP = 9;
 
 export function Arrows({ scene }: { readonly scene: DiagramContext }) {
   const { timeline, since, labels, axis, filter, room, window } = scene;
-  const { frames } = timeline;
-  const arrows = [];
   labels.begin(axis, room);
-  const first = partitionPoint(
-    frames,
-    ({ sentAt }) => sentAt >= Math.max(since, window.from - FRAME_LATENCY_MAX_MS),
-  );
-  for (let i = first; i < frames.length; i++) {
-    const frame = frames[i] as TracedFrame;
-    if (frame.sentAt > window.to) break;
-    if (!isFrameShown(frame, filter)) continue;
-    if (frame.end !== null && frame.end.at < window.from) continue;
-    arrows.push(arrowOf(frame, scene));
-  }
-  return arrows;
+  return timeline
+    .framesSent(Math.max(since, window.from - FRAME_LATENCY_MAX_MS), window.to)
+    .filter((frame) => isFrameShown(frame, filter) && (frame.end?.at ?? Infinity) >= window.from)
+    .map((frame) => arrowOf(frame, scene));
 }
 
 function arrowOf(frame: TracedFrame, scene: DiagramContext) {
@@ -75,12 +65,12 @@ export function frameProgress({ sentAt, due, end }: TracedFrame, at: number): nu
  */
 function wordsOf(
   { number, content, isQuiet }: TracedFrame,
-  { letter, nameOf, labels, room, zoom }: DiagramContext,
+  { letter, labels, room, timeline, zoom }: DiagramContext,
   line: ArrowSegment,
   whole: number,
 ): { readonly words: string; readonly wordsAt: number; readonly isCrowded?: boolean } {
   const letters = Math.floor((Math.min(room, whole) - 20) / letter);
-  const text = texts.frameLabel(content, nameOf);
+  const text = texts.frameLabel(content, timeline.nameOf);
   if (isQuiet || letters < 4 || zoom < 1) return { words: '', wordsAt: 0.5 };
   const words = truncateWithEllipsis(text, letters);
   const halfWidth = (words.length * letter) / 2;

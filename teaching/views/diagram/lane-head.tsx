@@ -47,7 +47,6 @@ export const LaneHead = memo(function LaneHead(props: Props) {
   const { lane, snapshot, colour, nameOf, size, actions } = props;
   const draft = usePeerDraft(() => actions?.proposal() ?? '');
   const doing = snapshot?.doing ?? 'gone';
-  const leader = snapshot?.status?.leader ?? null;
   const buttonFor = ({ word, label, icon: Icon, isOn = false, perform }: PeerAction) => (
     <button
       key={word}
@@ -72,9 +71,7 @@ export const LaneHead = memo(function LaneHead(props: Props) {
           <span className="lane-number" title={texts.peer(lane.id)}>
             {lane.id}
           </span>
-          <span className="lane-doing">
-            {texts.doing(doing, leader === null ? null : nameOf(leader))}
-          </span>
+          <span className="lane-doing">{activityText(snapshot, nameOf)}</span>
         </div>
       </div>
       {actions !== null && (
@@ -100,6 +97,12 @@ export const LaneHead = memo(function LaneHead(props: Props) {
     </div>
   );
 });
+
+/** What a peer is doing, in words: “leads”, “follows Cleo”. */
+export function activityText(snapshot: PeerSnapshot | undefined, nameOf: NameOf): string {
+  const leader = snapshot?.status?.leader ?? null;
+  return texts.doing(snapshot?.doing ?? 'gone', leader === null ? null : nameOf(leader));
+}
 
 /** A peer that is down or frozen cannot send. */
 export function canPeerSend(snapshot: PeerSnapshot | undefined): boolean {

@@ -1,6 +1,5 @@
 /** A peer's lifeline, showing its activity and its side of a partition over time. */
-import type { Lane } from '../../../shared/trace/timeline.ts';
-import { partitionPoint } from '../../../shared/trace/timeline.ts';
+import { type Lane, partitionPoint } from '../../../shared/trace/timeline.ts';
 import type { DiagramContext } from './scene.ts';
 
 export function LaneLine({ scene, lane }: { readonly scene: DiagramContext; readonly lane: Lane }) {
