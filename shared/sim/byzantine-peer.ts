@@ -57,7 +57,7 @@ interface ReceivedFrame {
 }
 
 /** The kinds of reply to each kind of frame. */
-const ANSWERS: { readonly [K in Kind]?: readonly Kind[] } = {
+const REPLY_KINDS: { readonly [K in Kind]?: readonly Kind[] } = {
   election: ['answer', 'support', 'refuse'],
   prepare: ['promise', 'reject'],
   coordinator: ['reject', 'submit'],
@@ -72,17 +72,17 @@ const ANSWERS: { readonly [K in Kind]?: readonly Kind[] } = {
 export class ByzantinePeer {
   readonly #seen = new Map<Kind, ProtocolMessage[]>();
   /** The latest request received. */
-  #question: ReceivedFrame | null = null;
+  #request: ReceivedFrame | null = null;
   /** The latest unanswered FETCH. */
   #fetch: ReceivedFrame | null = null;
   /** The seq at which this peer last claimed to have forked the group. */
-  goneOnFrom: Seq = 1;
+  claimedForkSeq: Seq = 1;
 
   /** Records a received frame. */
-  hear(question: ReceivedFrame): void {
-    this.track(question.message);
-    if (question.message.kind in ANSWERS) this.#question = question;
-    if (question.message.kind === 'fetch') this.#fetch = question;
+  hear(request: ReceivedFrame): void {
+    this.track(request.message);
+    if (request.message.kind in REPLY_KINDS) this.#request = request;
+    if (request.message.kind === 'fetch') this.#fetch = request;
   }
 
   /** Remembers a frame that was received, or honestly sent, for later mutation or replay. */
@@ -98,13 +98,13 @@ export class ByzantinePeer {
     const fetch = this.#fetch;
     this.#fetch = null;
     for (;;) {
-      const question = fetch ?? (random.chance(0.5) ? this.#question : null);
-      const answers = question === null ? undefined : ANSWERS[question.message.kind];
+      const request = fetch ?? (random.chance(0.5) ? this.#request : null);
+      const answers = request === null ? undefined : REPLY_KINDS[request.message.kind];
       const kind = random.pick(answers ?? KINDS);
-      const fancy = new FieldFuzzer(random, knowledge, question?.message ?? null);
-      const message = this.#tell(kind, random, fancy);
-      const to = question?.from ?? random.pick(knowledge.ids);
-      const frame = isBeyondLimits(message, to, knowledge) ? null : inBytes(message);
+      const fuzzer = new FieldFuzzer(random, knowledge, request?.message ?? null);
+      const message = this.#fabricate(kind, random, fuzzer);
+      const to = request?.from ?? random.pick(knowledge.ids);
+      const frame = isBeyondLimits(message, to, knowledge) ? null : encodeIfValid(message);
       if (frame !== null) return { to, frame };
     }
   }
@@ -115,8 +115,8 @@ export class ByzantinePeer {
   }
 
   /** A frame that keeps all, most or none of the fields of a real one. */
-  #tell(kind: Kind, random: Random, fancy: FieldFuzzer): ProtocolMessage {
-    const invented = INVENT[kind](fancy);
+  #fabricate(kind: Kind, random: Random, fuzzer: FieldFuzzer): ProtocolMessage {
+    const invented = GENERATORS[kind](fuzzer);
     const seen = this.#seen.get(kind);
     // The requester awaits these entries, and would ignore a replayed reply.
     if (seen === undefined || kind === 'entries') return invented;
@@ -180,7 +180,7 @@ function isIn(inspection: Inspection, { seq, hash }: Entry): boolean {
 }
 
 /** Encodes a frame; null if the decoder would reject it. */
-function inBytes(message: ProtocolMessage): Uint8Array | null {
+function encodeIfValid(message: ProtocolMessage): Uint8Array | null {
   try {
     const frame = encodeMessage(message);
     return decodeMessage(frame).ok ? frame : null;
@@ -189,8 +189,8 @@ function inBytes(message: ProtocolMessage): Uint8Array | null {
   }
 }
 
-const INVENT: {
-  readonly [K in Kind]: (fancy: FieldFuzzer) => Extract<ProtocolMessage, { kind: K }>;
+const GENERATORS: {
+  readonly [K in Kind]: (fuzzer: FieldFuzzer) => Extract<ProtocolMessage, { kind: K }>;
 } = {
   heartbeat: (f) => ({
     kind: 'heartbeat',
@@ -199,8 +199,8 @@ const INVENT: {
     epoch: f.epoch(),
     run: f.random.chance(0.5) ? null : f.run(),
     last: f.position(),
-    ...f.markAndHash(),
-    hears: f.random.chance(0.3) ? [] : f.some(f.knowledge.ids),
+    ...f.commitAndHash(),
+    hears: f.random.chance(0.3) ? [] : f.subsetOf(f.knowledge.ids),
     knowsYou: f.random.chance(0.5),
     synchronising: f.random.chance(0.6) ? null : f.seq(),
     leaving: f.random.chance(0.2),
@@ -210,10 +210,10 @@ const INVENT: {
   }),
   election: (f) => ({ kind: 'election', round: f.seq(), last: f.position(), voterSet: f.voters() }),
   answer: (f) => ({ kind: 'answer', round: f.round() }),
-  support: (f) => ({ kind: 'support', round: f.round(), ...f.view() }),
+  support: (f) => ({ kind: 'support', round: f.round(), ...f.logSummary() }),
   refuse: (f) => ({ kind: 'refuse', round: f.round(), leader: f.id() }),
   prepare: (f) => ({ kind: 'prepare', epoch: f.epoch() }),
-  promise: (f) => ({ kind: 'promise', epoch: f.epoch(), ...f.view() }),
+  promise: (f) => ({ kind: 'promise', epoch: f.epoch(), ...f.logSummary() }),
   reject: (f) => ({
     kind: 'reject',
     epoch: f.epoch(),
@@ -249,25 +249,28 @@ const INVENT: {
   join: (f) => ({ kind: 'join', member: f.member() }),
   'join-refused': () => ({ kind: 'join-refused', code: 'ID_TAKEN' }),
   leave: () => ({ kind: 'leave' }),
-  addresses: (f) => ({ kind: 'addresses', members: f.some([f.member(), f.member(), f.member()]) }),
+  addresses: (f) => ({
+    kind: 'addresses',
+    members: f.subsetOf([f.member(), f.member(), f.member()]),
+  }),
 };
 
-const KINDS = Object.keys(INVENT) as Kind[];
+const KINDS = Object.keys(GENERATORS) as Kind[];
 
 /** Fuzzer for frame fields: mostly near the true values, sometimes far off. */
 class FieldFuzzer {
   readonly random: Random;
   readonly knowledge: Knowledge;
   /** The request being answered, if any. */
-  readonly #question: ProtocolMessage | null;
+  readonly #request: ProtocolMessage | null;
 
-  constructor(random: Random, knowledge: Knowledge, question: ProtocolMessage | null) {
+  constructor(random: Random, knowledge: Knowledge, request: ProtocolMessage | null) {
     this.random = random;
     this.knowledge = knowledge;
-    this.#question = question;
+    this.#request = request;
   }
 
-  some<T>(list: readonly T[]): T[] {
+  subsetOf<T>(list: readonly T[]): T[] {
     return list.filter(() => this.random.chance(0.6));
   }
 
@@ -279,9 +282,9 @@ class FieldFuzzer {
   epoch(): Epoch {
     const { promised, last } = this.knowledge.inspection;
     const { random } = this;
-    const question = this.#question;
-    const isAsked = question?.kind === 'prepare' || question?.kind === 'accept';
-    if (isAsked && random.chance(0.7)) return question.epoch;
+    const request = this.#request;
+    const isAsked = request?.kind === 'prepare' || request?.kind === 'accept';
+    if (isAsked && random.chance(0.7)) return request.epoch;
     const { number } = random.pick([promised, last.epoch]);
     const leader = random.pick([promised.leader, this.id()]);
     const far = random.chance(0.1);
@@ -299,9 +302,9 @@ class FieldFuzzer {
 
   /** The round or request number of the request being answered. */
   round(): number {
-    const question = this.#question;
-    if (question?.kind === 'election') return question.round;
-    return question?.kind === 'fetch' ? question.request : this.random.between(0, 30);
+    const request = this.#request;
+    if (request?.kind === 'election') return request.round;
+    return request?.kind === 'fetch' ? request.request : this.random.between(0, 30);
   }
 
   time(): number {
@@ -319,7 +322,7 @@ class FieldFuzzer {
       : Uint8Array.from({ length: 32 }, () => this.random.below(256));
   }
 
-  markAndHash(): { readonly commitIndex: Seq; readonly commitHash: Uint8Array } {
+  commitAndHash(): { readonly commitIndex: Seq; readonly commitHash: Uint8Array } {
     const commitIndex = this.seq();
     return { commitIndex, commitHash: this.hash(commitIndex) };
   }
@@ -341,14 +344,14 @@ class FieldFuzzer {
 
   voters(): readonly Member[] {
     const { self, inspection } = this.knowledge;
-    const voterSet = this.some([...(inspection.voterSets.at(-1)?.voters ?? []), this.member()]);
+    const voterSet = this.subsetOf([...(inspection.voterSets.at(-1)?.voters ?? []), this.member()]);
     const byId = new Map(
-      (voterSet.length === 0 ? [self] : voterSet).map((each) => [each.id, each]),
+      (voterSet.length === 0 ? [self] : voterSet).map((voter) => [voter.id, voter]),
     );
     return [...byId.values()].sort((a, b) => a.id - b.id);
   }
 
-  view(): LogSummary {
+  logSummary(): LogSummary {
     const voterSets = this.random.chance(0.7) ? [this.voters()] : [this.voters(), this.voters()];
     return { last: this.position(), commitIndex: this.seq(), voterSets };
   }
@@ -403,10 +406,10 @@ class FieldFuzzer {
   batch(): { readonly prev: Position; readonly entries: readonly Entry[] } {
     const { inspection } = this.knowledge;
     const { random } = this;
-    const question = this.#question;
-    const from = question?.kind === 'fetch' ? question.after.seq : inspection.last.seq;
+    const request = this.#request;
+    const from = request?.kind === 'fetch' ? request.after.seq : inspection.last.seq;
     // Possibly start before the requested position, so that the rest would overwrite existing entries.
-    const earlier = question?.kind === 'fetch' && random.chance(0.5) ? 0 : random.below(6);
+    const earlier = request?.kind === 'fetch' && random.chance(0.5) ? 0 : random.below(6);
     const before = inspection.entryAt(Math.max(1, from - earlier));
     if (before === undefined) return { prev: this.position(), entries: [] };
     const entries: Entry[] = [];

@@ -42,7 +42,7 @@ export interface SubmittedMessage {
 /** The order of one provisional run, as far as any peer has emitted it. */
 interface ObservedRun {
   readonly ids: Map<number, MessageId>;
-  readonly places: Map<MessageId, number>;
+  readonly positions: Map<MessageId, number>;
 }
 
 /** Holds the reference history and checks every peer against it. */
@@ -185,8 +185,8 @@ export class Checkers {
     const canonical = this.canonical[entry.seq - 1];
     if (canonical === undefined) this.#extend(host, entry);
     else if (canonical !== entry && !isSame(canonical, entry)) {
-      const [mine, final] = [entry, canonical].map((each) => describeEntry(each));
-      violated('agreement', `host ${host.name} delivers ${mine}, but ${final} is final`);
+      const [delivered, final] = [describeEntry(entry), describeEntry(canonical)];
+      violated('agreement', `host ${host.name} delivers ${delivered}, but ${final} is final`);
     }
   }
 
@@ -332,42 +332,42 @@ export class Checkers {
     switch (message.kind) {
       case 'promise':
       case 'prepare':
-        this.#needPromise(host, message.epoch, message.kind);
+        this.#checkPromiseStored(host, message.epoch, message.kind);
         break;
       case 'coordinator':
         if (message.lead.kind === 'established') {
-          this.#needPromise(host, message.lead.epoch, message.kind);
+          this.#checkPromiseStored(host, message.lead.epoch, message.kind);
         }
         break;
       case 'ack':
-        this.#needPromise(host, message.epoch, message.kind);
+        this.#checkPromiseStored(host, message.epoch, message.kind);
         if (host.disk.log.length < message.seq) {
           violated('stored-before-sent', `host ${host.name} acks ${message.seq} too early`);
         }
         break;
       case 'submit':
       case 'tentative':
-        this.#needOwn(host, message.messages);
+        this.#checkOwnMessagesStored(host, message.messages);
         break;
       case 'accept':
-        this.#needPromise(host, message.epoch, message.kind);
-        this.#needOwn(host, message.entries);
+        this.#checkPromiseStored(host, message.epoch, message.kind);
+        this.#checkOwnMessagesStored(host, message.entries);
         break;
       case 'entries':
-        this.#needOwn(host, message.entries);
+        this.#checkOwnMessagesStored(host, message.entries);
         break;
       default:
         break;
     }
   }
 
-  #needPromise(host: Host, epoch: Epoch, what: string): void {
+  #checkPromiseStored(host: Host, epoch: Epoch, what: string): void {
     if (compareEpochs(host.disk.promised, epoch) < 0) {
       violated('stored-before-sent', `host ${host.name}: ${what} before its promise is on disk`);
     }
   }
 
-  #needOwn(host: Host, messages: readonly Message[]): void {
+  #checkOwnMessagesStored(host: Host, messages: readonly Message[]): void {
     for (const message of messages) {
       if (message.author !== host.self.key) continue;
       // A message from a lost data folder no longer counts as this peer's own.
@@ -413,14 +413,14 @@ export class Checkers {
     // A Byzantine leader may give each follower a different order.
     if (this.#hosts.some(({ id, liar }) => liar !== null && id === role.run.leader)) return;
     const name = `${role.run.leader}.${role.run.nonce}.${role.run.counter}`;
-    const run: ObservedRun = this.#runs.get(name) ?? { ids: new Map(), places: new Map() };
+    const run: ObservedRun = this.#runs.get(name) ?? { ids: new Map(), positions: new Map() };
     this.#runs.set(name, run);
-    if ((run.ids.get(n) ?? id) !== id || (run.places.get(id) ?? n) !== n) {
+    if ((run.ids.get(n) ?? id) !== id || (run.positions.get(id) ?? n) !== n) {
       violated('provisional-order', `host ${host.name} has ${id} at ${n} in run ${name}`);
     }
-    if (run.places.has(id)) return;
+    if (run.positions.has(id)) return;
     run.ids.set(n, id);
-    run.places.set(id, n);
+    run.positions.set(id, n);
     if (role.kind !== 'leading-provisionally' || after === null) return;
     if (
       inspection.pendingMessage(after) !== undefined &&

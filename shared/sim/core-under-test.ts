@@ -12,11 +12,11 @@ export interface CoreUnderTest {
   /** Creates entry 1 of a group of one. */
   readonly found: typeof foundGroup;
   /** Whether the node stops when the holder of `key` refuses it; by default, if that peer has been a voter. */
-  readonly mayStop?: (key: PeerKey, self: PeerKey, known: Known) => boolean;
+  readonly mayStop?: (key: PeerKey, self: PeerKey, known: KnownPeers) => boolean;
 }
 
 /** The peer's stored records of other peers. */
-export type Known = ReadonlyMap<PeerKey, KnownPeer>;
+export type KnownPeers = ReadonlyMap<PeerKey, KnownPeer>;
 
 /** The core that the app runs. */
 export const realCore: CoreUnderTest = { create: (start) => new Replica(start), found: foundGroup };

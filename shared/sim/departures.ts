@@ -12,31 +12,30 @@ export interface SimDeparture {
   readonly who: PeerKey;
 }
 
-/** All departures and removals of one run. */
 export class SimDepartures {
-  readonly #said = new Map<MessageId, SimDeparture>();
+  readonly #byMessage = new Map<MessageId, SimDeparture>();
 
   /** Registers the meaning of a message. */
   track(id: MessageId, departure: SimDeparture): void {
-    this.#said.set(id, departure);
+    this.#byMessage.set(id, departure);
   }
 
   /** The key that this message removes, if any. */
   removedBy(id: MessageId): PeerKey | null {
-    const departure = this.#said.get(id);
+    const departure = this.#byMessage.get(id);
     return departure?.kind === 'removal' ? departure.who : null;
   }
 
   /** Loads the departures on a starting process's disk. */
   onStart(host: Host): void {
-    const stored = [...this.#said].filter(([id]) => host.disk.holds(id));
+    const stored = [...this.#byMessage].filter(([id]) => host.disk.holds(id));
     host.departures = stored.map(([, departure]) => departure);
   }
 
   /** Applies the departures among these messages; true if any is new to the host. */
   hear(host: Host, messages: readonly Pick<Message, 'id'>[]): boolean {
-    if (this.#said.size === 0) return false;
-    const news = messages.flatMap(({ id }) => this.#said.get(id) ?? []);
+    if (this.#byMessage.size === 0) return false;
+    const news = messages.flatMap(({ id }) => this.#byMessage.get(id) ?? []);
     const unheard = news.filter((departure) => !host.departures.includes(departure));
     if (unheard.length === 0) return false;
     host.departures = [...host.departures, ...unheard];
@@ -45,7 +44,9 @@ export class SimDepartures {
 
   /** True if the departure of `who` is final. */
   isFinal(who: PeerKey, { finalIds }: Pick<Checkers, 'finalIds'>): boolean {
-    return [...this.#said].some(([id, departure]) => departure.who === who && finalIds.has(id));
+    return [...this.#byMessage].some(
+      ([id, departure]) => departure.who === who && finalIds.has(id),
+    );
   }
 
   /**
@@ -53,7 +54,7 @@ export class SimDepartures {
    * persisting it, it never happened.
    */
   goneFrom(hosts: readonly Host[]): ReadonlySet<PeerKey> {
-    const said = [...this.#said];
+    const said = [...this.#byMessage];
     const departed = new Set(
       said.flatMap(([, { kind, who }]) => (kind === 'departure' ? [who] : [])),
     );

@@ -19,7 +19,6 @@ export class EventQueue<T extends Timed> {
   readonly #heap: T[] = [];
   #orders = 0;
 
-  /** Number of scheduled items. */
   get size(): number {
     return this.#heap.length;
   }

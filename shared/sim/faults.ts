@@ -20,22 +20,21 @@ function isQuorumAlone({ id }: Host, disk: Disk): boolean {
 }
 
 /** Once there are this many hosts, a Byzantine peer stops creating identities: each adds a host, which slows the simulation. */
-const MACHINES_MAX = 16;
+const HOSTS_MAX = 16;
 
 type Trap = Extract<SimAction, { kind: 'trap' }>;
 
 /** An armed trap: a fault that a matching frame triggers. */
-interface SetTrap {
+interface ArmedTrap {
   readonly trap: Trap;
-  left: number;
+  framesLeft: number;
 }
 
-/** Injects the faults of one run. */
 export class FaultInjector {
   readonly #sim: Simulation;
   /** Schedules a follow-up operation. */
   readonly #follow: (operation: Operation) => void;
-  #traps: SetTrap[] = [];
+  #traps: ArmedTrap[] = [];
   /** The first peer to remove another; no other may. Mutual removals are resolved by the records, not by the core. */
   #admin: PeerKey | null = null;
   readonly #departed = new Set<PeerKey>();
@@ -49,10 +48,10 @@ export class FaultInjector {
     const sim = this.#sim;
     switch (act.kind) {
       case 'block':
-        this.#eachDirection(act, (direction) => sim.network.block(direction, act));
+        this.#forEachDirection(act, (direction) => sim.network.block(direction, act));
         return;
       case 'unblock':
-        this.#eachDirection(act, (direction) => sim.network.unblock(direction));
+        this.#forEachDirection(act, (direction) => sim.network.unblock(direction));
         return;
       case 'split':
         this.#split(act.sides);
@@ -70,7 +69,7 @@ export class FaultInjector {
         this.#join(act);
         return;
       case 'trap':
-        this.#traps.push({ trap: act, left: act.nth });
+        this.#traps.push({ trap: act, framesLeft: act.nth });
         return;
       default: {
         const host = sim.hosts[act.host];
@@ -129,11 +128,11 @@ export class FaultInjector {
         this.#refuseFalsely(host, act.to, act.reason);
         break;
       case 'go-on':
-        if (host.liar !== null) host.liar.goneOnFrom = act.from;
+        if (host.liar !== null) host.liar.claimedForkSeq = act.from;
         this.#refuseFalsely(host, act.to, 'GONE_ON');
         break;
       case 'come-again':
-        this.#comeAgain(host);
+        this.#rejoinWithNewIdentity(host);
         break;
       case 'snapshot':
         if (this.#isOnOwnFolder(host)) host.snapshot = host.disk.clone();
@@ -155,8 +154,7 @@ export class FaultInjector {
     return folder === 'own' && !this.#departed.has(self.key);
   }
 
-  /** Disarms all traps. */
-  disarm(): void {
+  disarmTraps(): void {
     this.#traps = [];
   }
 
@@ -188,7 +186,7 @@ export class FaultInjector {
     if (host.replica?.canDecideWithout(who) !== true) return;
     this.#departed.add(who);
     this.#sim.coverage.departed++;
-    this.#sim.part(host, { kind: 'departure', who });
+    this.#sim.submitDeparture(host, { kind: 'departure', who });
     this.#sim.leave(host);
   }
 
@@ -202,7 +200,7 @@ export class FaultInjector {
     this.#admin ??= by;
     if (this.#admin !== by) return;
     this.#sim.coverage.removed++;
-    this.#sim.part(host, { kind: 'removal', who });
+    this.#sim.submitDeparture(host, { kind: 'removal', who });
     this.#sim.drain(host);
   }
 
@@ -240,11 +238,11 @@ export class FaultInjector {
   }
 
   /** Sybil attack: the same Byzantine peer returns, with its knowledge, under a new identity. */
-  #comeAgain(host: Host): void {
+  #rejoinWithNewIdentity(host: Host): void {
     const sim = this.#sim;
     if (host.state !== 'up' || host.liar === null) return;
     sim.crash(host);
-    if (sim.hosts.length >= MACHINES_MAX) return;
+    if (sim.hosts.length >= HOSTS_MAX) return;
     sim.coverage.cameAgain++;
     host.folder = 'moved';
     const next = sim.addHost(1 + Math.max(...idsOf(sim.hosts)));
@@ -268,7 +266,7 @@ export class FaultInjector {
    */
   #restore(host: Host): void {
     const { snapshot } = host;
-    if (snapshot === null || !this.#isTellable(host, snapshot)) {
+    if (snapshot === null || !this.#isRollbackDetectable(host, snapshot)) {
       this.start(host);
       return;
     }
@@ -279,7 +277,7 @@ export class FaultInjector {
     this.#sim.start(host, []);
   }
 
-  #isTellable(host: Host, snapshot: Disk): boolean {
+  #isRollbackDetectable(host: Host, snapshot: Disk): boolean {
     if (snapshot.log.length === 0 || isQuorumAlone(host, snapshot)) return false;
     if (!this.#canSpare(host)) return false;
     if (this.#sim.hosts.some(({ folder }) => folder === 'old')) return false;
@@ -343,7 +341,7 @@ export class FaultInjector {
     this.#sim.tracePartition(sides);
   }
 
-  #eachDirection(
+  #forEachDirection(
     { from, to }: { readonly from: readonly number[]; readonly to: readonly number[] },
     act: (direction: NetworkDirection) => void,
   ): void {
@@ -361,21 +359,21 @@ export class FaultInjector {
     const receiver = from.links.get(to)?.to;
     if (receiver === undefined) return true;
     const { kind } = message;
-    for (const waiting of this.#traps) {
-      const { trap } = waiting;
+    for (const armed of this.#traps) {
+      const { trap } = armed;
       if (trap.message !== kind) continue;
       if (trap.sender !== -1 && trap.sender !== from.index) continue;
       if (trap.receiver !== -1 && trap.receiver !== receiver.index) continue;
-      waiting.left -= 1;
-      if (waiting.left > 0) continue;
-      this.#traps = this.#traps.filter((each) => each !== waiting);
+      armed.framesLeft -= 1;
+      if (armed.framesLeft > 0) continue;
+      this.#traps = this.#traps.filter((other) => other !== armed);
       this.#sim.coverage.traps++;
-      return this.#spring(trap, from, receiver);
+      return this.#trigger(trap, from, receiver);
     }
     return true;
   }
 
-  #spring(trap: Trap, from: Host, to: Host): boolean {
+  #trigger(trap: Trap, from: Host, to: Host): boolean {
     const sim = this.#sim;
     const until = sim.now + trap.forMs;
     const [sender, receiver] = [from.index, to.index];

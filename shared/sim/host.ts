@@ -49,7 +49,6 @@ export type FolderKind =
   /** Its own, with a corrupted history; the host no longer participates. */
   | 'spoilt';
 
-/** The timers of one host. */
 export interface HostTimers {
   readonly tick: Actor;
   readonly disk: Actor;
@@ -87,10 +86,11 @@ export class Host {
   process = 0;
   /** The seed peers that the process was started with. */
   seeds: readonly PeerId[] = [];
+  /** The peers that the process dials. */
   wants: ReadonlySet<PeerId> = new Set();
   /** The departures and removals known to the process. */
   departures: readonly SimDeparture[] = [];
-  outlook = new ForkDetector(0);
+  forkDetector = new ForkDetector(0);
   /** Outgoing directions of the connections that were reported to the process. */
   readonly links = new Map<PeerId, NetworkDirection>();
 
@@ -101,16 +101,18 @@ export class Host {
   wallOffset = 0;
   wakeAt = Infinity;
   /** When the host next traces its connectivity to the other peers. */
-  tellsHearingAt = 0;
+  nextHealthSampleAt = 0;
 
   // Disk behaviour.
   slowFactor = 1;
   diskFull = false;
 
   // Checker bookkeeping for the process.
-  watch: InvariantChecker | null = null;
+  invariants: InvariantChecker | null = null;
+  /** The seq of the last entry that the process has delivered. */
   delivered: Seq = 0;
   promised: Epoch = EPOCH_ZERO;
+  /** The epoch that the process led after its last turn. */
   led: Epoch | null = null;
   /** Voter sets in the queued log that are not known to be final. */
   openVoterSets: VoterSet[] = [];
@@ -193,11 +195,12 @@ export class NetworkDirection {
   readonly pair: HostPair;
   readonly actor: Actor;
   /** The connection from `from` has been reported to `to` as open. */
-  told = false;
+  isReportedOpen = false;
   blocked = false;
   /** Items at the head of the queue that were already in flight when the direction was blocked. */
-  passing = 0;
+  inFlightBeforeBlock = 0;
   inFlight: InFlight[] = [];
+  /** When the last item is due; no later one may arrive earlier. */
   lastAt = 0;
 
   constructor(pair: HostPair, from: Host, to: Host, fire: (direction: NetworkDirection) => void) {

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 
 const cast = { seed: 7, names: ['Ada', 'Ben', 'Cleo'] };
 
-function playStory(see: (fact: TraceEvent) => void): InteractiveRun {
+function playStory(see: (event: TraceEvent) => void): InteractiveRun {
   const play = new InteractiveRun(cast, see);
   play.runTo(1_500);
   play.act({ kind: 'say', host: 0, text: 'hello' });
@@ -19,14 +19,14 @@ function playStory(see: (fact: TraceEvent) => void): InteractiveRun {
 
 test('the same actions reproduce every trace event', () => {
   const [once, again]: [TraceEvent[], TraceEvent[]] = [[], []];
-  playStory((fact) => once.push(fact));
-  playStory((fact) => again.push(fact));
+  playStory((event) => once.push(event));
+  playStory((event) => again.push(event));
   expect(again).toEqual(once);
 });
 
 test('a message survives the crash of the leader that was ordering it', () => {
   const picture = new TraceTimeline();
-  const play = playStory(picture.see);
+  const play = playStory(picture.apply);
   expect(play.broken).toBeNull();
   const snapshots = picture.lanes.map((lane) => snapshotAt(lane, 5_000));
   expect(verdictAt(picture, 1_540)).toMatchObject({ final: 0, open: 1, broken: null });
@@ -36,7 +36,7 @@ test('a message survives the crash of the leader that was ordering it', () => {
 
 test('a dropped frame is the only one that does not arrive', () => {
   const picture = new TraceTimeline();
-  const play = new InteractiveRun(cast, picture.see);
+  const play = new InteractiveRun(cast, picture.apply);
   play.runTo(1_500);
   play.act({ kind: 'say', host: 0, text: 'hello' });
   const toBen = () =>

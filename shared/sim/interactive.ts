@@ -14,7 +14,7 @@ import { Simulation } from './simulation.ts';
 import { Violation } from './violation.ts';
 
 /** Inter-city latencies, so that the arrows in a sequence diagram slant. Everything else is as in the app. */
-const CALM: Partial<SimOptions> = {
+const PLAYGROUND_OPTIONS: Partial<SimOptions> = {
   config: defaultConfig,
   mixed: false,
   delayMs: [22, 14],
@@ -33,7 +33,12 @@ const CALM: Partial<SimOptions> = {
 };
 
 /** A silent connection times out at about the time that the failure detector suspects the peer. */
-const HABITS = { burstMax: 1, timeoutMs: [700, 200], losesFrames: true, spacingMs: 1 } as const;
+const NETWORK_BEHAVIOUR = {
+  burstMax: 1,
+  timeoutMs: [700, 200],
+  losesFrames: true,
+  spacingMs: 1,
+} as const;
 
 /** The initial setup of a run. */
 export interface InteractiveSetup {
@@ -42,7 +47,6 @@ export interface InteractiveSetup {
   readonly names: readonly string[];
 }
 
-/** One interactive run. */
 export class InteractiveRun {
   readonly #sim: Simulation;
   readonly #faults: FaultInjector;
@@ -51,9 +55,9 @@ export class InteractiveRun {
 
   constructor({ seed, names }: InteractiveSetup, onTrace: TraceListener) {
     const ids = names.map((_, index) => index + 1);
-    const options = { ...drawOptions(seed, 0), ...CALM, ids };
+    const options = { ...drawOptions(seed, 0), ...PLAYGROUND_OPTIONS, ids };
     const hooks = { log: null, onSend: () => true, onStopped: () => {}, onTrace };
-    this.#sim = new Simulation(realCore, options, hooks, HABITS);
+    this.#sim = new Simulation(realCore, options, hooks, NETWORK_BEHAVIOUR);
     this.#faults = new FaultInjector(this.#sim, () => {});
     const hosts = names.map((name, index) =>
       this.#sim.addHost(index + 1, { ...memberFor(index + 1, index), name }),

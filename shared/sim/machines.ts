@@ -57,7 +57,7 @@ const WALL_START = 1_800_000_000_000;
 /** Timeout of a graceful leave, after which the process exits anyway. */
 const LEAVE_MS = 1_500;
 /** Refusal reasons that concern the whole process, not just one connection. */
-const ENDS: ReadonlySet<RefusalReason> = new Set([
+const FATAL_REFUSALS: ReadonlySet<RefusalReason> = new Set([
   'ROLLED_BACK',
   'ID_TAKEN',
   'ID_CLASH',
@@ -100,13 +100,13 @@ export abstract class SimCluster {
   /** Inputs given to replicas so far. */
   steps = 0;
   #processes = 0;
-  #judged: CheckerVerdict | null = null;
+  #lastVerdict: CheckerVerdict | null = null;
 
   constructor(
     core: CoreUnderTest,
     options: SimOptions,
     hooks: SimulationHooks,
-    habits?: NetworkBehaviour,
+    behaviour?: NetworkBehaviour,
   ) {
     this.core = core;
     this.options = options;
@@ -124,22 +124,22 @@ export abstract class SimCluster {
         receive: (direction, items) => this.#receive(direction, items),
         hello: (host) => this.hello(host),
         admit: (pair) => this.admit(pair),
-        watch: this.#frameWatch(),
+        observer: this.#frameObserver(),
       },
-      habits,
+      behaviour,
     );
   }
 
-  get #isWatched(): boolean {
+  get #isTraced(): boolean {
     return this.hooks.onTrace !== undefined;
   }
 
-  #frameWatch(): FrameObserver | undefined {
+  #frameObserver(): FrameObserver | undefined {
     const { onTrace } = this.hooks;
     if (onTrace === undefined) return undefined;
     return {
-      sent: (way, frame, message, due) => {
-        const [from, to] = [way.from.id, way.to.id];
+      sent: (direction, frame, message, due) => {
+        const [from, to] = [direction.from.id, direction.to.id];
         const content = frameContentOf(message, readText);
         onTrace({ kind: 'sent', at: this.now, frame, from, to, content, due });
       },
@@ -148,20 +148,20 @@ export abstract class SimCluster {
     };
   }
 
-  #testify(host: Host, fact: PeerTraceEvent | null): void {
-    if (fact !== null) this.hooks.onTrace?.({ ...fact, at: this.now, peer: host.id });
+  #trace(host: Host, event: PeerTraceEvent | null): void {
+    if (event !== null) this.hooks.onTrace?.({ ...event, at: this.now, peer: host.id });
   }
 
   /** Traces the checkers' verdict whenever it changes. */
   traceVerdict(broken: string | null = null): void {
-    if (!this.#isWatched) return;
+    if (!this.#isTraced) return;
     const { finalIds, open } = this.checkers;
-    const last = this.#judged;
+    const last = this.#lastVerdict;
     const isNews =
       last?.final !== finalIds.size || last.open !== open.size || last.broken !== broken;
     if (!isNews) return;
-    this.#judged = { final: finalIds.size, open: open.size, broken };
-    this.hooks.onTrace?.({ kind: 'judged', at: this.now, ...this.#judged });
+    this.#lastVerdict = { final: finalIds.size, open: open.size, broken };
+    this.hooks.onTrace?.({ kind: 'judged', at: this.now, ...this.#lastVerdict });
   }
 
   /** Traces a network partition; hosts are given by index. */
@@ -180,12 +180,12 @@ export abstract class SimCluster {
   protected abstract onEvent(host: Host, event: CoreEvent): void;
 
   /** The random stream of one host. */
-  protected chanceAt(index: number, _id: PeerId): Random {
+  protected randomFor(index: number, _id: PeerId): Random {
     return new Random(Math.imul(this.options.seed, 31) + index * 7_919);
   }
 
   /** Called after a process has handled its `Ready`. */
-  protected afterTurn(_host: Host, _ready: Ready, _look: Inspection): void {}
+  protected afterTurn(_host: Host, _ready: Ready, _inspection: Inspection): void {}
 
   /** Advances the time to the next event, and runs it. */
   runNextEvent(): void {
@@ -205,7 +205,7 @@ export abstract class SimCluster {
     const index = this.hosts.length;
     const host: Host = new Host(index, self, {
       disk: new Disk(this.groupHash),
-      random: this.chanceAt(index, id),
+      random: this.randomFor(index, id),
       timers: {
         tick: actor(() => this.#tick(host)),
         disk: actor(() => this.diskTurn(host)),
@@ -266,8 +266,8 @@ export abstract class SimCluster {
     return {};
   }
 
-  #tellLearners(host: Host): void {
-    const learners = this.learners.newsFor(host, this);
+  #reportLearners(host: Host): void {
+    const learners = this.learners.changedLearnersFor(host, this);
     if (learners !== null) this.give(host, { kind: 'learners', learners });
   }
 
@@ -287,8 +287,8 @@ export abstract class SimCluster {
     host.delivered = durable.commitIndex;
     host.promised = durable.promised;
     host.led = null;
-    host.outlook = new ForkDetector(this.now);
-    host.watch = this.options.watch ? new InvariantChecker(this.chainHash) : null;
+    host.forkDetector = new ForkDetector(this.now);
+    host.invariants = this.options.watch ? new InvariantChecker(this.chainHash) : null;
     host.openVoterSets = [...host.disk.voterSets()];
     host.queue = new DiskQueue(host.disk);
     host.replica = this.core.create({
@@ -307,14 +307,14 @@ export abstract class SimCluster {
     host.wants = new Set([...seeds, ...knownIds(host.disk)]);
     this.coverage.starts++;
     this.hooks.log?.(`${this.#stamp(host)} starts, nonce ${host.nonce}`);
-    if (this.#isWatched) {
-      this.#testify(host, traceStart(host.self, { ...durable, log: host.disk.log }, readText));
+    if (this.#isTraced) {
+      this.#trace(host, traceStart(host.self, { ...durable, log: host.disk.log }, readText));
     }
     this.network.hostUp(host);
     this.departures.onStart(host);
-    if (host.departures.length > 0) this.#heed(host);
+    if (host.departures.length > 0) this.#applyDepartures(host);
     if (host.replica === null) return;
-    this.#tellLearners(host);
+    this.#reportLearners(host);
     this.give(host, { kind: 'tick', wall: this.wall(host) });
     // If a machine is up but its process is not running, a dial to it is refused at once.
     for (const { id, machineUp, running } of this.hosts) {
@@ -340,14 +340,14 @@ export abstract class SimCluster {
     host.slowFactor = 1;
     for (const timer of Object.values(host.timers)) this.queue.cancel(timer);
     this.hooks.log?.(`${this.#stamp(host)} is ${state}`);
-    this.#testify(host, { kind: 'ends', how: state === 'down' ? 'crashed' : state });
+    this.#trace(host, { kind: 'ends', how: state === 'down' ? 'crashed' : state });
     this.network.hostDown(host, silent);
   }
 
   pause(host: Host): void {
     if (host.state !== 'up') return;
     host.state = 'paused';
-    this.#testify(host, { kind: 'freezes' });
+    this.#trace(host, { kind: 'freezes' });
     const { tick, disk, read, turn } = host.timers;
     for (const timer of [tick, disk, read, turn]) this.queue.cancel(timer);
     for (const pair of this.network.pairsOf(host)) this.queue.cancel(pair.directionTo(host).actor);
@@ -357,7 +357,7 @@ export abstract class SimCluster {
   resume(host: Host): void {
     if (host.state !== 'paused') return;
     host.state = 'up';
-    this.#testify(host, { kind: 'thaws' });
+    this.#trace(host, { kind: 'thaws' });
     this.network.wake(host);
     this.scheduleTick(host);
     if (host.queue?.busy === true || host.queue?.waiting === true) {
@@ -394,14 +394,14 @@ export abstract class SimCluster {
 
   /** Scans messages for departures and removals before the core sees them. */
   hear(host: Host, messages: readonly Pick<Message, 'id'>[]): void {
-    if (this.departures.hear(host, messages)) this.#heed(host);
+    if (this.departures.hear(host, messages)) this.#applyDepartures(host);
   }
 
   /**
    * Applies the known departures. Removed members are disconnected at once, so that they take no part in committing
    * their removal (S9).
    */
-  #heed(host: Host): void {
+  #applyDepartures(host: Host): void {
     if (isRemoved(host, host.self.key)) {
       this.refuse(host, 'REMOVED');
       return;
@@ -416,12 +416,12 @@ export abstract class SimCluster {
   give(host: Host, input: Input): void {
     this.steps++;
     this.hooks.log?.(`${this.#stamp(host)} ${describeInput(input)}`);
-    if (this.#isWatched) this.#testify(host, traceInput(input, readText));
+    if (this.#isTraced) this.#trace(host, traceInput(input, readText));
     host.replica?.step(host.localTime(this.now), input);
   }
 
   /** Schedules the host's next turn, which processes all inputs received until then. */
-  protected act(host: Host): void {
+  protected scheduleTurn(host: Host): void {
     const { turnMs } = this.options;
     const { turn } = host.timers;
     if (turnMs === 0) this.drain(host);
@@ -437,11 +437,11 @@ export abstract class SimCluster {
     this.queue.cancel(host.timers.turn);
     const ready = replica.takeReady();
     if (this.hooks.log !== null) this.#logReady(host, ready);
-    if (this.#isWatched) {
-      for (const fact of traceReady(ready, readText)) this.#testify(host, fact);
-      if (this.now >= host.tellsHearingAt) {
-        host.tellsHearingAt = this.now + HEALTH_SAMPLE_MS;
-        this.#testify(host, traceHealth(replica.status()));
+    if (this.#isTraced) {
+      for (const event of traceReady(ready, readText)) this.#trace(host, event);
+      if (this.now >= host.nextHealthSampleAt) {
+        host.nextHealthSampleAt = this.now + HEALTH_SAMPLE_MS;
+        this.#trace(host, traceHealth(replica.status()));
       }
     }
     if (ready.write !== null) {
@@ -459,7 +459,7 @@ export abstract class SimCluster {
     for (const { peer, reason } of ready.disconnects) this.#disconnect(host, peer, reason);
     for (const entry of ready.committed) this.checkers.onDelivered(host, entry);
     this.coverage.delivered += ready.committed.length;
-    for (const event of inOrder(ready.events)) this.onEvent(host, event);
+    for (const event of withExitsLast(ready.events)) this.onEvent(host, event);
     this.traceVerdict();
     if (ready.addresses !== null) {
       host.wants = new Set([...host.seeds, ...ready.addresses.map(({ id }) => id)]);
@@ -477,12 +477,12 @@ export abstract class SimCluster {
       if (event.kind === 'provisional')
         this.checkers.onProvisional(host, event.message, inspection);
     }
-    const broken = host.watch?.check(inspection) ?? null;
+    const broken = host.invariants?.check(inspection) ?? null;
     if (broken !== null) violated('invariant', `host ${host.name}: ${broken}`);
     if (host.led !== null && leading === null) this.coverage.leaders++;
     this.scheduleTick(host);
     this.afterTurn(host, ready, inspection);
-    if (host.replica === replica) this.#tellLearners(host);
+    if (host.replica === replica) this.#reportLearners(host);
   }
 
   #logReady(host: Host, ready: Ready): void {
@@ -503,7 +503,7 @@ export abstract class SimCluster {
       return;
     }
     this.give(host, { kind: 'tick', wall: this.wall(host) });
-    this.act(host);
+    this.scheduleTurn(host);
   }
 
   /** A timer that fires early reschedules itself, so it need not be moved when `wakeAt` grows. */
@@ -553,7 +553,7 @@ export abstract class SimCluster {
     const upTo = queue.commit();
     this.kickDisk(host, queue);
     this.give(host, { kind: 'persisted', upTo });
-    this.act(host);
+    this.scheduleTurn(host);
   }
 
   #answerReads(host: Host): void {
@@ -563,7 +563,7 @@ export abstract class SimCluster {
     this.kickDisk(host, queue);
     for (const answer of answers) this.give(host, answer);
     this.coverage.reads += answers.length;
-    this.act(host);
+    this.scheduleTurn(host);
   }
 
   protected hello(host: Host): ConnectedPeer {
@@ -574,7 +574,7 @@ export abstract class SimCluster {
   #receive(direction: NetworkDirection, items: readonly NetworkItem[]): void {
     const { from, to } = direction;
     const isReplaced = isReplacedAt(direction);
-    let living = false;
+    let hasReportedBytes = false;
     for (const item of items) {
       if (item.kind === 'link-down') {
         this.#linkDown(direction, item.reason);
@@ -585,26 +585,26 @@ export abstract class SimCluster {
       } else if (item.kind === 'link-up') {
         this.give(to, { kind: 'link-up', peer: item.peer });
       } else if (!isReplaced) {
-        if (!living) this.give(to, { kind: 'bytes', from: from.id });
-        living = true;
+        if (!hasReportedBytes) this.give(to, { kind: 'bytes', from: from.id });
+        hasReportedBytes = true;
         this.hear(to, messagesIn(item));
         if (to.replica === null) return;
         this.give(to, { kind: 'message', from: from.id, message: item });
       }
     }
-    this.act(to);
+    this.scheduleTurn(to);
   }
 
   #linkDown(direction: NetworkDirection, reason: RefusalReason | null): void {
     const { from, to, pair } = direction;
-    to.outlook.onDisconnected(this.now, from.self.key);
-    if (reason === 'GONE_ON') this.handleOffer(to, from);
-    if (reason !== null && ENDS.has(reason) && this.isBelieved(to, from, reason)) {
+    to.forkDetector.onDisconnected(this.now, from.self.key);
+    if (reason === 'GONE_ON') this.onForkAnnounced(to, from);
+    if (reason !== null && FATAL_REFUSALS.has(reason) && this.believesRefusal(to, from, reason)) {
       this.refuse(to, reason);
       if (to.replica === null) return;
     }
     if (isReplacedAt(direction)) return;
-    if (reason === 'DIVERGED') this.tellDiverged(to, from.id);
+    if (reason === 'DIVERGED') this.reportDiverged(to, from.id);
     const cut = pair.ab.blocked || pair.ba.blocked;
     const refused = !from.running && from.machineUp && !cut;
     this.give(to, { kind: 'link-down', peer: from.id, refused });
@@ -618,17 +618,17 @@ export abstract class SimCluster {
   }
 
   /** Whether a process exits when `by` refuses it for this reason. */
-  protected isBelieved(_host: Host, _by: Host, _reason: RefusalReason): boolean {
+  protected believesRefusal(_host: Host, _by: Host, _reason: RefusalReason): boolean {
     return true;
   }
 
   /** Called when `by` announces a fork that excludes this process. */
-  protected handleOffer(_host: Host, _by: Host): void {}
+  protected onForkAnnounced(_host: Host, _by: Host): void {}
 
   /** Reports that a peer closed the connection because the histories diverged. */
-  protected tellDiverged(host: Host, by: PeerId): void {
+  protected reportDiverged(host: Host, by: PeerId): void {
     this.give(host, { kind: 'refused-as-diverged', by });
-    this.act(host);
+    this.scheduleTurn(host);
   }
 
   /** A clean shutdown flushes the queued writes. */
@@ -647,7 +647,7 @@ function isReplacedAt({ from, to, pair }: NetworkDirection): boolean {
 }
 
 /** Sorts the events that end the process last, so that it handles all other events before it exits. */
-function inOrder(events: readonly CoreEvent[]): readonly CoreEvent[] {
+function withExitsLast(events: readonly CoreEvent[]): readonly CoreEvent[] {
   if (events.length < 2) return events;
   const ends = ({ kind }: CoreEvent): number =>
     kind === 'left' || kind === 'join-refused' ? 1 : 0;

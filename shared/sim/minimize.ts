@@ -56,13 +56,13 @@ export function minimize(core: CoreUnderTest, options: SimOptions, outcome: RunO
     if (!attempt(options, outcome.operations)) return { ...best, healAt };
   }
   removeOperations();
-  for (const plain of PLAIN) attempt({ ...best.options, ...plain }, best.operations);
+  for (const plain of SIMPLIFICATIONS) attempt({ ...best.options, ...plain }, best.operations);
   removeOperations();
   return best;
 }
 
 /** Option overrides that simplify a run, each kept if the run still fails. */
-const PLAIN: readonly Partial<SimOptions>[] = [
+const SIMPLIFICATIONS: readonly Partial<SimOptions>[] = [
   { drop: 0, duplicate: 0 },
   { spike: 0 },
   { drift: 0 },

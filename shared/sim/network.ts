@@ -35,7 +35,7 @@ export interface NetworkBehaviour {
   readonly spacingMs: number;
 }
 
-const REAL_HABITS: NetworkBehaviour = {
+const DEFAULT_BEHAVIOUR: NetworkBehaviour = {
   burstMax: 8,
   timeoutMs: [100, 900],
   losesFrames: true,
@@ -46,7 +46,7 @@ const REAL_HABITS: NetworkBehaviour = {
 export interface FrameObserver {
   /** `due`: when it should arrive; null if it never will. */
   readonly sent: (
-    way: NetworkDirection,
+    direction: NetworkDirection,
     frame: number,
     message: ProtocolMessage,
     due: number | null,
@@ -63,8 +63,7 @@ export interface NetworkHooks {
   readonly hello: (host: Host) => ConnectedPeer;
   /** True if this connection may open. If not, the hook has notified the refused peer. */
   readonly admit: (pair: HostPair) => boolean;
-  /** No observer by default. */
-  readonly watch?: FrameObserver | undefined;
+  readonly observer?: FrameObserver | undefined;
 }
 
 /** How a connection ends. */
@@ -76,12 +75,11 @@ interface Ending {
   readonly reason: RefusalReason | null;
 }
 
-/** All connections. */
 export class SimNetwork {
   readonly #queue: EventQueue<Actor>;
   readonly #options: SimOptions;
   readonly #hooks: NetworkHooks;
-  readonly #habits: NetworkBehaviour;
+  readonly #behaviour: NetworkBehaviour;
   readonly #pairs: HostPair[] = [];
   readonly #pairsOf = new Map<Host, HostPair[]>();
   /** Frames are delayed, dropped or duplicated according to the options, until all faults are healed. */
@@ -91,9 +89,9 @@ export class SimNetwork {
     queue: EventQueue<Actor>,
     options: SimOptions,
     hooks: NetworkHooks,
-    habits = REAL_HABITS,
+    behaviour = DEFAULT_BEHAVIOUR,
   ) {
-    this.#habits = habits;
+    this.#behaviour = behaviour;
     this.#queue = queue;
     this.#options = options;
     this.#hooks = hooks;
@@ -131,7 +129,7 @@ export class SimNetwork {
     if (direction === undefined) return;
     const { drop, duplicate, wire } = this.#options;
     if (!direction.pair.up || (this.misbehaves && drop > 0 && from.random.chance(drop))) {
-      this.#sendInVain(direction, message);
+      this.#traceDropped(direction, message);
       return;
     }
     const item = wire ? overTheWire(message) : message;
@@ -149,12 +147,12 @@ export class SimNetwork {
     }
   }
 
-  #sendInVain(direction: NetworkDirection, message: ProtocolMessage): void {
-    const { watch } = this.#hooks;
-    if (!watch) return;
+  #traceDropped(direction: NetworkDirection, message: ProtocolMessage): void {
+    const { observer } = this.#hooks;
+    if (!observer) return;
     const frame = this.#queue.nextOrder();
-    watch.sent(direction, frame, message, null);
-    watch.lost(frame, false);
+    observer.sent(direction, frame, message, null);
+    observer.lost(frame, false);
   }
 
   /** Drops one in-flight frame while later ones still arrive, which TCP would never do. */
@@ -163,8 +161,8 @@ export class SimNetwork {
       const place = direction.inFlight.findIndex(({ order }) => order === frame);
       if (place < 0) continue;
       direction.inFlight.splice(place, 1);
-      if (place < direction.passing) direction.passing -= 1;
-      this.#hooks.watch?.lost(frame, true);
+      if (place < direction.inFlightBeforeBlock) direction.inFlightBeforeBlock -= 1;
+      this.#hooks.observer?.lost(frame, true);
       this.#schedule(direction);
     }
   }
@@ -188,7 +186,7 @@ export class SimNetwork {
     for (const pair of this.pairsOf(host)) {
       const back = pair.directionTo(host);
       this.#clear(back);
-      back.told = false;
+      back.isReportedOpen = false;
       if (pair.up) {
         pair.up = false;
         const afterMs = silent ? this.#timeout(host) : this.#delay(host);
@@ -246,16 +244,16 @@ export class SimNetwork {
    * connection times out on both sides.
    */
   block(direction: NetworkDirection, { now, breaks }: { now: boolean; breaks: boolean }): void {
-    if (now) direction.passing = 0;
-    else if (!direction.blocked) direction.passing = direction.inFlight.length;
+    if (now) direction.inFlightBeforeBlock = 0;
+    else if (!direction.blocked) direction.inFlightBeforeBlock = direction.inFlight.length;
     direction.blocked = true;
     const { pair } = direction;
     this.#schedule(direction);
     if (!breaks || !pair.up) return;
     pair.up = false;
-    for (const each of [pair.ab, pair.ba]) {
-      const afterMs = this.#timeout(each.to);
-      this.#end(each, { lossy: true, local: true, afterMs, reason: null });
+    for (const side of [pair.ab, pair.ba]) {
+      const afterMs = this.#timeout(side.to);
+      this.#end(side, { lossy: true, local: true, afterMs, reason: null });
     }
   }
 
@@ -278,7 +276,6 @@ export class SimNetwork {
     }
   }
 
-  /** All directions, for operations on many of them. */
   *directions(): Generator<NetworkDirection> {
     for (const pair of this.#pairs) {
       yield pair.ab;
@@ -294,24 +291,24 @@ export class SimNetwork {
   }
 
   #timeout(host: Host): number {
-    const { timeoutMs } = this.#habits;
+    const { timeoutMs } = this.#behaviour;
     return timeoutMs[0] + host.random.unit() * timeoutMs[1];
   }
 
   #push(direction: NetworkDirection, item: NetworkItem, afterMs: number): void {
-    const { spacingMs } = this.#habits;
+    const { spacingMs } = this.#behaviour;
     const at = Math.max(direction.lastAt + spacingMs, this.#hooks.now() + afterMs);
     const order = this.#queue.nextOrder();
     direction.lastAt = at;
     direction.inFlight.push({ item, at, order });
-    if (isFrame(item)) this.#hooks.watch?.sent(direction, order, item, at);
+    if (isFrame(item)) this.#hooks.observer?.sent(direction, order, item, at);
     if (direction.inFlight.length === 1) this.#schedule(direction);
   }
 
   /** Schedules delivery of the direction's first item, if it can arrive. */
   #schedule(direction: NetworkDirection): void {
     const head = direction.inFlight[0];
-    const isBlocked = direction.blocked && direction.passing === 0;
+    const isBlocked = direction.blocked && direction.inFlightBeforeBlock === 0;
     if (
       head === undefined ||
       (isBlocked && !isLocalClose(head.item)) ||
@@ -333,20 +330,20 @@ export class SimNetwork {
   /** Loses all items in flight but the first `keep`. */
   #truncate(direction: NetworkDirection, keep: number): void {
     for (const { item, order } of direction.inFlight.splice(keep)) {
-      if (isFrame(item)) this.#hooks.watch?.lost(order, false);
+      if (isFrame(item)) this.#hooks.observer?.lost(order, false);
     }
-    direction.passing = Math.min(direction.passing, keep);
+    direction.inFlightBeforeBlock = Math.min(direction.inFlightBeforeBlock, keep);
     direction.lastAt = direction.inFlight.at(-1)?.at ?? 0;
   }
 
   /** Ends one direction of a connection that is down. */
   #end(direction: NetworkDirection, ending: Ending): void {
     const { inFlight, to } = direction;
-    const lossy = ending.lossy && this.#habits.losesFrames;
-    const some = lossy ? 0 : direction.from.random.below(inFlight.length + 1);
+    const lossy = ending.lossy && this.#behaviour.losesFrames;
+    const survivors = lossy ? 0 : direction.from.random.below(inFlight.length + 1);
     // A peer that receives a refusal reason has received everything before it.
-    this.#truncate(direction, ending.reason === null ? some : inFlight.length);
-    const knows = direction.told || inFlight.some(({ item }) => item.kind === 'link-up');
+    this.#truncate(direction, ending.reason === null ? survivors : inFlight.length);
+    const knows = direction.isReportedOpen || inFlight.some(({ item }) => item.kind === 'link-up');
     if (!to.running || !knows) {
       this.#clear(direction);
       this.#dialSoon(direction.pair);
@@ -366,16 +363,19 @@ export class SimNetwork {
     const { inFlight } = direction;
     const now = this.#hooks.now();
     let count = 1;
-    const most = direction.blocked && direction.passing > 0 ? direction.passing : inFlight.length;
-    const max = Math.min(most, this.#habits.burstMax);
+    const most =
+      direction.blocked && direction.inFlightBeforeBlock > 0
+        ? direction.inFlightBeforeBlock
+        : inFlight.length;
+    const max = Math.min(most, this.#behaviour.burstMax);
     while (count < max && (inFlight[count] as InFlight).at <= now) count++;
-    direction.passing = Math.max(0, direction.passing - count);
+    direction.inFlightBeforeBlock = Math.max(0, direction.inFlightBeforeBlock - count);
     const burst = inFlight.splice(0, count);
     this.#schedule(direction);
     if (!direction.pair.up && this.#isOver(direction)) this.#dialSoon(direction.pair);
     for (const { item, order } of burst) {
       this.#track(direction, item);
-      if (isFrame(item)) this.#hooks.watch?.arrived(order);
+      if (isFrame(item)) this.#hooks.observer?.arrived(order);
     }
     this.#hooks.receive(
       direction,
@@ -385,20 +385,20 @@ export class SimNetwork {
 
   /** No item of an earlier connection is left, except possibly its close, which a new connection supersedes. */
   #isOver(direction: NetworkDirection): boolean {
-    if (direction.inFlight.length === 0) return !direction.told;
+    if (direction.inFlight.length === 0) return !direction.isReportedOpen;
     return this.#options.verdictMs > 0 && isHeldBack(direction);
   }
 
   #track(direction: NetworkDirection, item: NetworkItem): void {
     const { pair, from, to } = direction;
     if (item.kind === 'link-up') {
-      direction.told = true;
+      direction.isReportedOpen = true;
       const older = to.links.get(from.id);
       to.links.set(from.id, pair.directionFrom(to));
       // Two hosts share an id: the connection to the other one closes and is redialled later.
       if (older !== undefined && older.pair !== pair) this.breakLink(older.pair);
     } else if (item.kind === 'link-down') {
-      direction.told = false;
+      direction.isReportedOpen = false;
       if (to.links.get(from.id)?.pair === pair) to.links.delete(from.id);
       this.#dialSoon(pair);
     }

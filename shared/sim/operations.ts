@@ -103,7 +103,6 @@ export type SimAction =
       readonly forMs: number;
     };
 
-/** A timed action. */
 export interface Operation {
   /** Simulated milliseconds since the start of the run. */
   readonly at: number;

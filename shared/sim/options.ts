@@ -84,7 +84,6 @@ export interface LearnerOptions {
   readonly erases: number;
 }
 
-/** The options of one run. */
 export interface SimOptions {
   readonly seed: number;
   /** Ids of the peers that exist at the start, ascending. */
@@ -156,7 +155,6 @@ export const NEVER_MS = 1e9;
 /** The shortest `leadAfterMs` that a user can set. */
 export const LEAD_AT_ONCE_MS = 1;
 
-/** Draws the options of a run. */
 export function drawOptions(seed: number, steps: number): SimOptions {
   const random = new Random(seed);
   // A separate random stream, so that these draws do not change what existing seeds produce.
@@ -175,7 +173,10 @@ export function drawOptions(seed: number, steps: number): SimOptions {
     ids,
     start,
     steps,
-    config: { ...config, ...(isDefault ? groupThatWaits(waitMs, ids) : { leadAfterMs: waitMs }) },
+    config: {
+      ...config,
+      ...(isDefault ? defaultLeadDelayConfig(waitMs, ids) : { leadAfterMs: waitMs }),
+    },
     mixed: newcomers.chance(0.2),
     joinersMax: random.pick([0, 0, 1, 2]),
     delayMs: slow ? [5, 40] : [1, random.pick([1, 5, 15])],
@@ -222,7 +223,7 @@ export function withByzantinePeer(options: SimOptions): SimOptions {
   return {
     ...options,
     config: { ...options.config, aloneMs },
-    ids: isVoter ? ids : ids.filter((each) => each !== id),
+    ids: isVoter ? ids : ids.filter((other) => other !== id),
     start: 'together',
     leaveDead: false,
     deadLink: false,
@@ -270,7 +271,10 @@ export function withLearners(options: SimOptions): SimOptions {
  * Without `leadAfterMs` the founder's id decides the leadership delay (E17): a chosen id means none, the app's default id
  * means a delay.
  */
-function groupThatWaits(waitMs: number, [founderId]: readonly PeerId[]): Partial<ProtocolConfig> {
+function defaultLeadDelayConfig(
+  waitMs: number,
+  [founderId]: readonly PeerId[],
+): Partial<ProtocolConfig> {
   if (waitMs === LEAD_AT_ONCE_MS) return { newVoterMs: NEVER_MS };
   return { newVoterMs: waitMs, appFounderId: must(founderId, 'a group has a founder') };
 }
@@ -318,28 +322,28 @@ function drawConfig(random: Random): ProtocolConfig {
 
 /** Each fault is disabled in many runs, so that the others can reach rare states. */
 function drawWeights(random: Random): FaultWeights {
-  const some = (chance: number, ...weights: readonly number[]): number =>
+  const drawWeight = (chance: number, ...weights: readonly number[]): number =>
     random.chance(chance) ? random.pick(weights) : 0;
   return {
     submit: random.pick([4, 10, 30]),
-    kill: some(0.5, 1, 3),
-    power: some(0.4, 1, 3),
-    pause: some(0.4, 1, 4),
-    partition: some(0.65, 2, 6),
-    oneWay: some(0.4, 1, 4),
-    breakLink: some(0.4, 1, 6),
-    slowDisk: some(0.3, 1, 3),
-    fullDisk: some(0.15, 1),
-    wallJump: some(0.2, 1),
-    join: some(0.5, 1, 3),
-    leave: some(0.3, 1),
-    rename: some(0.1, 1),
-    restore: some(0.1, 1),
-    wipe: some(0.1, 1),
-    copy: some(0.05, 1),
-    trap: some(0.6, 2, 8),
-    depart: some(0.15, 1),
-    remove: some(0.25, 1, 3),
+    kill: drawWeight(0.5, 1, 3),
+    power: drawWeight(0.4, 1, 3),
+    pause: drawWeight(0.4, 1, 4),
+    partition: drawWeight(0.65, 2, 6),
+    oneWay: drawWeight(0.4, 1, 4),
+    breakLink: drawWeight(0.4, 1, 6),
+    slowDisk: drawWeight(0.3, 1, 3),
+    fullDisk: drawWeight(0.15, 1),
+    wallJump: drawWeight(0.2, 1),
+    join: drawWeight(0.5, 1, 3),
+    leave: drawWeight(0.3, 1),
+    rename: drawWeight(0.1, 1),
+    restore: drawWeight(0.1, 1),
+    wipe: drawWeight(0.1, 1),
+    copy: drawWeight(0.05, 1),
+    trap: drawWeight(0.6, 2, 8),
+    depart: drawWeight(0.15, 1),
+    remove: drawWeight(0.25, 1, 3),
   };
 }
 

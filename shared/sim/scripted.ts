@@ -34,7 +34,7 @@ interface Rule {
 }
 
 /** Peers never dial by themselves: the script makes all connections. */
-const STILL: SimOptions = {
+const SCRIPT_OPTIONS: SimOptions = {
   ...drawOptions(0, 0),
   config: defaultConfig,
   mixed: false,
@@ -48,7 +48,7 @@ const STILL: SimOptions = {
 };
 
 /** A stub for `Random`: minimum latencies, as much as possible survives a failure, and no random faults. */
-class NoChance extends Random {
+class FixedRandom extends Random {
   /** Twice the number of the next process, because each process draws two values: its nonce and its core's seed. */
   #next: number;
 
@@ -88,10 +88,10 @@ export class ScriptedCluster extends SimCluster {
     const hooks = {
       log: null,
       onSend: (from: Host, to: PeerId, message: ProtocolMessage) =>
-        this.#goesOnItsWay(from, { from: from.id, to, message }),
+        this.#applyRules(from, { from: from.id, to, message }),
       onStopped: () => {},
     };
-    super(realCore, STILL, hooks, {
+    super(realCore, SCRIPT_OPTIONS, hooks, {
       burstMax: 1,
       timeoutMs: [Infinity, 0],
       losesFrames: false,
@@ -99,8 +99,8 @@ export class ScriptedCluster extends SimCluster {
     });
   }
 
-  protected override chanceAt(_index: number, id: PeerId): Random {
-    return new NoChance(id);
+  protected override randomFor(_index: number, id: PeerId): Random {
+    return new FixedRandom(id);
   }
 
   protected override mailStartOf({ id }: Host): Pick<ReplicaStart, 'awaitsMail' | 'orderBacklog'> {
@@ -310,7 +310,7 @@ export class ScriptedCluster extends SimCluster {
     if (host.running) this.input(host, { kind: 'message', from, message });
   }
 
-  #goesOnItsWay({ links }: Host, frame: Frame): boolean {
+  #applyRules({ links }: Host, frame: Frame): boolean {
     const link = links.get(frame.to);
     if (link?.pair.up !== true || link.blocked) return false;
     const rule = this.#rules.findLast(({ pattern }) => matches(pattern, frame));

@@ -17,7 +17,7 @@ import { encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { SimBrowsers } from './absence/browsers.ts';
 import { byAuthor } from './absence/envelope.ts';
 import { SimMailbox } from './absence/mailbox.ts';
-import type { Known } from './core-under-test.ts';
+import type { KnownPeers } from './core-under-test.ts';
 import { isRemoved, type SimDeparture } from './departures.ts';
 import type { FolderKind, Host, HostPair, RefusalReason } from './host.ts';
 import { SimCluster } from './machines.ts';
@@ -25,7 +25,7 @@ import { LEAD_AT_ONCE_MS } from './options.ts';
 import { violated } from './violation.ts';
 
 /** The legitimate refusal reasons for each kind of data folder. */
-const EXPECTED: Readonly<Record<FolderKind, readonly RefusalReason[]>> = {
+const EXPECTED_REFUSALS: Readonly<Record<FolderKind, readonly RefusalReason[]>> = {
   own: [],
   old: ['ROLLED_BACK'],
   // The host has a new key, so a peer that does not know the id's binding treats it as a different member.
@@ -69,7 +69,7 @@ export class Simulation extends SimCluster {
   }
 
   /** Submits a message that announces a member's departure or removal. */
-  part(host: Host, departure: SimDeparture): void {
+  submitDeparture(host: Host, departure: SimDeparture): void {
     if (host.state !== 'up') return;
     this.#messages += 1;
     const body = encodeUtf8(`${departure.kind} ${this.#messages}`);
@@ -162,35 +162,35 @@ export class Simulation extends SimCluster {
   protected override afterTurn(host: Host, { status }: Ready): void {
     const { liar } = this.options;
     if (liar === null || host.liar !== null) return;
-    const { outlook, replica } = host;
-    if (status !== null) outlook.trackQuorum(this.now, status.established);
-    const offer = replica && outlook.forkToFollow(this.now, () => replica.status());
+    const { forkDetector, replica } = host;
+    if (status !== null) forkDetector.trackQuorum(this.now, status.established);
+    const offer = replica && forkDetector.forkToFollow(this.now, () => replica.status());
     if (offer !== null) {
       this.checkers.onFollowFork(host, offer.from);
       this.coverage.tookAlong++;
       this.isDivided = true;
     }
-    if (liar.isOutside && outlook.isSettled(this.now)) this.#showOut(host);
+    if (liar.isOutside && forkDetector.isSettled(this.now)) this.#disconnectUnadmitted(host);
   }
 
   /** Disconnects the peers that have no admission in the log. */
-  #showOut(host: Host): void {
+  #disconnectUnadmitted(host: Host): void {
     // oxlint-disable-next-line unicorn/no-useless-spread -- the loop changes the map
     for (const { pair, to } of [...host.links.values()]) {
       if (to.liar !== null) this.network.refuse(pair, host, 'WAIT');
     }
   }
 
-  protected override handleOffer(host: Host, by: Host): void {
+  protected override onForkAnnounced(host: Host, by: Host): void {
     if (by.liar !== null)
-      host.outlook.onForkAnnouncement(this.now, by.self.key, by.liar.goneOnFrom);
+      host.forkDetector.onForkAnnouncement(this.now, by.self.key, by.liar.claimedForkSeq);
   }
 
   /**
    * A voter exits only if another voter reports a problem with its data folder. Byzantine voters never do; see
    * byzantine-peer.ts.
    */
-  protected override isBelieved(host: Host, by: Host, reason: RefusalReason): boolean {
+  protected override believesRefusal(host: Host, by: Host, reason: RefusalReason): boolean {
     if (by.liar === null || host.disk.known.get(host.self.key)?.bound !== true) return true;
     if (reason !== 'ROLLED_BACK' && reason !== 'ID_IN_USE') return false;
     const { mayStop = hasVote } = this.core;
@@ -201,7 +201,7 @@ export class Simulation extends SimCluster {
   protected override admit(pair: HostPair): boolean {
     if (this.mailbox?.keepsApart(pair) === true) return false;
     if (pair.a.id === pair.b.id) {
-      this.#refuseTwin(pair);
+      this.#refuseDuplicateId(pair);
       return false;
     }
     return this.#admits(pair, pair.a, pair.b) && this.#admits(pair, pair.b, pair.a);
@@ -226,15 +226,15 @@ export class Simulation extends SimCluster {
       this.refuse(other, 'REMOVED');
       return false;
     }
-    const twin = this.#twinAt(host, other);
+    const twin = this.#connectionWithSameId(host, other);
     const known = host.replica?.refusalOf(this.hello(other)) ?? null;
     if (known === null && twin !== undefined) return this.#resolveClash(pair, twin, host);
     if (known === null) {
-      this.#mustBeUnknowing(host, other);
+      this.#checkRollbackUndetectable(host, other);
       return true;
     }
     this.network.refuse(pair, host, known);
-    if (known === 'DIVERGED') this.tellDiverged(other, host.id);
+    if (known === 'DIVERGED') this.reportDiverged(other, host.id);
     else this.refuse(other, known);
     return false;
   }
@@ -256,14 +256,14 @@ export class Simulation extends SimCluster {
   }
 
   /** Two keys share one id: refuses the later one. */
-  #refuseTwin({ a, b }: HostPair): void {
+  #refuseDuplicateId({ a, b }: HostPair): void {
     if (a.folder !== 'own' || b.folder !== 'own') return;
     const isFirst = this.checkers.isBoundTo(a.self) || a.index < b.index;
     this.refuse(isFirst && !this.checkers.isBoundTo(b.self) ? b : a, 'ID_CLASH');
   }
 
   /** The host's connection to another peer that has the joining peer's id. */
-  #twinAt(host: Host, newcomer: Host): HostPair | undefined {
+  #connectionWithSameId(host: Host, newcomer: Host): HostPair | undefined {
     return this.network.pairsOf(host).find((pair) => {
       const other = pair.otherEnd(host);
       return pair.up && other !== newcomer && other.id === newcomer.id;
@@ -271,7 +271,7 @@ export class Simulation extends SimCluster {
   }
 
   /** Checks that a peer refuses an old copy if it knows a higher promise than the copy has. */
-  #mustBeUnknowing(host: Host, other: Host): void {
+  #checkRollbackUndetectable(host: Host, other: Host): void {
     const known = other.folder === 'old' ? host.disk.known.get(other.self.key) : undefined;
     if (known === undefined || compareEpochs(known.promised, other.disk.promised) <= 0) return;
     violated('refusal', `host ${host.name} lets host ${other.name} in with an old folder`);
@@ -294,10 +294,10 @@ export class Simulation extends SimCluster {
       return;
     }
     if (reason === 'ROLLED_BACK' && host.folder === 'old') {
-      this.#comeBack(host);
+      this.#rejoinFromOldCopy(host);
       return;
     }
-    if (reason !== 'REMOVED' && !EXPECTED[host.folder].includes(reason)) {
+    if (reason !== 'REMOVED' && !EXPECTED_REFUSALS[host.folder].includes(reason)) {
       violated('refusal', `host ${host.name} was refused: ${reason}`);
     }
     this.coverage.refused++;
@@ -310,7 +310,7 @@ export class Simulation extends SimCluster {
    * The original folder is lost, with its vote and any data that only it held. The host rejoins from the copy as a new
    * voter.
    */
-  #comeBack(host: Host): void {
+  #rejoinFromOldCopy(host: Host): void {
     const { disk, self } = host;
     this.coverage.cameBack++;
     this.checkers.forgetSince(self.key, disk);
@@ -359,7 +359,7 @@ export class Simulation extends SimCluster {
   }
 }
 
-function hasVote(key: PeerKey, _self: PeerKey, known: Known): boolean {
+function hasVote(key: PeerKey, _self: PeerKey, known: KnownPeers): boolean {
   return known.get(key)?.bound === true;
 }
 

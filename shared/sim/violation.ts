@@ -29,7 +29,6 @@ export type ViolationKind =
   | 'assertion'
   | 'liveness';
 
-/** A broken rule. */
 export class Violation extends Error {
   override readonly name = 'Violation';
   readonly rule: ViolationKind;

@@ -15,7 +15,6 @@ import type { FaultWeights, ByzantineOptions, SimOptions } from './options.ts';
 export interface OperationSource {
   /** Time of the next operation; Infinity after the last. */
   readonly nextAt: () => number;
-  /** Returns the next operation. */
   readonly take: (hosts: readonly Host[]) => Operation;
   /** Schedules a follow-up operation; a recorded list already contains it. */
   readonly follow: (operation: Operation) => void;
@@ -76,8 +75,8 @@ type Fault = keyof FaultWeights;
 export class Workload implements OperationSource {
   readonly #random: Random;
   /** A separate random stream for id clashes, so that they do not change what existing seeds produce. */
-  readonly #twins: Random;
-  readonly #lies: Random;
+  readonly #clashRandom: Random;
+  readonly #byzantineRandom: Random;
   readonly #options: SimOptions;
   /** Operations that undo or continue earlier ones, by time. */
   readonly #agenda: Operation[] = [];
@@ -90,11 +89,11 @@ export class Workload implements OperationSource {
   constructor(options: SimOptions) {
     this.#options = options;
     this.#random = new Random(options.seed ^ 0x5bd1_e995);
-    this.#twins = new Random(options.seed ^ 0x1b87_3593);
+    this.#clashRandom = new Random(options.seed ^ 0x1b87_3593);
     this.#faults = Object.entries(options.weights).flatMap(([name, weight]) =>
       Array<Fault>(weight).fill(name as Fault),
     );
-    this.#lies = new Random(options.seed ^ 0x6a09_e667);
+    this.#byzantineRandom = new Random(options.seed ^ 0x6a09_e667);
     this.#drawAt = this.#gap();
     this.#lieAt = options.liar === null ? Infinity : this.#lieGap();
     this.#joinableId = Math.max(...options.ids) + 1;
@@ -112,10 +111,10 @@ export class Workload implements OperationSource {
       this.#lieAt = at + this.#lieGap();
       return { at, act: this.#lie(hosts, liar) };
     }
-    const follower = this.#agenda[0];
-    if (follower !== undefined && follower.at <= this.#drawAt) {
+    const followUp = this.#agenda[0];
+    if (followUp !== undefined && followUp.at <= this.#drawAt) {
       this.#agenda.shift();
-      return follower;
+      return followUp;
     }
     const at = this.#drawAt;
     this.#drawAt = at + this.#gap();
@@ -134,12 +133,12 @@ export class Workload implements OperationSource {
   }
 
   #lieGap(): number {
-    return (this.#options.liar?.gapMs ?? 0) * 2 * this.#lies.unit() + 0.01;
+    return (this.#options.liar?.gapMs ?? 0) * 2 * this.#byzantineRandom.unit() + 0.01;
   }
 
   /** The Byzantine peer's next action; it is restarted if it has no connections left. */
   #lie(hosts: readonly Host[], { gapMs, isOutside, isVoter }: ByzantineOptions): SimAction {
-    const random = this.#lies;
+    const random = this.#byzantineRandom;
     const host = must(
       hosts.findLast(({ liar }) => liar !== null),
       'one machine has a hostile program',
@@ -168,7 +167,7 @@ export class Workload implements OperationSource {
 
   /** Announces a fork. Only a peer without a quorum may follow it, and heartbeats reveal which peers those are. */
   #fork({ index }: Host, linked: readonly Host[], commitIndex: Seq): SimAction {
-    const random = this.#lies;
+    const random = this.#byzantineRandom;
     const lost = linked.filter(({ replica }) => replica?.status().established === false);
     const to = random.pick(lost.length > 0 ? lost : linked).id;
     const from = Math.max(1, commitIndex + random.pick([-20, -1, 0, 1, 1, 2, 5]));
@@ -188,14 +187,14 @@ export class Workload implements OperationSource {
   }
 
   /** A fault's duration: usually short, sometimes long enough for an eviction. */
-  #while(): number {
+  #faultDuration(): number {
     const { heartbeatMs, evictAfterMs } = this.#options.config;
     const random = this.#random;
     if (random.chance(0.05)) return evictAfterMs * (1 + random.unit());
     return heartbeatMs * random.pick([0.2, 2, 8]) * (0.5 + random.unit());
   }
 
-  #then(at: number, act: SimAction): void {
+  #scheduleAt(at: number, act: SimAction): void {
     this.follow({ at, act });
   }
 
@@ -220,10 +219,10 @@ export class Workload implements OperationSource {
         return { kind: 'submit', host, count: random.pick([1, 1, 1, 3, 20]) };
       case 'kill':
       case 'power':
-        this.#then(at + this.#while(), { kind: 'start', host });
+        this.#scheduleAt(at + this.#faultDuration(), { kind: 'start', host });
         return this.#crash(up, fault === 'power');
       case 'pause':
-        this.#then(at + this.#while(), { kind: 'resume', host });
+        this.#scheduleAt(at + this.#faultDuration(), { kind: 'resume', host });
         return { kind: 'pause', host };
       case 'partition':
       case 'oneWay':
@@ -231,7 +230,7 @@ export class Workload implements OperationSource {
       case 'breakLink':
         return this.#flap(at, hosts, host);
       case 'slowDisk':
-        this.#then(at + this.#while(), { kind: 'slow-disk', host, factor: 1 });
+        this.#scheduleAt(at + this.#faultDuration(), { kind: 'slow-disk', host, factor: 1 });
         return { kind: 'slow-disk', host, factor: random.pick([5, 30, 100]) };
       case 'fullDisk':
         return { kind: 'full-disk', host };
@@ -246,7 +245,7 @@ export class Workload implements OperationSource {
       case 'restore':
         return this.#restore(at, hosts, up);
       case 'wipe':
-        this.#then(at + this.#while(), { kind: 'wipe', host });
+        this.#scheduleAt(at + this.#faultDuration(), { kind: 'wipe', host });
         return this.#crash(up, this.#random.chance(0.5));
       case 'copy':
         return { kind: 'copy', host };
@@ -268,14 +267,14 @@ export class Workload implements OperationSource {
     if (!kept?.snapshot) return { kind: 'snapshot', host: up.index };
     if (compareEpochs(kept.disk.promised, kept.snapshot.promised) <= 0) {
       const leader = hosts.find(({ led }) => led !== null) ?? up;
-      this.#then(at + this.#while(), { kind: 'start', host: leader.index });
+      this.#scheduleAt(at + this.#faultDuration(), { kind: 'start', host: leader.index });
       return this.#crash(leader, false);
     }
     const [a, ...others] = hosts.filter(({ id }) => id !== kept.id).map(({ index }) => index);
-    for (const b of others) this.#then(at, { kind: 'break', a: kept.index, b });
+    for (const b of others) this.#scheduleAt(at, { kind: 'break', a: kept.index, b });
     const downAt = at + 4 * (this.#options.redialMs + this.#options.delayMs[1]);
-    this.#then(downAt, { kind: 'crash', host: kept.index, power: false, survivors: 1_000 });
-    this.#then(downAt + this.#while(), { kind: 'restore', host: kept.index });
+    this.#scheduleAt(downAt, { kind: 'crash', host: kept.index, power: false, survivors: 1_000 });
+    this.#scheduleAt(downAt + this.#faultDuration(), { kind: 'restore', host: kept.index });
     return { kind: 'break', a: kept.index, b: a ?? kept.index };
   }
 
@@ -294,11 +293,11 @@ export class Workload implements OperationSource {
     const cutOff = leader !== undefined && random.chance(0.5) ? leader.index : -1;
     const from = all.filter((host) => host === cutOff || random.chance(cutOff < 0 ? 0.5 : 0.2));
     const to = oneWay ? [random.pick(all)] : all.filter((host) => !from.includes(host));
-    const until = at + this.#while();
-    this.#then(until, { kind: 'unblock', from, to });
+    const until = at + this.#faultDuration();
+    this.#scheduleAt(until, { kind: 'unblock', from, to });
     if (!oneWay) {
-      this.#then(at, { kind: 'block', from: to, to: from, now, breaks });
-      this.#then(until, { kind: 'unblock', from: to, to: from });
+      this.#scheduleAt(at, { kind: 'block', from: to, to: from, now, breaks });
+      this.#scheduleAt(until, { kind: 'unblock', from: to, to: from });
     }
     return { kind: 'block', from, to, now, breaks };
   }
@@ -308,7 +307,11 @@ export class Workload implements OperationSource {
     const b = random.pick(hosts).index;
     const times = random.pick([0, 0, 0, 4]);
     for (let i = 1; i <= times; i++) {
-      this.#then(at + i * this.#options.redialMs * 3 * random.unit(), { kind: 'break', a, b });
+      this.#scheduleAt(at + i * this.#options.redialMs * 3 * random.unit(), {
+        kind: 'break',
+        a,
+        b,
+      });
     }
     return { kind: 'break', a, b };
   }
@@ -323,14 +326,14 @@ export class Workload implements OperationSource {
     let id = this.#random.between(1, this.#joinableId);
     while (taken.has(id)) id++;
     // Two users may unknowingly choose the same id.
-    if (this.#twins.chance(0.3)) id = this.#twins.pick(hosts).id;
+    if (this.#clashRandom.chance(0.3)) id = this.#clashRandom.pick(hosts).id;
     return { kind: 'join', id, seeds: [(hosts[seed] as Host).id] };
   }
 
   /** Removes a member, which then tries to reconnect. */
   #remove(at: number, hosts: readonly Host[], host: number): SimAction {
     const whom = (this.#pick(hosts, ({ index }) => index !== host) ?? (hosts[0] as Host)).index;
-    this.#then(at + this.#while(), { kind: 'start', host: whom });
+    this.#scheduleAt(at + this.#faultDuration(), { kind: 'start', host: whom });
     return { kind: 'remove', host, whom };
   }
 
@@ -344,7 +347,7 @@ export class Workload implements OperationSource {
       receiver: random.chance(0.7) ? -1 : random.pick(hosts).index,
       nth: random.pick([1, 1, 1, 2, 3, 5]),
       act: random.pick(TRAP_ACTS),
-      forMs: this.#while(),
+      forMs: this.#faultDuration(),
     };
   }
 }

@@ -55,13 +55,13 @@ export function forged(envelope: Envelope, chainHash: ChainHash, by: PeerKey | n
 export function checkpointFor(
   reader: Host,
   { by, from, hash, log, promised }: Envelope,
-  hasRun: boolean,
+  withEntries: boolean,
 ): Checkpoint | null {
   if (hash === null) return null;
   const at = reader.replica?.inspect().commitIndex ?? 0;
   const { epoch, seq } = log[at - 1] ?? POSITION_ZERO;
   const segment =
-    hasRun && at < log.length ? { prev: { epoch, seq }, entries: log.slice(at) } : null;
+    withEntries && at < log.length ? { prev: { epoch, seq }, entries: log.slice(at) } : null;
   const isOwn = from.key === reader.self.key;
   return {
     kind: 'checkpoint',

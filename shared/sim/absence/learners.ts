@@ -27,7 +27,10 @@ export class LearnerRecords {
   }
 
   /** The learners that this process knows, if they have changed since the last call. */
-  newsFor(host: Host, { checkers }: Pick<SimCluster, 'checkers'>): readonly Learner[] | null {
+  changedLearnersFor(
+    host: Host,
+    { checkers }: Pick<SimCluster, 'checkers'>,
+  ): readonly Learner[] | null {
     if (this.#records.size === (this.#allFinal.get(host.process) ?? 0)) return null;
     let finalCount = 0;
     const byKey = new Map<PeerKey, Learner>();

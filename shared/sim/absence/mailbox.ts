@@ -19,8 +19,8 @@ interface Delivery {
 /** The key of a peer that no voter set has. */
 const OUTSIDER = memberFor(999_999, 0).key;
 /** With `meets: 'rarely'`, the probabilities per turn that the hosts become able to connect, and that they are separated again. */
-const MEETS = 0.01;
-const PARTS = 0.05;
+const MEET_CHANCE = 0.01;
+const SEPARATE_CHANCE = 0.05;
 
 export class SimMailbox {
   readonly #sim: SimCluster;
@@ -89,7 +89,7 @@ export class SimMailbox {
   #turn(): void {
     const [sim, random] = [this.#sim, this.#random];
     sim.queue.schedule(this.#next, sim.now + this.#options.gapMs * 2 * random.unit() + 0.01);
-    if (this.#options.meets === 'rarely' && !this.#isHealed) this.#maybeMeetOrPart();
+    if (this.#options.meets === 'rarely' && !this.#isHealed) this.#maybeMeetOrSeparate();
     const up = sim.hosts.filter(({ state }) => state === 'up');
     if (up.length === 0) return;
     const host = random.pick(up);
@@ -104,8 +104,8 @@ export class SimMailbox {
     sim.drain(host);
   }
 
-  #maybeMeetOrPart(): void {
-    if (!this.#random.chance(this.#isApart ? MEETS : PARTS)) return;
+  #maybeMeetOrSeparate(): void {
+    if (!this.#random.chance(this.#isApart ? MEET_CHANCE : SEPARATE_CHANCE)) return;
     if (this.#isApart) {
       this.meet();
       return;

@@ -35,7 +35,7 @@ export class SimRelay {
   /** Returns the events that it has dropped. */
   drop(isDropped: (event: SimEvent) => boolean): readonly SimEvent[] {
     const dropped = this.events.filter(isDropped);
-    if (dropped.length > 0) this.events = this.events.filter((one) => !dropped.includes(one));
+    if (dropped.length > 0) this.events = this.events.filter((event) => !dropped.includes(event));
     return dropped;
   }
 

@@ -17,7 +17,7 @@ import { MailWorld, type SimDevice } from './world.ts';
 const DEVICES_MAX = 6;
 const VISITS = 25;
 /** The final, fault-free phase lasts at most this many days. Every device comes online once a day. */
-const CALM_DAYS = 12;
+const FAULT_FREE_DAYS = 12;
 const STEPS_MAX = 2_000;
 
 export interface MailOutcome {
@@ -27,7 +27,7 @@ export interface MailOutcome {
   readonly claims: number;
 }
 
-class Broken extends Error {}
+class PropertyViolation extends Error {}
 
 export function runMailSchedule(seed: number): MailOutcome {
   const schedule = new Schedule(new MailWorld(seed));
@@ -35,7 +35,7 @@ export function runMailSchedule(seed: number): MailOutcome {
   try {
     schedule.run();
   } catch (error) {
-    if (!(error instanceof Broken)) throw error;
+    if (!(error instanceof PropertyViolation)) throw error;
     failure = error.message;
   }
   return { failure, records: schedule.world.records.length, claims: schedule.claims };
@@ -44,7 +44,7 @@ export function runMailSchedule(seed: number): MailOutcome {
 class Schedule {
   readonly world: MailWorld;
   claims = 0;
-  #isCalm = false;
+  #isFaultFree = false;
   /** The devices that have posted a letter which a relay then lost. */
   readonly #silenced = new Set<PeerKey>();
 
@@ -63,7 +63,7 @@ class Schedule {
     const { world } = this;
     const { devices, random } = world;
     const founders = [world.addDevice(), world.addDevice()];
-    const keys = founders.map((one) => world.write(one, MAILBOX_KEY, one.member));
+    const keys = founders.map((founder) => world.write(founder, MAILBOX_KEY, founder.member));
     for (const { replica } of founders) replica.add(keys);
     for (let round = 0; round < VISITS; round++) {
       const scale = random.pick([60_000, 60_000, HOUR_MS, HOUR_MS, DAY_MS, DAY_MS, 3 * DAY_MS]);
@@ -74,7 +74,7 @@ class Schedule {
       const first = isNew ? world.addDevice() : random.pick(this.#members);
       this.#visit([...new Set([first, ...this.#members.filter(() => random.chance(0.1))])]);
     }
-    this.#calmDown();
+    this.#runFaultFreePhase();
   }
 
   #empty(relay: SimRelay): void {
@@ -82,10 +82,10 @@ class Schedule {
     this.world.drop(relay, () => true);
   }
 
-  #calmDown(): void {
+  #runFaultFreePhase(): void {
     const devices = this.#members;
     const records = this.world.records.filter(({ author }) => !this.#removed.has(author));
-    this.#isCalm = true;
+    this.#isFaultFree = true;
     // Strict relays would keep rejecting the events of a device whose clock is ahead.
     for (const device of devices) device.offsetMs = Math.min(0, device.offsetMs);
     const lacking = (): SimDevice | undefined =>
@@ -93,13 +93,13 @@ class Schedule {
         ({ member, replica }) =>
           !replica.devices.has(member.key) || records.some(({ id }) => !replica.has(id)),
       );
-    for (let day = 0; day < CALM_DAYS && lacking() !== undefined; day++) {
+    for (let day = 0; day < FAULT_FREE_DAYS && lacking() !== undefined; day++) {
       this.world.advance(DAY_MS);
       for (const device of devices) this.#visit([device]);
     }
     const device = lacking();
     if (device !== undefined)
-      throw new Broken(`delivery: device ${device.member.id} lacks records`);
+      throw new PropertyViolation(`delivery: device ${device.member.id} lacks records`);
   }
 
   #visit(devices: readonly SimDevice[]): void {
@@ -107,16 +107,16 @@ class Schedule {
     const visits = devices.map((device) => this.#start(device));
     for (const visit of visits) this.#checkClaims(visit);
     for (const visit of visits) this.#act(visit, devices);
-    const lengthMs = this.#isCalm ? 120_000 : world.random.pick([0, 5_000, 120_000]);
+    const lengthMs = this.#isFaultFree ? 120_000 : world.random.pick([0, 5_000, 120_000]);
     this.#post(visits, world.time + lengthMs, false);
-    const quits = this.#isCalm || world.random.chance(0.85);
+    const quits = this.#isFaultFree || world.random.chance(0.85);
     if (quits) this.#post(visits, world.time, true);
     for (const visit of visits) this.#trackClaims(visit, quits && lengthMs > 5_000);
   }
 
   #start(device: SimDevice): Visit {
     const { hasWrongClocks, random, relays } = this.world;
-    const fails = (chance: number): boolean => !this.#isCalm && random.chance(chance);
+    const fails = (chance: number): boolean => !this.#isFaultFree && random.chance(chance);
     if (hasWrongClocks && fails(0.25))
       device.offsetMs = Math.round(
         random.pick([0, 4 * HOUR_MS, 3 * DAY_MS]) * (2 * random.unit() - 1),
@@ -135,7 +135,7 @@ class Schedule {
 
   #act(visit: Visit, present: readonly SimDevice[]): void {
     const { random } = this.world;
-    if (this.#isCalm || !visit.isMember || !random.chance(0.6)) return;
+    if (this.#isFaultFree || !visit.isMember || !random.chance(0.6)) return;
     const before = visit.deliveryReport.unposted;
     if (visit.device.member.id === 1 && random.chance(0.15)) {
       visit.write(MAILBOX);
@@ -146,7 +146,7 @@ class Schedule {
     const gone = type === REMOVAL ? this.#remove(visit, present) : undefined;
     visit.write(type, gone);
     if (gone === undefined && visit.deliveryReport.unposted <= before)
-      throw new Broken('unposted: a new record is not counted');
+      throw new PropertyViolation('unposted: a new record is not counted');
   }
 
   /**
@@ -156,10 +156,10 @@ class Schedule {
   #remove(visit: Visit, present: readonly SimDevice[]): Member | undefined {
     const { records, relays, subjects } = this.world;
     const gone = this.#members.find(
-      (one) =>
-        !present.includes(one) &&
-        visit.device.replica.devices.has(one.member.key) &&
-        !records.some(({ author, id }) => author === one.member.key && subjects.has(id)),
+      (device) =>
+        !present.includes(device) &&
+        visit.device.replica.devices.has(device.member.key) &&
+        !records.some(({ author, id }) => author === device.member.key && subjects.has(id)),
     )?.member;
     if (gone === undefined) return undefined;
     this.#removed.add(gone.key);
@@ -182,34 +182,34 @@ class Schedule {
           const event = relay.events[counts[index] ?? 0];
           if (event === undefined) continue;
           next = world.time;
-          for (const one of visits)
-            if (one.links.some((link) => link.relay === relay)) one.serve(relay, event);
+          for (const other of visits)
+            if (other.links.some((link) => link.relay === relay)) other.serve(relay, event);
         }
-        if (next === world.time) for (const one of visits) one.read();
+        if (next === world.time) for (const other of visits) other.read();
       }
       if (next > end) return;
       if (next > world.time) world.advance(next - world.time);
     }
-    throw new Broken('delivery: the posting does not end');
+    throw new PropertyViolation('delivery: the posting does not end');
   }
 
   #checkWelcome(visit: Visit, { letter, tag }: SimEvent): void {
     const { hasWrongClocks, time } = this.world;
     if (!letter?.welcome || hasWrongClocks || !visit.hasReadAll) return;
     const { devices } = visit.device.replica;
-    const isRival = (one: SimEvent): boolean =>
-      one.tag === tag && devices.has(one.author) && time - one.postedAt < HOUR_MS;
+    const isRival = (event: SimEvent): boolean =>
+      event.tag === tag && devices.has(event.author) && time - event.postedAt < HOUR_MS;
     // Only a relay that holds the newcomer's latest join request is known to be listed in its invite link.
     const read = visit.links.map(({ relay }) => relay.events);
     const [request] = read
       .flat()
-      .filter((one) => one.letter === null && welcomeTagOf(one.author) === tag)
+      .filter((event) => event.letter === null && welcomeTagOf(event.author) === tag)
       .sort((a, b) => b.createdAt - a.createdAt);
     if (
       request !== undefined &&
       read.some((events) => events.includes(request) && events.some(isRival))
     )
-      throw new Broken(`welcomes: device ${visit.device.member.id} posts a second one`);
+      throw new PropertyViolation(`welcomes: device ${visit.device.member.id} posts a second one`);
   }
 
   #trackClaims(visit: Visit, hadTime: boolean): void {
@@ -218,7 +218,7 @@ class Schedule {
     visit.read();
     const { deliveries, unposted } = visit.deliveryReport;
     if (unposted > 0 && hadTime && !hasWrongClocks)
-      throw new Broken(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
+      throw new PropertyViolation(`unposted: device ${visit.device.member.id} keeps ${unposted}`);
     if (visit.device.replica.removed.size < this.#removed.size) return;
     // A device that lost a newcomer's first letter to a relay failure can't know that the newcomer accepts no more welcomes.
     const isMistaken = (key: PeerKey): boolean =>
@@ -233,7 +233,8 @@ class Schedule {
   #checkClaims({ device: { member, promised, replica }, hasReadAll }: Visit): void {
     if (!hasReadAll) return;
     const missing = [...promised].find((id) => !replica.has(id));
-    if (missing !== undefined) throw new Broken(`left-for: device ${member.id} lacks ${missing}`);
+    if (missing !== undefined)
+      throw new PropertyViolation(`left-for: device ${member.id} lacks ${missing}`);
     this.claims += promised.size;
     promised.clear();
   }

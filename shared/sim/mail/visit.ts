@@ -115,9 +115,11 @@ export class Visit {
     const { link, replica } = this.device;
     const held = choices.filter(({ record }) => replica.has(record.id));
     const replaced = held.map(({ madeAt, record: { author, id } }, index) => {
-      const own = replica.pending.filter((one) => one.author === author).map((one) => one.id);
+      const own = replica.pending
+        .filter((message) => message.author === author)
+        .map((message) => message.id);
       const ids = own.includes(id) ? own.slice(own.indexOf(id)) : [id];
-      const seq = replica.log.find((one) => one.id === id)?.seq ?? null;
+      const seq = replica.log.find((entry) => entry.id === id)?.seq ?? null;
       const by = [{ author, sentAt: madeAt, seq, ids }];
       return { relays: held[index - 1]?.relays ?? firstRelays, by };
     });
@@ -128,7 +130,7 @@ export class Visit {
       relays: this.isMember ? (held.at(-1)?.relays ?? firstRelays) : link.relays,
       replaced,
       invitedAt: (key) => devices.find(({ member }) => member.key === key)?.link.madeAt ?? 0,
-      oldestInviteAt: Math.min(...invited.map((one) => one.link.madeAt)),
+      oldestInviteAt: Math.min(...invited.map((device) => device.link.madeAt)),
     };
   }
 
@@ -193,7 +195,8 @@ export class Visit {
     this.#inbox = [];
     const isOwnWelcome = ({ tag }: SimEvent): boolean => tag === welcomeTagOf(member.key);
     const opened = inbox.filter(
-      (one) => one.sealedFor.includes(member.key) && (one.tag === null || isOwnWelcome(one)),
+      (event) =>
+        event.sealedFor.includes(member.key) && (event.tag === null || isOwnWelcome(event)),
     );
     // As in `LetterApplier`, the removals of a batch come first.
     const removed = opened
@@ -240,7 +243,7 @@ export class Visit {
     const isAbout = ({ key }: Member): boolean =>
       event.letter === null ? key === event.author : welcomeTagOf(key) === event.tag;
     const subject = must(
-      this.#world.devices.find((one) => isAbout(one.member)),
+      this.#world.devices.find((device) => isAbout(device.member)),
       'a device',
     ).member;
     if (event.letter === null) {
@@ -261,7 +264,7 @@ export class Visit {
     const ready = (urls: readonly string[]): readonly SimRelay[] =>
       this.links
         .map(({ relay }) => relay)
-        .filter((one) => urls.includes(one.url) && this.#tokensOf(one) > 0);
+        .filter((relay) => urls.includes(relay.url) && this.#tokensOf(relay) > 0);
     if (!this.isMember) {
       const targets = ready(this.machine.group.relays);
       if (Math.abs(wall - this.device.requestedAt) < 2 * DAY_MS) return Infinity;

@@ -5,17 +5,17 @@ import type { Intent } from './intents.ts';
 
 interface Device {
   readonly person: PersonKey;
-  readonly cameWith: Invite | null;
+  readonly invite: Invite | null;
 }
 
-interface Ticket {
+interface InviteState {
   isRecorded: boolean;
   isEnded: boolean;
   used: number;
 }
 
 /** A message as its readers see it. `text` is null once it is deleted. */
-export interface Shown {
+export interface ModelMessage {
   readonly author: PersonKey;
   text: string | null;
   readonly isFlagged: boolean;
@@ -25,21 +25,22 @@ export interface Shown {
   readonly isSingle: boolean;
 }
 
+/** What the persons, their rights and their messages must be after the intents applied so far. */
 export class Model {
   readonly devices = new Map<PeerKey, Device>();
   readonly retired = new Set<PeerKey>();
   readonly removed = new Set<PersonKey>();
   readonly admins = new Set<PersonKey>();
   readonly names = new Map<PersonKey, string>();
-  readonly messages = new Map<MessageId, Shown>();
+  readonly messages = new Map<MessageId, ModelMessage>();
   /** The people with a row that says that they have joined, or left. */
   readonly joined: PersonKey[] = [];
   readonly left: PersonKey[] = [];
   readonly #departed = new Set<PeerKey>();
-  readonly #tickets = new Map<Invite, Ticket>();
+  readonly #inviteStates = new Map<Invite, InviteState>();
 
   constructor(founder: PeerKey) {
-    this.devices.set(founder, { person: founder, cameWith: null });
+    this.devices.set(founder, { person: founder, invite: null });
     this.admins.add(founder);
   }
 
@@ -72,7 +73,7 @@ export class Model {
     else if (intent.kind === 'name') {
       this.names.set(person, intent.text);
       this.#departed.delete(author);
-    } else if (this.isMember(author)) this.#govern(person, intent);
+    } else if (this.isMember(author)) this.#applyMembership(person, intent);
   }
 
   #amend(author: PeerKey, intent: Extract<Intent, { message: MessageId }>): void {
@@ -83,7 +84,7 @@ export class Model {
       const option = this.isMember(author) ? target.options[intent.option - 1] : undefined;
       if (!intent.isOn) option?.delete(person);
       else if (option?.has(person) === false) {
-        if (target.isSingle) for (const each of target.options) each.delete(person);
+        if (target.isSingle) for (const people of target.options) people.delete(person);
         option.add(person);
       }
     } else if (target.author === person) target.text = intent.kind === 'edit' ? intent.text : null;
@@ -101,16 +102,16 @@ export class Model {
 
   #freeSeats(person: PersonKey): void {
     for (const { options } of this.messages.values())
-      for (const each of options) each.delete(person);
+      for (const people of options) people.delete(person);
   }
 
-  #govern(by: PersonKey, intent: Intent): void {
+  #applyMembership(by: PersonKey, intent: Intent): void {
     const isAdmin = this.admins.has(by);
-    if (intent.kind === 'invite') this.#record(intent.invite);
+    if (intent.kind === 'invite') this.#applyInvite(intent.invite);
     else if (intent.kind === 'admit') this.#admit(intent);
     else if (intent.kind === 'revoke') {
-      const ticket = this.#tickets.get(intent.invite);
-      if (ticket && (isAdmin || this.personOf(intent.invite.maker) === by)) ticket.isEnded = true;
+      const state = this.#inviteStates.get(intent.invite);
+      if (state && (isAdmin || this.personOf(intent.invite.maker) === by)) state.isEnded = true;
     } else if ('who' in intent && this.#hasPerson(intent.who)) {
       const person = this.personOf(intent.who);
       if (intent.kind === 'retire' && (isAdmin || person === by)) this.#retire(intent.who);
@@ -124,29 +125,29 @@ export class Model {
   }
 
   /** If an ordinary invite's record arrives after the invite's first use, it reopens the invite, as it does in released apps. */
-  #record(invite: Invite): void {
-    const { isEnded = false, used = 0 } = this.#tickets.get(invite) ?? {};
+  #applyInvite(invite: Invite): void {
+    const { isEnded = false, used = 0 } = this.#inviteStates.get(invite) ?? {};
     if (isEnded && invite.device !== undefined) return;
-    this.#tickets.set(invite, { isRecorded: true, isEnded: false, used });
+    this.#inviteStates.set(invite, { isRecorded: true, isEnded: false, used });
   }
 
   #admit({ forgery, invite, who }: Extract<Intent, { kind: 'admit' }>): void {
-    const ticket = this.#tickets.get(invite) ?? { isRecorded: false, isEnded: false, used: 0 };
-    const outlives = invite.device === 'recovery' && ticket.isRecorded;
+    const state = this.#inviteStates.get(invite) ?? { isRecorded: false, isEnded: false, used: 0 };
+    const outlives = invite.device === 'recovery' && state.isRecorded;
     const isMakerEntitled = outlives ? this.#hasPerson(invite.maker) : this.isMember(invite.maker);
-    const isOpen = !ticket.isEnded && (invite.uses === 0 || ticket.used < invite.uses);
+    const isOpen = !state.isEnded && (invite.uses === 0 || state.used < invite.uses);
     if (forgery !== null || this.devices.has(who) || !isMakerEntitled || !isOpen) return;
-    this.#tickets.set(invite, { ...ticket, used: ticket.used + 1 });
+    this.#inviteStates.set(invite, { ...state, used: state.used + 1 });
     const person = invite.device === undefined ? who : this.personOf(invite.maker);
-    this.devices.set(who, { person, cameWith: invite });
+    this.devices.set(who, { person, invite });
     if (person === who) this.joined.push(who);
   }
 
   #retire(device: PeerKey): void {
     this.retired.add(device);
-    for (const [invite, ticket] of this.#tickets) {
-      const outlives = invite.device === 'recovery' && ticket.isRecorded;
-      if (invite.maker === device && !outlives) ticket.isEnded = true;
+    for (const [invite, state] of this.#inviteStates) {
+      const outlives = invite.device === 'recovery' && state.isRecorded;
+      if (invite.maker === device && !outlives) state.isEnded = true;
     }
   }
 }

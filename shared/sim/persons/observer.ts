@@ -26,7 +26,7 @@ export class Observer {
     this.profile = new GroupProfile(SIGNED, () => this.roster);
   }
 
-  hear(message: Message): void {
+  applyPending(message: Message): void {
     if (this.#seen.has(message.id) || !isControlRecord(message.body)) return;
     this.#seen.add(message.id);
     this.profile.applyPending(message);
@@ -58,7 +58,7 @@ export class Observer {
       }
       const author = leaverIn(change.row);
       if (author !== null)
-        for (const each of this.#rows.values()) each.changes.push({ kind: 'gone', author });
+        for (const earlier of this.#rows.values()) earlier.changes.push({ kind: 'gone', author });
       this.#rows.set(change.row.id, { row: change.row, changes: [] });
     }
   }

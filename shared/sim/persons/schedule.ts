@@ -60,8 +60,8 @@ export interface PersonsOutcome {
 interface Written {
   readonly message: Message;
   readonly intent: Intent;
-  /** The side of the network partition that wrote it. */
-  readonly half: boolean;
+  /** Its author was on the side without a quorum. */
+  readonly wasCutOff: boolean;
 }
 
 class Schedule {
@@ -125,7 +125,7 @@ class Schedule {
       sentAt: this.#written,
       body: bodyOf(author, intent),
     };
-    this.#pending.push({ message, intent, half: this.#cutOff.has(author) });
+    this.#pending.push({ message, intent, wasCutOff: this.#cutOff.has(author) });
   }
 
   #intentOf(author: PeerKey, id: MessageId, kind: Intent['kind']): Intent | null {
@@ -201,9 +201,9 @@ class Schedule {
   #deliver(index: number): void {
     const [observer, random] = [this.#observers[index] as Observer, this.#random];
     const isCutOff = this.#cutOff.has(index);
-    for (const { half, message } of this.#pending) {
-      if ((half === isCutOff || this.#cutOff.size === 0) && random.chance(0.7))
-        observer.hear(message);
+    for (const { wasCutOff, message } of this.#pending) {
+      if ((wasCutOff === isCutOff || this.#cutOff.size === 0) && random.chance(0.7))
+        observer.applyPending(message);
     }
     const { length } = this.log;
     if (!isCutOff)
