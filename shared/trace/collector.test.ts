@@ -24,7 +24,7 @@ function play(): readonly TraceEvent[] {
 
 /** The same trace as real nodes would report it: each sees only its own end of a frame. */
 function asToldBy(
-  watched: readonly number[],
+  traced: readonly number[],
   facts: readonly TraceEvent[],
 ): (ReportedTraceEvent | TraceEvent)[] {
   const frames = new Map<number, Extract<TraceEvent, { kind: 'sent' }>>();
@@ -34,23 +34,23 @@ function asToldBy(
     if (fact.kind === 'sent') {
       const { from, to, content } = fact;
       frames.set(fact.frame, fact);
-      if (watched.includes(from)) told.push({ at, peer: from, kind: 'sends', to, content });
+      if (traced.includes(from)) told.push({ at, peer: from, kind: 'sends', to, content });
     } else if (fact.kind === 'arrived') {
       const frame = frames.get(fact.frame);
-      if (frame === undefined || !watched.includes(frame.to)) continue;
+      if (frame === undefined || !traced.includes(frame.to)) continue;
       const { from, to, content } = frame;
       told.push({ at, peer: to, kind: 'gets', from, content });
-    } else if ('peer' in fact && watched.includes(fact.peer)) told.push(fact);
+    } else if ('peer' in fact && traced.includes(fact.peer)) told.push(fact);
   }
   return told;
 }
 
 function pictureOf(
-  watched: readonly number[],
+  traced: readonly number[],
   told: readonly (ReportedTraceEvent | TraceEvent)[],
 ): TraceTimeline {
   const picture = new TraceTimeline();
-  const gatherer = new TraceCollector(watched, picture.see);
+  const gatherer = new TraceCollector(traced, picture.apply);
   gatherer.collect(told);
   gatherer.flushUntil(Infinity);
   return picture;
@@ -59,7 +59,7 @@ function pictureOf(
 test("a trace collected from real nodes matches the simulator's", () => {
   const facts = play();
   const simulated = new TraceTimeline();
-  for (const fact of facts) simulated.see(fact);
+  for (const fact of facts) simulated.apply(fact);
   const picture = pictureOf([1, 2, 3], asToldBy([1, 2, 3], facts));
   expect(picture.narrative).toEqual(simulated.narrative);
   expect(picture.lanes).toEqual(simulated.lanes);
@@ -78,10 +78,10 @@ test('one traced node reveals the leader, the numbered messages and the commit i
     ...asToldBy([1], facts),
   ];
   const picture = pictureOf([1], told);
-  const texts = picture.narrative.flatMap((each) => {
-    if (each.kind === 'followed') return [`follows ${each.leader}`];
-    if (each.kind !== 'numbered' && each.kind !== 'final') return [];
-    return each.messages.map(({ text }) => `${each.kind} by ${each.peer}: ${text}`);
+  const texts = picture.narrative.flatMap((item) => {
+    if (item.kind === 'followed') return [`follows ${item.leader}`];
+    if (item.kind !== 'numbered' && item.kind !== 'final') return [];
+    return item.messages.map(({ text }) => `${item.kind} by ${item.peer}: ${text}`);
   });
   expect(texts.slice(-7)).toEqual([
     'follows 3',
@@ -92,17 +92,17 @@ test('one traced node reveals the leader, the numbered messages and the commit i
     'final by 1: where is Cleo?',
     'follows 3',
   ]);
-  expect(picture.lanes.map(({ isWatched }) => isWatched)).toEqual([true, false, false]);
+  expect(picture.lanes.map(({ isTraced }) => isTraced)).toEqual([true, false, false]);
 });
 
 test('slight clock skew neither loses nor invents a frame', () => {
   const facts = play();
-  const told = asToldBy([1, 2, 3], facts).map((each) =>
-    'peer' in each && each.peer === 2 ? { ...each, at: each.at - 40 } : each,
+  const told = asToldBy([1, 2, 3], facts).map((item) =>
+    'peer' in item && item.peer === 2 ? { ...item, at: item.at - 40 } : item,
   );
   const picture = pictureOf([1, 2, 3], told);
   const simulated = new TraceTimeline();
-  for (const fact of facts) simulated.see(fact);
+  for (const fact of facts) simulated.apply(fact);
   const counts = ({ frames }: TraceTimeline) =>
     ['arrived', 'lost'].map((fate) => frames.filter(({ end }) => end?.fate === fate).length);
   expect(picture.frames).toHaveLength(simulated.frames.length);
@@ -117,7 +117,7 @@ test("an untraced leader's actions are narrated once, though two peers observe t
   const knows = { at: 0, peer: 1, kind: 'knows', members: members.slice(0, 3) } as const;
   const { narrative } = pictureOf([1, 2], [knows, ...asToldBy([1, 2], facts)]);
   for (const kind of ['numbered', 'final'] as const) {
-    const told = narrative.flatMap((each) => (each.kind === kind ? each.messages : []));
+    const told = narrative.flatMap((item) => (item.kind === kind ? item.messages : []));
     expect(told.map(({ text }) => text)).toEqual(['hello', 'where is Cleo?']);
   }
 });

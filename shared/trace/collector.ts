@@ -26,7 +26,7 @@ interface Frame {
 export class TraceCollector {
   readonly #listener: TraceListener;
   /** The traced peers: those that report their own events. */
-  readonly #watched: Set<PeerId>;
+  readonly #traced: Set<PeerId>;
   #buffered: (ReportedTraceEvent | TraceEvent)[] = [];
   /** The rest of the batch that is being flushed, the next event last. */
   #due: (ReportedTraceEvent | TraceEvent)[] = [];
@@ -37,14 +37,14 @@ export class TraceCollector {
   readonly #members = new Map<PeerId, TracedMember>();
   readonly #inferred = new Map<PeerId, string>();
 
-  constructor(watched: readonly PeerId[], listener: TraceListener) {
-    this.#watched = new Set(watched);
+  constructor(traced: readonly PeerId[], listener: TraceListener) {
+    this.#traced = new Set(traced);
     this.#listener = listener;
   }
 
   /** Buffers node events and environment events, in any order. */
   collect(reported: readonly (ReportedTraceEvent | TraceEvent)[]): void {
-    for (const each of reported) this.#buffered.push(each);
+    for (const event of reported) this.#buffered.push(event);
   }
 
   /**
@@ -56,9 +56,9 @@ export class TraceCollector {
     this.#buffered = this.#buffered.filter(({ at }) => at > until);
     // A stable sort: simultaneous events keep their order.
     this.#due = due.toSorted((a, b) => a.at - b.at).toReversed();
-    for (let each = this.#due.pop(); each !== undefined; each = this.#due.pop()) {
-      this.#at = Math.max(this.#at, each.at);
-      this.#emit({ ...each, at: this.#at });
+    for (let event = this.#due.pop(); event !== undefined; event = this.#due.pop()) {
+      this.#at = Math.max(this.#at, event.at);
+      this.#emit({ ...event, at: this.#at });
     }
   }
 
@@ -68,27 +68,27 @@ export class TraceCollector {
         this.#send(reported.peer, reported.to, reported.content);
         return;
       case 'gets':
-        this.#get(reported.from, reported.peer, reported.content);
+        this.#receive(reported.from, reported.peer, reported.content);
         return;
       case 'knows':
         for (const member of reported.members) this.#members.set(member.id, member);
         return;
       case 'hushes':
-        this.#watched.delete(reported.peer);
+        this.#traced.delete(reported.peer);
         this.#inferred.delete(reported.peer);
-        for (const id of this.#watched) this.#lose(`${id} ${reported.peer}`);
+        for (const id of this.#traced) this.#loseInFlight(`${id} ${reported.peer}`);
         return;
       case 'begins':
-        this.#watched.add(reported.peer);
+        this.#traced.add(reported.peer);
         break;
       case 'stands':
         this.#inferUntraced(reported.standing);
         break;
       case 'link-down':
-        this.#lose(`${reported.peer} ${reported.with}`);
+        this.#loseInFlight(`${reported.peer} ${reported.with}`);
         break;
       case 'ends':
-        for (const id of this.#watched) this.#lose(`${id} ${reported.peer}`);
+        for (const id of this.#traced) this.#loseInFlight(`${id} ${reported.peer}`);
         break;
       default:
         break;
@@ -98,18 +98,18 @@ export class TraceCollector {
 
   #send(from: PeerId, to: PeerId, content: FrameContent): void {
     const number = this.#emitSent(from, to, content);
-    if (this.#watched.has(to)) {
+    if (this.#traced.has(to)) {
       this.#framesOn(`${from} ${to}`).push({ number, text: JSON.stringify(content) });
     } else this.#listener({ kind: 'arrived', at: this.#at, frame: number });
   }
 
   /** Connections are FIFO, so earlier frames that are still in flight are reported as lost. */
-  #get(from: PeerId, to: PeerId, content: FrameContent): void {
+  #receive(from: PeerId, to: PeerId, content: FrameContent): void {
     const open = this.#framesOn(`${from} ${to}`);
-    const isSeen = open.length > 0 || this.#watched.has(from);
+    const isSeen = open.length > 0 || this.#traced.has(from);
     const text = isSeen ? JSON.stringify(content) : '';
     const find = (): number => open.findIndex((frame) => frame.text === text);
-    if (find() === -1 && this.#watched.has(from)) this.#sendEarly(from, to, text);
+    if (find() === -1 && this.#traced.has(from)) this.#sendEarly(from, to, text);
     const index = find();
     // No matching send: the sender was not traced at the time.
     const number = open[index]?.number ?? this.#emitSent(from, to, content);
@@ -123,12 +123,12 @@ export class TraceCollector {
   #sendEarly(from: PeerId, to: PeerId, text: string): void {
     for (const reported of [this.#due, this.#buffered]) {
       const index = reported.findLastIndex(
-        (each) =>
-          each.kind === 'sends' &&
-          each.peer === from &&
-          each.to === to &&
-          each.at < this.#at + CLOCK_SKEW_MS &&
-          JSON.stringify(each.content) === text,
+        (event) =>
+          event.kind === 'sends' &&
+          event.peer === from &&
+          event.to === to &&
+          event.at < this.#at + CLOCK_SKEW_MS &&
+          JSON.stringify(event.content) === text,
       );
       const [sends] = index === -1 ? [] : reported.splice(index, 1);
       if (sends?.kind !== 'sends') continue;
@@ -154,7 +154,7 @@ export class TraceCollector {
     this.#listener({ kind: 'lost', at: this.#at, frame, byHand: false });
   }
 
-  #lose(direction: string): void {
+  #loseInFlight(direction: string): void {
     for (const { number } of this.#inFlight.get(direction) ?? []) this.#emitLost(number);
     this.#inFlight.delete(direction);
   }
@@ -162,7 +162,7 @@ export class TraceCollector {
   /** Infers the activity of untraced peers from a traced peer's status. */
   #inferUntraced(status: TracedStatus): void {
     for (const { id, key, name } of this.#members.values()) {
-      if (this.#watched.has(id)) continue;
+      if (this.#traced.has(id)) continue;
       const doing = inferActivity(id, status);
       const isShown = doing !== 'gone' || status.voters.includes(id) || this.#inferred.has(id);
       if (!isShown || this.#inferred.get(id) === doing) continue;

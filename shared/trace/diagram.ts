@@ -19,11 +19,11 @@ export interface Lane {
   readonly key: PeerKey;
   readonly name: string;
   /** The peer reports its own events. Other lanes are inferred from what traced peers observe. */
-  readonly isWatched: boolean;
+  readonly isTraced: boolean;
   readonly snapshots: readonly PeerSnapshot[];
   readonly spans: readonly ActivitySpan[];
   /** The peer's failure detector samples, oldest first. */
-  readonly hearings: readonly HealthSample[];
+  readonly healthSamples: readonly HealthSample[];
 }
 
 export interface TracedFrame {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 
 test('an election lists its cause, its participants and the messages that it delayed', () => {
   const picture = new TraceTimeline();
-  const play = new InteractiveRun({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
+  const play = new InteractiveRun({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.apply);
   play.runTo(1_500);
   play.act({ kind: 'crash', host: 2, power: false, survivors: 0 });
   play.act({ kind: 'say', host: 0, text: 'hello' });

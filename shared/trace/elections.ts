@@ -36,29 +36,29 @@ export function electionsIn(
   until: number,
 ): readonly TracedElection[] {
   const elections: TracedElection[] = [];
-  let open = begin();
+  let open = emptyElection();
   for (const item of trace.narrative) {
     if (item.at > until) break;
     addToElection(open, item);
     const last = elections.at(-1);
-    const end = endOf(item, last?.winner ?? null);
+    const end = resultOf(item, last?.winner ?? null);
     if (end === null) continue;
     const isSame = last?.winner === end.winner && !last.established && open.causes.length === 0;
     // A starting peer leads provisionally until a quorum promises to follow it: both count as one election.
-    if (isSame) open = joined(elections.pop() as TracedElection, open);
+    if (isSame) open = mergedElection(elections.pop() as TracedElection, open);
     const cause = causeOf(open.causes);
     const { at } = item;
     const from = Math.min(cause?.at ?? at, open.stoodAt ?? at);
     const waited = trace.journeys.filter((journey) => hasWaited(journey, at));
     const [stood, heldBack] = [[...open.stood], [...open.heldBack]];
     elections.push({ from, at, cause, stood, heldBack, ...end, waited });
-    open = begin();
+    open = emptyElection();
   }
   return elections;
 }
 
 /** Merges later events into an election that had only produced a provisional leader. */
-function joined(
+function mergedElection(
   { cause, heldBack, from, stood }: TracedElection,
   more: OpenElection,
 ): OpenElection {
@@ -70,7 +70,7 @@ function joined(
   };
 }
 
-function begin(): OpenElection {
+function emptyElection(): OpenElection {
   return { causes: [], stoodAt: null, stood: new Set(), heldBack: new Set() };
 }
 
@@ -104,10 +104,10 @@ function causeOf(causes: readonly NarrativeItem[]): NarrativeItem | null {
   return causes.findLast(({ kind }) => kind !== 'silence') ?? causes[0] ?? null;
 }
 
-type End = Pick<TracedElection, 'winner' | 'promisedBy' | 'established'>;
+type ElectionResult = Pick<TracedElection, 'winner' | 'promisedBy' | 'established'>;
 
 /** Detects the end of an election: the leader has changed. */
-function endOf(item: NarrativeItem, before: PeerId | null): End | null {
+function resultOf(item: NarrativeItem, before: PeerId | null): ElectionResult | null {
   switch (item.kind) {
     case 'led': {
       const { isAgain, peer: winner, promisedBy } = item;

@@ -50,7 +50,7 @@ export type CheckerVerdict = Omit<EventOf<'judged'>, 'at' | 'kind'>;
 export type TracedMember = Extract<ReportedTraceEvent, { kind: 'knows' }>['members'][number];
 
 /** Receives trace events as they occur. */
-export type TraceListener = (fact: TraceEvent) => void;
+export type TraceListener = (event: TraceEvent) => void;
 
 /** Placeholder texts for membership records. Views replace them with localised descriptions. */
 export const CONTROL_RECORD_SYMBOLS = {

@@ -56,22 +56,22 @@ export function traceInput(input: Input, read: PayloadTextReader): PeerTraceEven
 
 /** The events for a peer's decisions, in execution order. */
 export function traceReady(
-  { write, events, committed, status }: Ready,
+  { write, events: coreEvents, committed, status }: Ready,
   read: PayloadTextReader,
 ): PeerTraceEvent[] {
-  const facts: PeerTraceEvent[] = [];
-  if (status !== null) facts.push({ kind: 'stands', standing: tracedStatusOf(status) });
+  const events: PeerTraceEvent[] = [];
+  if (status !== null) events.push({ kind: 'stands', standing: tracedStatusOf(status) });
   for (const op of write?.ops ?? []) {
-    const fact = traceWrite(op, write?.number ?? 0, read);
-    if (fact !== null) facts.push(fact);
+    const event = traceWrite(op, write?.number ?? 0, read);
+    if (event !== null) events.push(event);
   }
-  for (const event of events) {
+  for (const event of coreEvents) {
     if (event.kind !== 'provisional') continue;
-    facts.push({ kind: 'places', id: event.message.id, place: event.n });
+    events.push({ kind: 'places', id: event.message.id, place: event.n });
   }
   const last = committed.at(-1);
-  if (last !== undefined) facts.push({ kind: 'finds-final', seq: last.seq });
-  return facts;
+  if (last !== undefined) events.push({ kind: 'finds-final', seq: last.seq });
+  return events;
 }
 
 /** A real node's events for one turn: all inputs to the core, then all its decisions. */
@@ -87,10 +87,10 @@ export function traceTurn(
       traced.push({ at, peer, kind: 'gets', from: input.from, content });
       continue;
     }
-    const fact = traceInput(input, read);
-    if (fact !== null) traced.push({ at, peer, ...fact });
+    const event = traceInput(input, read);
+    if (event !== null) traced.push({ at, peer, ...event });
   }
-  for (const fact of traceReady(ready, read)) traced.push({ at, peer, ...fact });
+  for (const event of traceReady(ready, read)) traced.push({ at, peer, ...event });
   for (const { to, message } of ready.sends) {
     traced.push({ at, peer, kind: 'sends', to, content: frameContentOf(message, read) });
   }
@@ -158,7 +158,7 @@ function tracedMessageOf({ id, author, body }: Message, read: PayloadTextReader)
 function tracedEntryOf(entry: Entry, read: PayloadTextReader): TracedEntry {
   const traced = entryCache.get(entry);
   if (traced !== undefined) return traced;
-  const cell = { seq: entry.seq, epoch: pairOf(entry.epoch), content: contentOf(entry, read) };
+  const cell = { seq: entry.seq, epoch: epochTuple(entry.epoch), content: contentOf(entry, read) };
   entryCache.set(entry, cell);
   return cell;
 }
@@ -178,7 +178,7 @@ function contentOf(entry: Entry, read: PayloadTextReader): TracedEntryContent {
   }
 }
 
-function pairOf({ number, leader }: Epoch): readonly [number, number] {
+function epochTuple({ number, leader }: Epoch): readonly [number, number] {
   return [number, leader];
 }
 
@@ -200,7 +200,7 @@ function readFrame(message: ProtocolMessage, read: PayloadTextReader): FrameCont
       return { kind, leader: message.leader } as FrameContent;
     case 'prepare':
     case 'promise':
-      return { kind, epoch: pairOf(message.epoch) };
+      return { kind, epoch: epochTuple(message.epoch) };
     case 'coordinator':
       return { kind, established: message.lead.kind === 'established' };
     case 'submit':

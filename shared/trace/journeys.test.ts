@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 test('a message whose first number is truncated becomes final only at its second', () => {
   const picture = new TraceTimeline();
-  const play = new InteractiveRun({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.see);
+  const play = new InteractiveRun({ seed: 7, names: ['Ada', 'Ben', 'Cleo'] }, picture.apply);
   play.runTo(1_500);
   play.act({ kind: 'split', sides: [[0, 1], [2]] });
   play.act({ kind: 'say', host: 2, text: 'can you hear me?' });

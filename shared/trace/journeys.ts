@@ -46,16 +46,16 @@ export class JourneyTracker {
         this.#step(event.id, { at: event.at, kind: 'written', peer: event.peer });
         break;
       case 'logs':
-        for (const cell of event.cells) this.#seeCell(cell, event.at);
+        for (const cell of event.cells) this.#applyEntry(cell, event.at);
         break;
       case 'stores':
-        this.#seeStored(event.peer, event.at);
+        this.#applyStored(event.peer, event.at);
         break;
       case 'arrived':
-        this.#seeArrived(event.frame, event.at);
+        this.#applyArrived(event.frame, event.at);
         break;
       case 'finds-final':
-        this.#seeFinal(event.peer, event.seq, event.at);
+        this.#applyFinal(event.peer, event.seq, event.at);
         break;
       default:
         break;
@@ -76,7 +76,7 @@ export class JourneyTracker {
     if (isKnown === false) steps?.push(step);
   }
 
-  #seeCell({ seq, epoch, content }: TracedEntry, at: number): void {
+  #applyEntry({ seq, epoch, content }: TracedEntry, at: number): void {
     if (content.kind !== 'message') return;
     const { id, text } = content.message;
     this.#begin(id, text);
@@ -86,13 +86,13 @@ export class JourneyTracker {
     journey.steps.push({ at, kind: 'numbered', peer: epoch[1] });
   }
 
-  #seeStored(peer: PeerId, at: number): void {
+  #applyStored(peer: PeerId, at: number): void {
     const snapshot = this.#diagram.lane(peer)?.snapshots.at(-1);
     if (snapshot === undefined) return;
     for (const { id, seq, steps } of this.#open.values()) {
       const isAuthor = steps[0]?.kind === 'written' && steps[0].peer === peer;
       const isLogged = seq !== null && seq <= snapshot.log.stored && isLoggedAt(snapshot, seq, id);
-      if (!isLogged && !(isAuthor && isKept(snapshot, id))) continue;
+      if (!isLogged && !(isAuthor && isPendingAndStored(snapshot, id))) continue;
       if (isAuthor && !steps.some(({ kind }) => kind === 'saved')) {
         this.#step(id, { at, kind: 'saved', peer });
       } else if (isLogged && !isAuthor) this.#step(id, { at, kind: 'stored', peer });
@@ -100,7 +100,7 @@ export class JourneyTracker {
   }
 
   /** A partitioned peer's log may hold a different entry at the same number. */
-  #seeFinal(peer: PeerId, upTo: Seq, at: number): void {
+  #applyFinal(peer: PeerId, upTo: Seq, at: number): void {
     const snapshot = this.#diagram.lane(peer)?.snapshots.at(-1);
     for (const { id, seq } of this.#open.values()) {
       if (snapshot === undefined || seq === null || seq > upTo || !isLoggedAt(snapshot, seq, id))
@@ -111,10 +111,9 @@ export class JourneyTracker {
   }
 
   /** An untraced peer's progress is inferred from its acknowledgements to the leader. */
-  #seeArrived(number: number, at: number): void {
+  #applyArrived(number: number, at: number): void {
     const frame = this.#diagram.frame(number);
-    if (frame?.content.kind !== 'ack' || this.#diagram.lane(frame.from)?.isWatched !== false)
-      return;
+    if (frame?.content.kind !== 'ack' || this.#diagram.lane(frame.from)?.isTraced !== false) return;
     for (const { id, seq } of this.#open.values()) {
       if (seq === null || seq > frame.content.seq) continue;
       this.#step(id, { at, kind: 'stored', peer: frame.from });
@@ -128,6 +127,6 @@ function isLoggedAt({ log }: PeerSnapshot, seq: Seq, id: MessageId): boolean {
 }
 
 /** Whether the message is pending and persisted. */
-function isKept({ waiting }: PeerSnapshot, id: MessageId): boolean {
-  return waiting.some((each) => each.id === id && each.write === null);
+function isPendingAndStored({ waiting }: PeerSnapshot, id: MessageId): boolean {
+  return waiting.some((message) => message.id === id && message.write === null);
 }

@@ -146,14 +146,14 @@ interface Campaign {
 }
 
 /** Losses of contact within this window are attributed to one cause, in milliseconds. */
-const ONE_CAUSE_MS = 1_500;
+const SAME_CAUSE_MS = 1_500;
 
 /** Builds the narrative incrementally from trace events. */
 export class Narrator {
   readonly narrative: NarrativeItem[] = [];
   /** Incremented whenever an item is added or changed. */
   changes = 0;
-  readonly #picture: DiagramData;
+  readonly #diagram: DiagramData;
   readonly #campaigns = new Map<PeerId, Campaign>();
   /** The highest number that each peer has acknowledged to a leader. */
   readonly #stored = new Map<string, Seq>();
@@ -165,54 +165,60 @@ export class Narrator {
   readonly #numbered = new Set<string>();
   #final: Seq = 0;
 
-  constructor(picture: DiagramData) {
-    this.#picture = picture;
+  constructor(diagram: DiagramData) {
+    this.#diagram = diagram;
   }
 
   /** `before` is the snapshot of the event's peer before the event. */
-  apply(fact: TraceEvent, before: PeerSnapshot | undefined): void {
-    const { at } = fact;
-    switch (fact.kind) {
+  apply(event: TraceEvent, before: PeerSnapshot | undefined): void {
+    const { at } = event;
+    switch (event.kind) {
       case 'notes':
-        this.#add({ at, kind: 'noted', text: fact.text });
+        this.#add({ at, kind: 'noted', text: event.text });
         break;
       case 'splits':
-        this.#add({ at, kind: 'split', sides: fact.sides });
+        this.#add({ at, kind: 'split', sides: event.sides });
         break;
       case 'judged':
         break;
       case 'treats':
-        this.#add({ ...fact, kind: 'treated' });
+        this.#add({ ...event, kind: 'treated' });
         break;
       case 'sent':
-        this.#narrateSent(fact);
+        this.#narrateSent(event);
         break;
       case 'arrived':
-        this.#narrateArrived(fact.frame, at);
+        this.#narrateArrived(event.frame, at);
         break;
       case 'lost': {
-        const frame = this.#picture.frame(fact.frame);
-        if (!fact.byHand || frame === undefined) break;
+        const frame = this.#diagram.frame(event.frame);
+        if (!event.byHand || frame === undefined) break;
         const { from, to, content } = frame;
         this.#add({ at, kind: 'lost', from, to, content });
         break;
       }
       default:
-        this.#narrateOfPeer(fact, before);
+        this.#narrateOfPeer(event, before);
     }
   }
 
-  #narrateOfPeer(fact: OfPeer, before: PeerSnapshot | undefined): void {
-    const { at, peer } = fact;
-    switch (fact.kind) {
+  #narrateOfPeer(event: OfPeer, before: PeerSnapshot | undefined): void {
+    const { at, peer } = event;
+    switch (event.kind) {
       case 'begins':
         if (before?.doing === 'gone') this.#add({ at, kind: 'began', peer });
         // A peer that was already running has only begun to share its trace.
-        else if (before === undefined && fact.log.length === 0)
+        else if (before === undefined && event.log.length === 0)
           this.#add({ at, kind: 'joined', peer });
         break;
       case 'ends':
-        this.#add({ at, kind: 'ended', peer, how: fact.how, unsaved: this.#unsaved(peer, before) });
+        this.#add({
+          at,
+          kind: 'ended',
+          peer,
+          how: event.how,
+          unsaved: this.#unsaved(peer, before),
+        });
         break;
       case 'freezes':
         this.#add({ at, kind: 'froze', peer });
@@ -221,28 +227,28 @@ export class Narrator {
         this.#add({ at, kind: 'thawed', peer });
         break;
       case 'writes':
-        this.#add({ at, kind: 'wrote', peer, text: fact.text });
+        this.#add({ at, kind: 'wrote', peer, text: event.text });
         break;
       case 'link-up':
-        this.#ended.delete(`${peer} ${fact.with}`);
+        this.#ended.delete(`${peer} ${event.with}`);
         break;
       case 'link-down':
-        if (fact.refused) this.#ended.add(`${peer} ${fact.with}`);
+        if (event.refused) this.#ended.add(`${peer} ${event.with}`);
         break;
       case 'logs':
-        this.#narrateLog(fact, before);
+        this.#narrateLog(event, before);
         break;
       case 'finds-final':
-        this.#narrateFinal(peer, fact.seq, at, before);
+        this.#narrateFinal(peer, event.seq, at, before);
         break;
       case 'places': {
         if (before?.doing !== 'leads-for-now') break;
-        const text = this.#heldBy(peer).find(({ id }) => id === fact.id)?.text ?? '';
-        this.#add({ at, kind: 'placed', peer, place: fact.place, text });
+        const text = this.#heldBy(peer).find(({ id }) => id === event.id)?.text ?? '';
+        this.#add({ at, kind: 'placed', peer, place: event.place, text });
         break;
       }
       case 'stands':
-        this.#narrateStatus(fact, before);
+        this.#narrateStatus(event, before);
         break;
       default:
         break;
@@ -251,32 +257,35 @@ export class Narrator {
 
   /** All of a peer's messages, numbered or pending. */
   #heldBy(peer: PeerId): readonly TracedMessage[] {
-    const snapshot = this.#picture.lane(peer)?.snapshots.at(-1);
-    return snapshot === undefined ? [] : wordsIn(snapshot);
+    const snapshot = this.#diagram.lane(peer)?.snapshots.at(-1);
+    return snapshot === undefined ? [] : allMessagesIn(snapshot);
   }
 
   #unsaved(peer: PeerId, before: PeerSnapshot | undefined): readonly string[] {
     if (before === undefined) return [];
-    const key = this.#picture.lane(peer)?.key;
+    const key = this.#diagram.lane(peer)?.key;
     const saved = new Set(this.#heldBy(peer).map(({ id }) => id));
-    return wordsIn(before)
+    return allMessagesIn(before)
       .filter(({ id, author }) => author === key && !saved.has(id))
       .map(({ text }) => text);
   }
 
-  #add(happening: NarrativeItem): void {
-    this.narrative.push(happening);
+  #add(item: NarrativeItem): void {
+    this.narrative.push(item);
     this.changes += 1;
   }
 
   /** Replaces an existing item, to merge a similar event into it. */
-  #change(index: number, happening: NarrativeItem): void {
-    this.narrative[index] = happening;
+  #change(index: number, item: NarrativeItem): void {
+    this.narrative[index] = item;
     this.changes += 1;
   }
 
-  #narrateLog(fact: Extract<TraceEvent, { kind: 'logs' }>, before: PeerSnapshot | undefined): void {
-    const { at, peer, after, cells } = fact;
+  #narrateLog(
+    event: Extract<TraceEvent, { kind: 'logs' }>,
+    before: PeerSnapshot | undefined,
+  ): void {
+    const { at, peer, after, cells } = event;
     if (after !== null && before !== undefined) {
       const gone = messagesIn(snapshotEntriesBetween(before.log, after, Infinity));
       if (gone.length > 0) this.#add({ at, kind: 'withdrew', peer, messages: gone });
@@ -287,7 +296,7 @@ export class Narrator {
   }
 
   #narrateFinal(peer: PeerId, seq: Seq, at: number, before: PeerSnapshot | undefined): void {
-    if (before === undefined || (before.doing !== 'leads' && !this.#followsStranger(before)))
+    if (before === undefined || (before.doing !== 'leads' && !this.#followsUntracedLeader(before)))
       return;
     const { log, status } = before;
     const isLeader = before.doing === 'leads';
@@ -307,13 +316,13 @@ export class Narrator {
     this.#add({ at, kind: 'final', peer, holders, voters: voters.length, messages });
   }
 
-  #isWatched(peer: PeerId): boolean {
-    return this.#picture.lane(peer)?.isWatched === true;
+  #isTraced(peer: PeerId): boolean {
+    return this.#diagram.lane(peer)?.isTraced === true;
   }
 
   /** Whether the peer follows an untraced leader, whose actions are narrated from its followers' events. */
-  #followsStranger({ status }: PeerSnapshot): boolean {
-    return status !== null && status.leader !== null && !this.#isWatched(status.leader);
+  #followsUntracedLeader({ status }: PeerSnapshot): boolean {
+    return status !== null && status.leader !== null && !this.#isTraced(status.leader);
   }
 
   #narrateStatus(
@@ -327,7 +336,7 @@ export class Narrator {
     }
     const { leader, established } = status;
     const isNews = leader !== was?.leader || established !== was.established;
-    if (leader !== null && isNews && !this.#isWatched(leader)) {
+    if (leader !== null && isNews && !this.#isTraced(leader)) {
       this.#add({ at, kind: 'followed', peer, leader, established });
     }
     // The peer was not traced before its first status, so this is no change.
@@ -354,14 +363,14 @@ export class Narrator {
     const index = this.narrative.findLastIndex(({ kind }) => kind === 'silence');
     const last = this.narrative[index];
     const cause = this.narrative.findLastIndex(({ kind }) => kind === 'ended' || kind === 'split');
-    if (last?.kind === 'silence' && index > cause && at - last.at < ONE_CAUSE_MS) {
+    if (last?.kind === 'silence' && index > cause && at - last.at < SAME_CAUSE_MS) {
       this.#change(index, { ...last, silences: [...last.silences, silence] });
     } else this.#add({ at, kind: 'silence', silences: [silence] });
   }
 
   #narrateSent({ at, from, to, content }: Extract<TraceEvent, { kind: 'sent' }>): void {
     if (content.kind === 'election') {
-      this.#narrateBid(at, from, to);
+      this.#narrateCandidacy(at, from, to);
     } else if (content.kind === 'prepare') {
       const last = this.narrative.at(-1);
       if (last?.kind === 'prepared' && last.peer === from && last.at === at) return;
@@ -370,7 +379,7 @@ export class Narrator {
     }
   }
 
-  #narrateBid(at: number, peer: PeerId, to: PeerId): void {
+  #narrateCandidacy(at: number, peer: PeerId, to: PeerId): void {
     const last = this.narrative.at(-1);
     const bids = last?.kind === 'stood' ? last.bids : [];
     const bid = bids.at(-1);
@@ -381,7 +390,7 @@ export class Narrator {
     }
     this.#campaigns.set(peer, { supporters: new Set(), promises: new Set() });
     const next = { at, peer, asked: [to] };
-    if (last?.kind === 'stood' && this.#isCrowd) {
+    if (last?.kind === 'stood' && this.#isLargeGroup) {
       this.#change(this.narrative.length - 1, { ...last, bids: [...bids, next] });
     } else this.#add({ at, kind: 'stood', bids: [next] });
   }
@@ -394,8 +403,8 @@ export class Narrator {
   }
 
   /** In a large group, peers that do the same share one item. */
-  get #isCrowd(): boolean {
-    return this.#picture.lanes.length > 3;
+  get #isLargeGroup(): boolean {
+    return this.#diagram.lanes.length > 3;
   }
 
   /** Merges consecutive refusals with the same reason. */
@@ -410,14 +419,14 @@ export class Narrator {
   }
 
   #narrateArrived(number: number, at: number): void {
-    const frame = this.#picture.frame(number);
+    const frame = this.#diagram.frame(number);
     if (frame === undefined) return;
     const { from, to, content, isQuiet } = frame;
     switch (content.kind) {
       case 'accept': {
-        if (isQuiet || this.#isWatched(from)) break;
-        const news = content.cells.filter((cell) => !this.#numbered.has(nameOf(cell)));
-        for (const cell of news) this.#numbered.add(nameOf(cell));
+        if (isQuiet || this.#isTraced(from)) break;
+        const news = content.cells.filter((cell) => !this.#numbered.has(keyOf(cell)));
+        for (const cell of news) this.#numbered.add(keyOf(cell));
         const messages = messagesIn(news);
         if (messages.length === 0) break;
         this.#add({ at, kind: 'numbered', peer: from, messages });
@@ -464,28 +473,28 @@ export function candidatesOf(bids: readonly NarratedCandidacy[]): {
 }
 
 /** An item that spans a period, cut off at the given time. */
-export function narrativeItemAt(happening: NarrativeItem, at: number): NarrativeItem {
-  const isThere = (part: { readonly at: number }): boolean => part.at <= at;
-  switch (happening.kind) {
+export function narrativeItemAt(item: NarrativeItem, at: number): NarrativeItem {
+  const hasHappened = (part: { readonly at: number }): boolean => part.at <= at;
+  switch (item.kind) {
     case 'silence':
-      return { ...happening, silences: happening.silences.filter(isThere) };
+      return { ...item, silences: item.silences.filter(hasHappened) };
     case 'stood':
-      return { ...happening, bids: happening.bids.filter(isThere) };
+      return { ...item, bids: item.bids.filter(hasHappened) };
     case 'outranked':
-      return { ...happening, others: happening.others.filter(isThere) };
+      return { ...item, others: item.others.filter(hasHappened) };
     default:
-      return happening;
+      return item;
   }
 }
 
-function wordsIn({ waiting, log }: PeerSnapshot): readonly TracedMessage[] {
+function allMessagesIn({ waiting, log }: PeerSnapshot): readonly TracedMessage[] {
   const numbered = snapshotEntries(log).flatMap(({ content }) =>
     content.kind === 'message' ? [content.message] : [],
   );
   return [...waiting, ...numbered];
 }
 
-function nameOf({ epoch, seq }: TracedEntry): string {
+function keyOf({ epoch, seq }: TracedEntry): string {
   return `${epoch.join('.')} ${seq}`;
 }
 

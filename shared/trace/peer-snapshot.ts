@@ -56,13 +56,13 @@ export function snapshotChanges(
   const { log, waiting, status } = snapshot;
   switch (event.kind) {
     case 'begins':
-      return beginning(event);
+      return changesOnStart(event);
     case 'ends':
-      return ending(snapshot);
+      return changesOnEnd(snapshot);
     case 'freezes':
       return { doing: 'frozen' };
     case 'thaws':
-      return { doing: doingOf(status) };
+      return { doing: activityOf(status) };
     case 'logs': {
       const next = append(event.after === null ? log : cut(log, event.after), event.cells);
       const write = { number: event.write, end: lastSeqOf(next) };
@@ -73,17 +73,19 @@ export function snapshotChanges(
       };
     }
     case 'stores':
-      return storing(snapshot, event.upTo);
+      return changesOnStore(snapshot, event.upTo);
     case 'finds-final':
       return { log: { ...log, final: event.seq } };
     case 'waits':
       return { waiting: waitingAfter(waiting, event) };
     case 'places': {
       const { id, place } = event;
-      return { waiting: waiting.map((each) => (each.id === id ? { ...each, place } : each)) };
+      return {
+        waiting: waiting.map((message) => (message.id === id ? { ...message, place } : message)),
+      };
     }
     case 'stands':
-      return { status: event.standing, doing: doingOf(event.standing) };
+      return { status: event.standing, doing: activityOf(event.standing) };
     case 'seems':
       return { doing: event.doing };
     default:
@@ -91,7 +93,7 @@ export function snapshotChanges(
   }
 }
 
-function beginning({
+function changesOnStart({
   log,
   final,
   waiting,
@@ -106,7 +108,7 @@ function beginning({
 }
 
 /** Drops the state that was not persisted when the process ended. */
-function ending({ log, waiting }: PeerSnapshot): Partial<PeerSnapshot> {
+function changesOnEnd({ log, waiting }: PeerSnapshot): Partial<PeerSnapshot> {
   return {
     doing: 'gone',
     status: null,
@@ -115,14 +117,14 @@ function ending({ log, waiting }: PeerSnapshot): Partial<PeerSnapshot> {
   };
 }
 
-function storing({ log, waiting }: PeerSnapshot, upTo: number): Partial<PeerSnapshot> {
+function changesOnStore({ log, waiting }: PeerSnapshot, upTo: number): Partial<PeerSnapshot> {
   const done = log.writes.findLast(({ number }) => number <= upTo);
   const stored = done === undefined ? log.stored : Math.min(done.end, lastSeqOf(log));
   const writes = log.writes.filter(({ number }) => number > upTo);
   const isAwaited = waiting.some(({ write }) => write !== null && write <= upTo);
   return {
     log: done === undefined ? log : { ...log, stored, writes },
-    waiting: isAwaited ? waiting.map((each) => storedBy(each, upTo)) : waiting,
+    waiting: isAwaited ? waiting.map((message) => storedBy(message, upTo)) : waiting,
   };
 }
 
@@ -137,7 +139,7 @@ function waitingAfter(
   const known = new Set(waiting.map(({ id }) => id));
   const fresh = words
     .filter(({ id }) => !known.has(id))
-    .map((each) => ({ ...each, place: null, write }));
+    .map((message) => ({ ...message, place: null, write }));
   return [...waiting, ...fresh];
 }
 
@@ -145,7 +147,7 @@ function idIn({ content }: TracedEntry): MessageId | null {
   return content.kind === 'message' ? content.message.id : null;
 }
 
-function doingOf(status: TracedStatus | null): PeerActivity {
+function activityOf(status: TracedStatus | null): PeerActivity {
   if (status === null || status.role === 'candidate') return 'seeks';
   if (status.role === 'follower') return 'follows';
   return status.established ? 'leads' : 'leads-for-now';

@@ -14,10 +14,10 @@ const FORMAT = 'lockstep-facts-1';
 const PEERS_MAX = 2 * VOTERS_MAX;
 
 /** Limit on a text's length. Peers trace at most 200 characters of a message, and a verdict is one sentence. */
-const LETTERS_MAX = 4_000;
+const TEXT_LENGTH_MAX = 4_000;
 
 const number = v.number();
-const text = v.pipe(v.string(), v.maxLength(LETTERS_MAX));
+const text = v.pipe(v.string(), v.maxLength(TEXT_LENGTH_MAX));
 const epoch = v.tuple([number, number]);
 const words = v.object({ id: text, author: text, text });
 const list = v.array(words);
@@ -186,8 +186,8 @@ export function parseNodeTraceEvents(json: string): readonly ReportedTraceEvent[
   return parseWith(v.array(reportedEvent), json);
 }
 
-export function serializeRecording(facts: readonly TraceEvent[]): string {
-  return [{ format: FORMAT }, ...facts].map((line) => JSON.stringify(line)).join('\n');
+export function serializeRecording(events: readonly TraceEvent[]): string {
+  return [{ format: FORMAT }, ...events].map((line) => JSON.stringify(line)).join('\n');
 }
 
 /** Checks the header only; the lines after it may still be damaged. */
@@ -222,9 +222,9 @@ function parseWith<T>(schema: v.GenericSchema<unknown, T>, json: string): T | nu
 export function timelineFromRecording(lines: string): TraceTimeline | null {
   if (!isRecording(lines)) return null;
   const timeline = new TraceTimeline();
-  for (const each of parseRecording(lines.trimEnd())) {
-    if (each === null) return null;
-    timeline.see(each);
+  for (const event of parseRecording(lines.trimEnd())) {
+    if (event === null) return null;
+    timeline.apply(event);
   }
   return timeline;
 }

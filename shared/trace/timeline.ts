@@ -20,22 +20,21 @@ import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-
 
 export type { TracedFrame, Lane } from './diagram.ts';
 
-interface OpenFrame extends TracedFrame {
+interface MutableFrame extends TracedFrame {
   isQuiet: boolean;
   end: FrameOutcome | null;
 }
 
-interface OpenLane extends Lane {
-  isWatched: boolean;
+interface MutableLane extends Lane {
+  isTraced: boolean;
   readonly snapshots: PeerSnapshot[];
   readonly spans: ActivitySpan[];
-  readonly hearings: HealthSample[];
+  readonly healthSamples: HealthSample[];
 }
 
-/** Accumulates trace events. */
 export class TraceTimeline implements DiagramData {
   readonly #narrator = new Narrator(this);
-  readonly #lanes: OpenLane[] = [];
+  readonly #lanes: MutableLane[] = [];
   /** Ascending by id. */
   readonly lanes: readonly Lane[] = this.#lanes;
   /** In the order in which they were sent. */
@@ -43,52 +42,53 @@ export class TraceTimeline implements DiagramData {
   readonly narrative: readonly NarrativeItem[] = this.#narrator.narrative;
   readonly journeys = new JourneyTracker(this);
   /** The invariant checkers' verdicts, oldest first. Empty if no checker runs. */
-  readonly judgements: readonly Timestamped<CheckerVerdict>[] = [];
+  readonly verdicts: readonly Timestamped<CheckerVerdict>[] = [];
   /** Injected connection faults, oldest first. */
-  readonly treatments: readonly ConnectionFault[] = [];
+  readonly connectionFaults: readonly ConnectionFault[] = [];
   /** Times of notable events, ascending. */
   readonly moments: readonly number[] = [];
   /** Times at which any frame was sent or delivered, heartbeats included. */
-  readonly beats: readonly number[] = [];
-  /** The moments at which a frame was delivered or lost, or the narrative advanced. */
+  readonly frameTimes: readonly number[] = [];
+  /** Where single-stepping stops: the times at which a frame was delivered or lost, or the narrative advanced. */
   readonly stops: readonly number[] = [];
   /** Time of the newest event. */
   until = 0;
-  readonly #frames = new Map<number, OpenFrame>();
+  readonly #frames = new Map<number, MutableFrame>();
   /** The information already sent, keyed by sender and receiver; used to detect repetitions. */
   readonly #alreadySent = new Map<string, Map<string, number>>();
 
-  readonly see = (event: TraceEvent): void => {
+  /** Adds the next event of the trace. */
+  readonly apply = (event: TraceEvent): void => {
     this.until = event.at;
     if (event.kind === 'begins' || event.kind === 'seems') this.#addLane(event);
     const before = 'peer' in event ? this.lane(event.peer)?.snapshots.at(-1) : undefined;
     switch (event.kind) {
       case 'sent':
-        this.#seeSent(event);
+        this.#applySent(event);
         break;
       case 'arrived':
       case 'lost':
-        this.#seeEnd(event);
+        this.#applyOutcome(event);
         break;
       case 'splits':
         for (const lane of this.#lanes) {
           const side = event.sides.findIndex((ids) => ids.includes(lane.id));
-          change(lane, event.at, { side: Math.max(0, side) });
+          addSnapshot(lane, event.at, { side: Math.max(0, side) });
         }
         break;
       case 'judged':
-        (this.judgements as Timestamped<CheckerVerdict>[]).push(event);
+        (this.verdicts as Timestamped<CheckerVerdict>[]).push(event);
         break;
       case 'treats':
-        (this.treatments as ConnectionFault[]).push(event);
+        (this.connectionFaults as ConnectionFault[]).push(event);
         break;
       case 'notes':
         break;
       default: {
-        const lane = this.lane(event.peer) as OpenLane | undefined;
+        const lane = this.lane(event.peer) as MutableLane | undefined;
         if (lane === undefined) break;
-        if (event.kind === 'hears') lane.hearings.push(event);
-        change(lane, event.at, snapshotChanges(event, before ?? EMPTY_PEER_SNAPSHOT));
+        if (event.kind === 'hears') lane.healthSamples.push(event);
+        addSnapshot(lane, event.at, snapshotChanges(event, before ?? EMPTY_PEER_SNAPSHOT));
       }
     }
     this.journeys.apply(event);
@@ -98,7 +98,7 @@ export class TraceTimeline implements DiagramData {
     const isStop = this.#narrator.changes > changesBefore || (isSeen && event.kind !== 'sent');
     if (isStop) appendDistinct(this.stops, event.at);
     if (isStop || isSeen) appendDistinct(this.moments, event.at);
-    if (isStop || 'frame' in event) appendDistinct(this.beats, event.at);
+    if (isStop || 'frame' in event) appendDistinct(this.frameTimes, event.at);
   };
 
   lane(id: PeerId): Lane | undefined {
@@ -128,18 +128,26 @@ export class TraceTimeline implements DiagramData {
   }
 
   #addLane({ kind, peer, name, key }: Extract<TraceEvent, { kind: 'begins' | 'seems' }>): void {
-    const isWatched = kind === 'begins';
-    const known = this.lane(peer) as OpenLane | undefined;
+    const isTraced = kind === 'begins';
+    const known = this.lane(peer) as MutableLane | undefined;
     if (known !== undefined) {
       // A peer may start or stop sharing its trace.
-      known.isWatched = isWatched;
+      known.isTraced = isTraced;
       return;
     }
-    this.#lanes.push({ id: peer, key, name, isWatched, snapshots: [], spans: [], hearings: [] });
+    this.#lanes.push({
+      id: peer,
+      key,
+      name,
+      isTraced,
+      snapshots: [],
+      spans: [],
+      healthSamples: [],
+    });
     this.#lanes.sort((a, b) => a.id - b.id);
   }
 
-  #seeSent({ at, frame, from, to, content, due }: Extract<TraceEvent, { kind: 'sent' }>): void {
+  #applySent({ at, frame, from, to, content, due }: Extract<TraceEvent, { kind: 'sent' }>): void {
     const isQuiet = this.#isQuiet(at, from, to, content);
     const open = { number: frame, from, to, sentAt: at, due, content, isQuiet, end: null };
     if (isEpochOpener(content)) this.#markAnnouncementQuiet(at, from, to);
@@ -150,13 +158,13 @@ export class TraceTimeline implements DiagramData {
   /** A new leader sends its announcement and its first entry together; the redundant announcement is marked quiet. */
   #markAnnouncementQuiet(at: number, from: PeerId, to: PeerId): void {
     for (let i = this.frames.length - 1; this.frames[i]?.sentAt === at; i--) {
-      const frame = this.frames[i] as OpenFrame;
+      const frame = this.frames[i] as MutableFrame;
       const isSame = frame.from === from && frame.to === to;
       if (isSame && frame.content.kind === 'coordinator') frame.isQuiet = true;
     }
   }
 
-  #seeEnd(event: Extract<TraceEvent, { kind: 'arrived' | 'lost' }>): void {
+  #applyOutcome(event: Extract<TraceEvent, { kind: 'arrived' | 'lost' }>): void {
     const frame = this.#frames.get(event.frame);
     if (frame === undefined) return;
     const byHand = event.kind === 'lost' && event.byHand;
@@ -167,9 +175,9 @@ export class TraceTimeline implements DiagramData {
 
   /** Whether a frame carries no new information for its receiver. */
   #isQuiet(at: number, from: PeerId, to: PeerId, content: FrameContent): boolean {
-    const way = `${from} ${to}`;
-    const known = this.#alreadySent.get(way) ?? new Map<string, number>();
-    this.#alreadySent.set(way, known);
+    const direction = `${from} ${to}`;
+    const known = this.#alreadySent.get(direction) ?? new Map<string, number>();
+    this.#alreadySent.set(direction, known);
     const isNews = (what: string, value: number): boolean => {
       const before = known.get(what);
       known.set(what, value);
@@ -218,7 +226,11 @@ function appendDistinct(times: readonly number[], at: number): void {
 }
 
 /** Records a changed snapshot, valid from `at` on. */
-function change({ snapshots, spans }: OpenLane, at: number, changes: Partial<PeerSnapshot>): void {
+function addSnapshot(
+  { snapshots, spans }: MutableLane,
+  at: number,
+  changes: Partial<PeerSnapshot>,
+): void {
   if (Object.keys(changes).length === 0) return;
   const before = snapshots.at(-1);
   const snapshot: PeerSnapshot = { ...(before ?? EMPTY_PEER_SNAPSHOT), ...changes, at };
@@ -236,16 +248,16 @@ export function snapshotAt({ snapshots }: Lane, at: number): PeerSnapshot | unde
 }
 
 /** The checkers' verdict as of this time; undefined if no checker runs. */
-export function verdictAt({ judgements }: TraceTimeline, at: number): CheckerVerdict | undefined {
-  return judgements[partitionPoint(judgements, (judgement) => judgement.at > at) - 1];
+export function verdictAt({ verdicts }: TraceTimeline, at: number): CheckerVerdict | undefined {
+  return verdicts[partitionPoint(verdicts, (checkerVerdict) => checkerVerdict.at > at) - 1];
 }
 
 /** Binary search for the first item that satisfies the predicate, which must hold for all later items too. */
-export function partitionPoint<T>(items: readonly T[], isThere: (item: T) => boolean): number {
+export function partitionPoint<T>(items: readonly T[], predicate: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (isThere(items[middle] as T)) high = middle;
+    if (predicate(items[middle] as T)) high = middle;
     else low = middle + 1;
   }
   return low;

@@ -189,25 +189,25 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
   }
 }
 
-function tell(happening: NarrativeItem, nameOf: NameOf): string {
-  const name = 'peer' in happening ? nameOf(happening.peer) : '';
-  switch (happening.kind) {
+function tell(item: NarrativeItem, nameOf: NameOf): string {
+  const name = 'peer' in item ? nameOf(item.peer) : '';
+  switch (item.kind) {
     case 'wrote':
-      return `${name} schreibt ${quote(happening.text)}.`;
+      return `${name} schreibt ${quote(item.text)}.`;
     case 'numbered':
-      return `${name} leitet und vergibt die nächste Nummer: ${messages(happening.messages)}.`;
+      return `${name} leitet und vergibt die nächste Nummer: ${messages(item.messages)}.`;
     case 'final': {
-      const { holders, voters } = happening;
+      const { holders, voters } = item;
       if (holders.length === 0) {
-        return `Ein Quorum hat ${messages(happening.messages)} gespeichert: endgültig.`;
+        return `Ein Quorum hat ${messages(item.messages)} gespeichert: endgültig.`;
       }
       const have = forms(holders.length, 'hat', 'haben');
-      return `${people(holders, nameOf)} ${have} ${numbers(happening.messages)} gespeichert. ${quorum(holders.length, voters)}: endgültig.`;
+      return `${people(holders, nameOf)} ${have} ${numbers(item.messages)} gespeichert. ${quorum(holders.length, voters)}: endgültig.`;
     }
     case 'placed':
-      return `${quote(happening.text)} bekommt von ${name} vorläufig Platz ${happening.place}.`;
+      return `${quote(item.text)} bekommt von ${name} vorläufig Platz ${item.place}.`;
     case 'ended': {
-      const { how, unsaved } = happening;
+      const { how, unsaved } = item;
       if (how !== 'crashed') return `${name} geht.`;
       if (unsaved.length === 0) return `${name} stürzt ab.`;
       return `${name} stürzt ab. ${and(unsaved.map(quote))} war noch nicht auf der Platte und galt deshalb nie als gesendet. Das ist weg.`;
@@ -215,7 +215,7 @@ function tell(happening: NarrativeItem, nameOf: NameOf): string {
     case 'joined':
       return `${name} kommt mit leerem Log in die Gruppe.`;
     case 'voters-changed':
-      return `Eine neue Liste ist endgültig. Jetzt stimmen ab: ${people(happening.voters, nameOf)}.`;
+      return `Eine neue Liste ist endgültig. Jetzt stimmen ab: ${people(item.voters, nameOf)}.`;
     case 'began':
       return `${name} startet wieder, mit allem, was auf der Platte ist.`;
     case 'froze':
@@ -223,29 +223,29 @@ function tell(happening: NarrativeItem, nameOf: NameOf): string {
     case 'thawed':
       return `${name} macht weiter, als wäre nichts gewesen.`;
     case 'split':
-      return happening.sides.length < 2
+      return item.sides.length < 2
         ? 'Das Netz ist wieder ganz.'
-        : `Das Netz zerfällt: ${happening.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
+        : `Das Netz zerfällt: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
     case 'treated':
-      return treated[happening.how](nameOf(happening.from), nameOf(happening.to));
+      return treated[item.how](nameOf(item.from), nameOf(item.to));
     case 'noted':
-      return happening.text;
+      return item.text;
     case 'silence':
-      return tellSilence(happening.silences, nameOf);
+      return tellSilence(item.silences, nameOf);
     case 'followed':
-      return happening.established
-        ? `${nameOf(happening.leader)} leitet, ${name} folgt.`
-        : `${name} folgt vorläufig ${nameOf(happening.leader)}: Es gibt kein Quorum.`;
+      return item.established
+        ? `${nameOf(item.leader)} leitet, ${name} folgt.`
+        : `${name} folgt vorläufig ${nameOf(item.leader)}: Es gibt kein Quorum.`;
     case 'withdrew':
-      return `${name} nimmt ${messages(happening.messages)} zurück. Endgültig war das nie. Es wartet auf eine neue Nummer.`;
+      return `${name} nimmt ${messages(item.messages)} zurück. Endgültig war das nie. Es wartet auf eine neue Nummer.`;
     case 'caught-up':
-      return `${name} bekommt von ${nameOf(happening.from)}, was gefehlt hat: ${messages(happening.messages)}.`;
+      return `${name} bekommt von ${nameOf(item.from)}, was gefehlt hat: ${messages(item.messages)}.`;
     case 'lost': {
-      const says = quote(frameLabel(happening.content, nameOf));
-      return `Du nimmst eine Nachricht weg: ${says} von ${nameOf(happening.from)} kommt bei ${nameOf(happening.to)} nie an.`;
+      const says = quote(frameLabel(item.content, nameOf));
+      return `Du nimmst eine Nachricht weg: ${says} von ${nameOf(item.from)} kommt bei ${nameOf(item.to)} nie an.`;
     }
     default:
-      return tellElection(happening, nameOf);
+      return tellElection(item, nameOf);
   }
 }
 
@@ -254,38 +254,38 @@ type OfElection = Extract<
   { readonly kind: 'stood' | 'outranked' | 'refused' | 'prepared' | 'led' | 'led-for-now' }
 >;
 
-function tellElection(happening: OfElection, nameOf: NameOf): string {
-  const name = 'peer' in happening ? nameOf(happening.peer) : '';
-  switch (happening.kind) {
+function tellElection(item: OfElection, nameOf: NameOf): string {
+  const name = 'peer' in item ? nameOf(item.peer) : '';
+  switch (item.kind) {
     case 'stood': {
-      const { asked, first, others } = candidatesOf(happening.bids);
+      const { asked, first, others } = candidatesOf(item.bids);
       const asks = `${nameOf(first)} fragt ${people(asked, nameOf)}: Darf ich leiten?`;
       if (others.length === 0) return asks;
       return `${asks} ${people(others, nameOf)} ${forms(others.length, 'fragt', 'fragen')} dasselbe.`;
     }
     case 'outranked': {
-      const others = [...new Set(happening.others.map(({ peer }) => peer))];
+      const others = [...new Set(item.others.map(({ peer }) => peer))];
       const wait =
         others.length === 1 ? `${people(others, nameOf)} wartet.` : 'Alle anderen warten.';
-      return `${nameOf(happening.by)} hat die höhere Nummer und sagt zu ${people(others, nameOf)}: Nein, ich. ${wait}`;
+      return `${nameOf(item.by)} hat die höhere Nummer und sagt zu ${people(others, nameOf)}: Nein, ich. ${wait}`;
     }
     case 'refused': {
-      const { by, leader } = happening;
+      const { by, leader } = item;
       if (by.length === 1 && by[0] === leader) {
         return `${nameOf(leader)} sagt zu ${name}: Ich leite schon.`;
       }
       return `${name} erfährt von ${people(by, nameOf)}, dass ${nameOf(leader)} schon leitet.`;
     }
     case 'prepared': {
-      const { supporters } = happening;
+      const { supporters } = item;
       if (supporters.length === 0) return `${name} bittet um Versprechen.`;
       const would = forms(supporters.length, 'würde', 'würden');
       return `${people(supporters, nameOf)} ${would} ${name} folgen. Jetzt bittet ${name} um Versprechen.`;
     }
     case 'led':
-      return tellLeader(happening, nameOf);
+      return tellLeader(item, nameOf);
     case 'led-for-now': {
-      const { hears, voters, wasLeader } = happening;
+      const { hears, voters, wasLeader } = item;
       const heard = hears === 1 ? 'sonst niemanden' : `nur ${hears} von ${voters}`;
       const why =
         hears * 2 > voters ? `Kein Quorum folgt ${name}.` : `${name} hört ${heard}: kein Quorum.`;

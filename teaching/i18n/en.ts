@@ -186,24 +186,23 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
   }
 }
 
-function tell(happening: NarrativeItem, nameOf: NameOf): string {
-  const name = 'peer' in happening ? nameOf(happening.peer) : '';
-  switch (happening.kind) {
+function tell(item: NarrativeItem, nameOf: NameOf): string {
+  const name = 'peer' in item ? nameOf(item.peer) : '';
+  switch (item.kind) {
     case 'wrote':
-      return `${name} writes ${quote(happening.text)}.`;
+      return `${name} writes ${quote(item.text)}.`;
     case 'numbered':
-      return `${name} leads, and gives the next number: ${messages(happening.messages)}.`;
+      return `${name} leads, and gives the next number: ${messages(item.messages)}.`;
     case 'final': {
-      const { holders, voters } = happening;
-      if (holders.length === 0)
-        return `A quorum has stored ${messages(happening.messages)}: final.`;
-      const stored = `${people(holders, nameOf)} ${holders.length === 1 ? 'has' : 'have'} stored ${numbers(happening.messages)}`;
+      const { holders, voters } = item;
+      if (holders.length === 0) return `A quorum has stored ${messages(item.messages)}: final.`;
+      const stored = `${people(holders, nameOf)} ${holders.length === 1 ? 'has' : 'have'} stored ${numbers(item.messages)}`;
       return `${stored}. ${quorum(holders.length, voters)}: final.`;
     }
     case 'placed':
-      return `${name} gives ${quote(happening.text)} place ${happening.place}, for now.`;
+      return `${name} gives ${quote(item.text)} place ${item.place}, for now.`;
     case 'ended': {
-      const { how, unsaved } = happening;
+      const { how, unsaved } = item;
       if (how !== 'crashed') return `${name} leaves.`;
       if (unsaved.length === 0) return `${name} crashes.`;
       return `${name} crashes. ${and(unsaved.map(quote))} was not on the disk yet, so ${name}’s app never said that it was sent. It is gone.`;
@@ -211,7 +210,7 @@ function tell(happening: NarrativeItem, nameOf: NameOf): string {
     case 'joined':
       return `${name} joins the group, with an empty log.`;
     case 'voters-changed':
-      return `A new list is final. These vote now: ${people(happening.voters, nameOf)}.`;
+      return `A new list is final. These vote now: ${people(item.voters, nameOf)}.`;
     case 'began':
       return `${name} starts again, with everything that is on its disk.`;
     case 'froze':
@@ -219,29 +218,29 @@ function tell(happening: NarrativeItem, nameOf: NameOf): string {
     case 'thawed':
       return `${name} goes on as if nothing had happened.`;
     case 'split':
-      return happening.sides.length < 2
+      return item.sides.length < 2
         ? 'The network is whole again.'
-        : `The network splits: ${happening.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
+        : `The network splits: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
     case 'treated':
-      return treated[happening.how](nameOf(happening.from), nameOf(happening.to));
+      return treated[item.how](nameOf(item.from), nameOf(item.to));
     case 'noted':
-      return happening.text;
+      return item.text;
     case 'silence':
-      return tellSilence(happening.silences, nameOf);
+      return tellSilence(item.silences, nameOf);
     case 'followed':
-      return happening.established
-        ? `${name} follows ${nameOf(happening.leader)}, who leads.`
-        : `${name} follows ${nameOf(happening.leader)} for now: there is no quorum.`;
+      return item.established
+        ? `${name} follows ${nameOf(item.leader)}, who leads.`
+        : `${name} follows ${nameOf(item.leader)} for now: there is no quorum.`;
     case 'withdrew':
-      return `${name} takes ${messages(happening.messages)} back: it never was final. It waits for a new number.`;
+      return `${name} takes ${messages(item.messages)} back: it never was final. It waits for a new number.`;
     case 'caught-up':
-      return `${name} gets from ${nameOf(happening.from)} what it missed: ${messages(happening.messages)}.`;
+      return `${name} gets from ${nameOf(item.from)} what it missed: ${messages(item.messages)}.`;
     case 'lost': {
-      const says = quote(frameLabel(happening.content, nameOf));
-      return `You take a message away: ${nameOf(happening.to)} never hears ${says} from ${nameOf(happening.from)}.`;
+      const says = quote(frameLabel(item.content, nameOf));
+      return `You take a message away: ${nameOf(item.to)} never hears ${says} from ${nameOf(item.from)}.`;
     }
     default:
-      return tellElection(happening, nameOf);
+      return tellElection(item, nameOf);
   }
 }
 
@@ -250,34 +249,34 @@ type OfElection = Extract<
   { readonly kind: 'stood' | 'outranked' | 'refused' | 'prepared' | 'led' | 'led-for-now' }
 >;
 
-function tellElection(happening: OfElection, nameOf: NameOf): string {
-  const name = 'peer' in happening ? nameOf(happening.peer) : '';
-  switch (happening.kind) {
+function tellElection(item: OfElection, nameOf: NameOf): string {
+  const name = 'peer' in item ? nameOf(item.peer) : '';
+  switch (item.kind) {
     case 'stood': {
-      const { asked, first, others } = candidatesOf(happening.bids);
+      const { asked, first, others } = candidatesOf(item.bids);
       const asks = `${nameOf(first)} asks ${people(asked, nameOf)}: may I lead?`;
       if (others.length === 0) return asks;
       return `${asks} ${people(others, nameOf)} ${others.length === 1 ? 'asks' : 'ask'} the same.`;
     }
     case 'outranked': {
-      const others = [...new Set(happening.others.map(({ peer }) => peer))];
+      const others = [...new Set(item.others.map(({ peer }) => peer))];
       const wait = others.length === 1 ? `${people(others, nameOf)} waits.` : 'They wait.';
-      return `${nameOf(happening.by)} has the higher number and tells ${people(others, nameOf)}: no, I will. ${wait}`;
+      return `${nameOf(item.by)} has the higher number and tells ${people(others, nameOf)}: no, I will. ${wait}`;
     }
     case 'refused': {
-      const { by, leader } = happening;
+      const { by, leader } = item;
       if (by.length === 1 && by[0] === leader) {
         return `${nameOf(leader)} tells ${name}: I lead already.`;
       }
       return `${people(by, nameOf)} ${by.length === 1 ? 'tells' : 'tell'} ${name} that ${nameOf(leader)} leads already.`;
     }
     case 'prepared':
-      if (happening.supporters.length === 0) return `${name} asks for promises.`;
-      return `${people(happening.supporters, nameOf)} would follow ${name}. Now ${name} asks for promises.`;
+      if (item.supporters.length === 0) return `${name} asks for promises.`;
+      return `${people(item.supporters, nameOf)} would follow ${name}. Now ${name} asks for promises.`;
     case 'led':
-      return tellLeader(happening, nameOf);
+      return tellLeader(item, nameOf);
     case 'led-for-now': {
-      const { hears, voters, wasLeader } = happening;
+      const { hears, voters, wasLeader } = item;
       const heard = hears === 1 ? 'nobody else' : `only ${hears} of ${voters}`;
       // The connected peers may have promised to follow another candidate.
       const why =

@@ -13,7 +13,7 @@ import { LogRows } from '../views/logs.tsx';
 import type { SetConnectionCondition } from '../views/connections.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
 import { DiagramPane } from '../views/stage.tsx';
-import { useDiagram } from '../views/diagram/use-diagram.ts';
+import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
 import { usePeerSnapshots } from '../views/use-snapshots.ts';
 import { VerdictBadge } from '../views/verdict.tsx';
 import type { LabAction, InspectorBridge, InspectorView } from '../../shared/ipc/inspector.ts';
@@ -32,7 +32,7 @@ export function InspectorApp({ bridge, live, view }: Props) {
   const { timeline, since, at, picked, message, isFollowing } = useStore(live.store);
   // The selected frame, or else the last one delivered.
   const explained = picked === null ? lastArrived(timeline, since, at) : timeline.frame(picked);
-  const choice = useDiagram();
+  const diagramOptions = useDiagramOptions();
   const { nameOf } = timeline;
   const snapshots = usePeerSnapshots(timeline, at);
   const isLab = view.kind === 'lab';
@@ -51,18 +51,24 @@ export function InspectorApp({ bridge, live, view }: Props) {
   const isRecording = view.kind === 'recording';
   usePlaybackLoop(isRecording && isFollowing, live.tick);
   const treat: SetConnectionCondition = (from, to, how) => act({ kind: 'treat', from, to, how });
-  const seen = { timeline, since, at };
-  usePlaybackKeys({ ...seen, player: live, choice, explained, lose: null, undo: null });
+  const timelineProps = { timeline, since, at };
+  usePlaybackKeys({
+    ...timelineProps,
+    player: live,
+    diagramOptions,
+    explained,
+    lose: null,
+    undo: null,
+  });
   // A recording's later events are already known.
   const isPast = at < timeline.until;
   // Only the logs of traced peers are known.
-  const isWatched = (_: unknown, index: number): boolean =>
-    timeline.lanes[index]?.isWatched === true;
+  const isTraced = (_: unknown, index: number): boolean => timeline.lanes[index]?.isTraced === true;
   return (
     <div className="page">
       <header className="top">
         <h1>{view.title}</h1>
-        <VerdictBadge judgement={verdictAt(timeline, at)} />
+        <VerdictBadge checkerVerdict={verdictAt(timeline, at)} />
         <div className="top-end">
           {!isRecording && (
             <IconButton label={texts.live.save} Icon={Save} onClick={() => void bridge.save()} />
@@ -75,9 +81,9 @@ export function InspectorApp({ bridge, live, view }: Props) {
         </div>
       </header>
       <DiagramPane
-        {...seen}
+        {...timelineProps}
         picked={picked}
-        choice={choice}
+        diagramOptions={diagramOptions}
         snapshots={snapshots}
         actions={actions}
         onPick={live.pick}
@@ -90,14 +96,14 @@ export function InspectorApp({ bridge, live, view }: Props) {
           <FrameExplanation frame={explained} nameOf={nameOf} />
         )}
         <LogRows
-          lanes={timeline.lanes.filter(isWatched)}
-          snapshots={snapshots.filter(isWatched)}
+          lanes={timeline.lanes.filter(isTraced)}
+          snapshots={snapshots.filter(isTraced)}
           nameOf={nameOf}
         />
       </DiagramPane>
       <aside className="side">
         {isLab && <LabCard onAct={act} peers={timeline.lanes.length} />}
-        <SideTabs {...seen} onGo={live.go} message={message} {...(isLab && { treat })} />
+        <SideTabs {...timelineProps} onGo={live.go} message={message} {...(isLab && { treat })} />
       </aside>
       <footer className="controls">
         <PlayButtons

@@ -10,6 +10,6 @@ export function labPeerActions(onAct: (act: LabAction) => void, canPause: boolea
     actionsFor: ({ id: peer, name }, snapshot) =>
       peerActionsFor(name, snapshot, (kind) => onAct({ kind, peer }), canPause),
     say: ({ id: peer }, text) => onAct({ kind: 'say', peer, text }),
-    proposal: () => texts.phrases[said++ % texts.phrases.length] ?? '',
+    suggestText: () => texts.phrases[said++ % texts.phrases.length] ?? '',
   };
 }

@@ -19,6 +19,7 @@ export interface InspectorState {
   readonly message: MessageId | null;
 }
 
+/** Owns the inspector's store, and has the commands that change it. */
 export class InspectorSession {
   readonly store;
   /** A recording is played back; it has no present to follow. */
@@ -42,20 +43,20 @@ export class InspectorSession {
     }));
   }
 
-  readonly see = (facts: Iterable<TraceEvent>): void => {
+  readonly append = (events: Iterable<TraceEvent>): void => {
     const { timeline, at, isFollowing, since } = this.store.getState();
     // A playhead at the end of a recording stays at the end while more is loaded.
     const isAtEnd = this.#isRecording ? at > since && at === timeline.until : isFollowing;
     const wasEmpty = this.#isEmpty;
     let first = since;
-    for (const fact of facts) {
-      if (this.#isEmpty) first = fact.at;
+    for (const event of events) {
+      if (this.#isEmpty) first = event.at;
       this.#isEmpty = false;
-      if (this.#skipsSetUp && isUserMessage(fact)) {
+      if (this.#skipsSetUp && isUserMessage(event)) {
         this.#skipsSetUp = false;
-        if (isFollowing) first = fact.at;
+        if (isFollowing) first = event.at;
       }
-      timeline.see(fact);
+      timeline.apply(event);
     }
     const now = isAtEnd ? timeline.until : wasEmpty ? first : at;
     this.store.setState({ since: first, at: now });
@@ -90,7 +91,7 @@ export class InspectorSession {
     this.store.setState({ at: Math.min(next, timeline.until), isFollowing: !isOver, picked: null });
   };
 
-  readonly stepOn = (): void => {
+  readonly stepForward = (): void => {
     const { timeline, at } = this.store.getState();
     this.go(timeline.stopAfter(at) ?? timeline.until);
   };
@@ -109,8 +110,8 @@ export class InspectorSession {
   };
 }
 
-function isUserMessage(fact: TraceEvent): boolean {
+function isUserMessage(event: TraceEvent): boolean {
   return (
-    fact.kind === 'writes' && !Object.values<string>(CONTROL_RECORD_SYMBOLS).includes(fact.text)
+    event.kind === 'writes' && !Object.values<string>(CONTROL_RECORD_SYMBOLS).includes(event.text)
   );
 }

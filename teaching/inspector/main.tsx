@@ -19,10 +19,10 @@ const bridge = must(lockstepInspector, 'the bridge to the main process');
 const view = await bridge.getView();
 setTeachingLanguage(view.language);
 const live = new InspectorSession(view.kind);
-live.see(view.facts);
-if (view.recording !== null) void replay(view.recording, live.see);
+live.append(view.facts);
+if (view.recording !== null) void replay(view.recording, live.append);
 if (view.message !== null) live.choose(view.message);
-bridge.onFacts(live.see);
+bridge.onFacts(live.append);
 bridge.onMessage(live.choose);
 document.title = view.title;
 

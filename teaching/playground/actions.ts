@@ -13,7 +13,7 @@ export function simulatedPeerActions(session: PlaygroundSession): PeerActions {
         else session.act(kind === 'kill' ? crash(id - 1) : { kind, host: id - 1 });
       }),
     say: ({ id }, text) => session.act({ kind: 'say', host: id - 1, text }),
-    proposal: () => {
+    suggestText: () => {
       const { acts } = session.store.getState().run;
       const said = acts.filter(({ act }) => act.kind === 'say').length;
       return texts.phrases[said % texts.phrases.length] ?? '';

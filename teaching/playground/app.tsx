@@ -20,7 +20,7 @@ import { usePlaybackLoop } from './use-playing.ts';
 import { LogRows } from '../views/logs.tsx';
 import { SideTabs } from '../views/side-tabs.tsx';
 import { DiagramPane } from '../views/stage.tsx';
-import { useDiagram } from '../views/diagram/use-diagram.ts';
+import { useDiagramOptions } from '../views/diagram/use-diagram.ts';
 import { usePeerSnapshots } from '../views/use-snapshots.ts';
 
 /**
@@ -41,36 +41,44 @@ export function PlaygroundApp({ session }: { readonly session: PlaygroundSession
 
 function Page() {
   const session = usePlaygroundSession();
-  const view = usePlaygroundState();
-  const { timeline, at, run, picked, isPlaying, isRecorded } = view;
-  const explained = explainedFrame(view);
-  const choice = useDiagram();
+  const state = usePlaygroundState();
+  const { timeline, at, run, picked, isPlaying, isRecorded } = state;
+  const explained = explainedFrame(state);
+  const diagramOptions = useDiagramOptions();
   const snapshots = usePeerSnapshots(timeline, at);
   const simulated = useMemo(() => simulatedPeerActions(session), [session]);
   const actions = isRecorded ? null : simulated;
   usePlaybackLoop(isPlaying, session.tick);
-  const seen = { timeline, since: run.since, at };
+  const timelineProps = { timeline, since: run.since, at };
   const lose = isRecorded ? null : session.lose;
-  usePlaybackKeys({ ...seen, player: session, choice, explained, lose, undo: session.undo });
+  usePlaybackKeys({
+    ...timelineProps,
+    player: session,
+    diagramOptions,
+    explained,
+    lose,
+    undo: session.undo,
+  });
   const isPhone = useMediaQuery(PHONE);
   // First-time visitors get the circle view; the diagram suits counting and comparing.
   const [wanted, setWanted] = useState<boolean | null>(null);
-  const isPeople = wanted ?? run.lesson !== null;
-  useReadingSpeed(isPhone || isPeople);
-  if (isPhone) return <PhonePage choice={choice} snapshots={snapshots} actions={actions} />;
-  const Pane = isPeople ? CirclePane : DiagramPane;
+  const isCircleView = wanted ?? run.lesson !== null;
+  useReadingSpeed(isPhone || isCircleView);
+  if (isPhone)
+    return <PhonePage diagramOptions={diagramOptions} snapshots={snapshots} actions={actions} />;
+  const Pane = isCircleView ? CirclePane : DiagramPane;
   return (
     <div className="page">
       <PlaygroundHeader />
       <Pane
-        {...seen}
-        choice={choice}
+        {...timelineProps}
+        diagramOptions={diagramOptions}
         snapshots={snapshots}
         actions={actions}
         picked={picked}
         onPick={session.pick}
         onDrag={session.lose}
-        before={<ViewPicker isPeople={isPeople} onChoose={setWanted} />}
+        before={<ViewPicker isCircleView={isCircleView} onChoose={setWanted} />}
       >
         <FrameCaption />
         <LogRows lanes={timeline.lanes} snapshots={snapshots} nameOf={timeline.nameOf} />
@@ -83,7 +91,7 @@ function Page() {
           </section>
         )}
         {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
-        <SideTabs {...seen} onGo={session.go} />
+        <SideTabs {...timelineProps} onGo={session.go} />
       </aside>
       <PlaybackControls />
     </div>

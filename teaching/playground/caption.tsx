@@ -8,20 +8,20 @@ import { FrameExplanation, lastArrived } from '../views/frame-explanation.tsx';
 
 /** The selected frame, or else the last one delivered. In an idle group only a selected frame is explained. */
 export function explainedFrame(state: PlaygroundState): TracedFrame | undefined {
-  const { at, isCalm, picked, timeline, run } = state;
+  const { at, isIdle, picked, timeline, run } = state;
   if (picked !== null) return timeline.frame(picked);
-  return isCalm ? undefined : lastArrived(timeline, run.since, at);
+  return isIdle ? undefined : lastArrived(timeline, run.since, at);
 }
 
 export function FrameCaption() {
   const session = usePlaygroundSession();
-  const view = usePlaygroundState();
-  const { at, isCalm, isRecorded, picked, timeline } = view;
-  const frame = explainedFrame(view);
-  if (picked === null && isActionPaused(view)) return <p className="caption">{texts.held}</p>;
+  const state = usePlaygroundState();
+  const { at, isIdle, isRecorded, picked, timeline } = state;
+  const frame = explainedFrame(state);
+  if (picked === null && isActionPaused(state)) return <p className="caption">{texts.held}</p>;
   if (frame === undefined) {
-    const toDo = view.run.lesson === null ? texts.captionEmpty : texts.begin;
-    return <p className="caption">{isCalm ? texts.calm : toDo}</p>;
+    const toDo = state.run.lesson === null ? texts.captionEmpty : texts.begin;
+    return <p className="caption">{isIdle ? texts.calm : toDo}</p>;
   }
   const isOver = frame.end !== null && frame.end.at <= at;
   return (
@@ -36,6 +36,6 @@ export function FrameCaption() {
 }
 
 /** Whether the user acted at the playhead while paused, so that the action has had no effect yet. */
-export function isActionPaused({ at, isHeld, run }: PlaygroundState): boolean {
-  return isHeld && run.acts.at(-1)?.at === at;
+export function isActionPaused({ at, isPausedByUser, run }: PlaygroundState): boolean {
+  return isPausedByUser && run.acts.at(-1)?.at === at;
 }

@@ -22,7 +22,7 @@ export function PlaybackControls() {
 /** Step forward, step back and undo. */
 export function StepButtons() {
   const session = usePlaygroundSession();
-  const { isPlaying, undoable } = usePlaygroundState();
+  const { isPlaying, undoStack } = usePlaygroundState();
   return (
     <>
       <IconButton
@@ -38,7 +38,7 @@ export function StepButtons() {
         size={24}
         Icon={Undo2}
         aria-keyshortcuts="Control+Z"
-        disabled={undoable.length === 0}
+        disabled={undoStack.length === 0}
         onClick={session.undo}
       />
     </>
@@ -54,9 +54,9 @@ export function SpeedPicker() {
       value={speed}
       onChange={(event) => session.setSpeed(Number(event.target.value))}
     >
-      {SPEEDS.map((each) => (
-        <option key={each} value={each}>
-          {texts.speeds[each]}
+      {SPEEDS.map((option) => (
+        <option key={option} value={option}>
+          {texts.speeds[option]}
         </option>
       ))}
     </select>

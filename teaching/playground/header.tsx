@@ -20,7 +20,7 @@ export function PlaygroundHeader() {
     <header className="top">
       <h1>{texts.title}</h1>
       <ModePicker />
-      <VerdictBadge judgement={verdictAt(timeline, at)} />
+      <VerdictBadge checkerVerdict={verdictAt(timeline, at)} />
       <ShareButtons />
       <PlaygroundLanguagePicker />
       <ThemeButton />

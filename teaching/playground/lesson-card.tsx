@@ -37,7 +37,7 @@ export function LessonCard() {
   );
 }
 
-/** The current lesson. */
+/** The current lesson; undefined in free play. */
 export function useLesson(): Lesson | undefined {
   const { run } = usePlaygroundState();
   return tour().find(({ id }) => id === run.lesson);

@@ -21,16 +21,16 @@ export function CirclePane(props: PaneProps) {
 
 /** Switches between the circle view and the space-time diagram of the same run. */
 export function ViewPicker(props: {
-  readonly isPeople: boolean;
-  readonly onChoose: (isPeople: boolean) => void;
+  readonly isCircleView: boolean;
+  readonly onChoose: (isCircleView: boolean) => void;
 }) {
-  const { isPeople, onChoose } = props;
+  const { isCircleView, onChoose } = props;
   return (
     <nav className="modes" aria-label={texts.parts.all}>
-      <button type="button" aria-pressed={isPeople} onClick={() => onChoose(true)}>
+      <button type="button" aria-pressed={isCircleView} onClick={() => onChoose(true)}>
         {texts.parts.peers}
       </button>
-      <button type="button" aria-pressed={!isPeople} onClick={() => onChoose(false)}>
+      <button type="button" aria-pressed={!isCircleView} onClick={() => onChoose(false)}>
         {texts.parts.diagram}
       </button>
     </nav>

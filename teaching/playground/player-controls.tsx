@@ -19,7 +19,7 @@ export function PlayButtons(props: {
         {isPlaying ? <Pause aria-hidden /> : <Play aria-hidden />}
         {isPlaying ? texts.pause : playLabel}
       </Button>
-      <Button aria-keyshortcuts="ArrowRight" onClick={player.stepOn}>
+      <Button aria-keyshortcuts="ArrowRight" onClick={player.stepForward}>
         <span>{texts.stepOn}</span> <StepForward aria-hidden />
       </Button>
     </>

@@ -28,7 +28,7 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
     if (shared === null) setNotice(texts.notARun);
     else session.show(shared.run, shared.at);
   };
-  useLink(show);
+  useRunInUrl(show);
 
   const copy = async (): Promise<void> => {
     history.replaceState(null, '', `#${runToHash(session.store.getState())}`);
@@ -84,7 +84,7 @@ export function ShareButtons({ onShared }: { readonly onShared?: () => void }) {
 }
 
 /** Loads the run in the URL fragment, on mount and whenever the fragment changes. */
-function useLink(show: (shared: SharedRun | null) => void): void {
+function useRunInUrl(show: (shared: SharedRun | null) => void): void {
   const read = (): void => {
     if (location.hash.length > 1) show(runFromHash(location.hash));
   };

@@ -23,8 +23,8 @@ function tryOut(
   return {
     snapshots: timeline.lanes.map((lane) => snapshotAt(lane, at)),
     narrative: timeline.narrative
-      .filter((happening) => happening.at >= run.since)
-      .map((happening) => texts.tell(happening, nameOf))
+      .filter((item) => item.at >= run.since)
+      .map((item) => texts.tell(item, nameOf))
       .join('\n'),
   };
 }

@@ -6,16 +6,16 @@ import type { DiagramOptions } from '../views/diagram/use-diagram.ts';
 import type { TimelineProps } from '../views/timeline-props.ts';
 
 /** Elements that handle arrow and letter keys themselves. */
-const TAKEN =
+const HANDLES_KEYS =
   'input:not([type=checkbox]), select, textarea, [role=tab], .frames-as-text, .side-panel';
 
 /** Elements that handle Space themselves. */
-const PRESSED = 'button, summary, input';
+const HANDLES_SPACE = 'button, summary, input';
 
 /** The commands that the playground's and the inspector's sessions share. */
 export interface Player {
   readonly toggle: () => void;
-  readonly stepOn: () => void;
+  readonly stepForward: () => void;
   readonly stepBack: () => void;
   /** Seeks to this time, clamped to the timeline. */
   readonly go: (at: number) => void;
@@ -25,7 +25,7 @@ export interface Player {
 /** What is on screen, and the commands behind the shortcuts. */
 interface PlaybackKeyHandlers extends TimelineProps {
   readonly player: Player;
-  readonly choice: DiagramOptions;
+  readonly diagramOptions: DiagramOptions;
   /** The frame that the caption explains, if any. */
   readonly explained: TracedFrame | undefined;
   /** Null for real peers, whose frames cannot be dropped. */
@@ -33,35 +33,39 @@ interface PlaybackKeyHandlers extends TimelineProps {
   readonly undo: (() => void) | null;
 }
 
-export function usePlaybackKeys(moves: PlaybackKeyHandlers): void {
+export function usePlaybackKeys(handlers: PlaybackKeyHandlers): void {
   useListener(document, 'keydown', (event) => {
     const { target, key, ctrlKey, altKey, metaKey } = event;
     const element = target instanceof HTMLElement ? target : null;
-    if (altKey || element?.matches(TAKEN) === true) return;
-    const isPressed = element !== null && element.closest(PRESSED) !== null;
+    if (altKey || element?.matches(HANDLES_KEYS) === true) return;
+    const isPressed = element !== null && element.closest(HANDLES_SPACE) !== null;
     const isCommand = ctrlKey || metaKey;
     if (isCommand && key !== 'z') return;
-    const act = isCommand ? moves.undo : actOf(key, moves, isPressed);
+    const act = isCommand ? handlers.undo : commandFor(key, handlers, isPressed);
     if (act === null) return;
     event.preventDefault();
     act();
   });
-  useListener(document, 'click', leaveButton);
+  useListener(document, 'click', blurClickedButton);
 }
 
 /** Blurs a button after a mouse click, so that Space toggles playback instead of pressing it again. */
-function leaveButton({ detail }: MouseEvent): void {
+function blurClickedButton({ detail }: MouseEvent): void {
   const { activeElement } = document;
   if (detail > 0 && activeElement instanceof HTMLButtonElement) activeElement.blur();
 }
 
-function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (() => void) | null {
-  const { player, choice, explained, lose } = moves;
+function commandFor(
+  key: string,
+  handlers: PlaybackKeyHandlers,
+  isPressed: boolean,
+): (() => void) | null {
+  const { player, diagramOptions, explained, lose } = handlers;
   switch (key) {
     case ' ':
       return isPressed ? null : player.toggle;
     case 'ArrowRight':
-      return player.stepOn;
+      return player.stepForward;
     case 'ArrowLeft':
       return player.stepBack;
     case 'Home':
@@ -69,13 +73,13 @@ function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (()
     case 'End':
       return () => player.go(Infinity);
     case 'ArrowDown':
-      return () => pickNext(moves, 1);
+      return () => pickNext(handlers, 1);
     case 'ArrowUp':
-      return () => pickNext(moves, -1);
+      return () => pickNext(handlers, -1);
     case '+':
-      return () => choice.zoomBy(1);
+      return () => diagramOptions.zoomBy(1);
     case '-':
-      return () => choice.zoomBy(-1);
+      return () => diagramOptions.zoomBy(-1);
     case 'Delete':
     case 'Backspace':
       return explained === undefined || lose === null ? null : () => lose(explained.number);
@@ -85,14 +89,14 @@ function actOf(key: string, moves: PlaybackKeyHandlers, isPressed: boolean): (()
 }
 
 /** Selects the frame after or before the explained one. */
-function pickNext(moves: PlaybackKeyHandlers, by: 1 | -1): void {
-  const { at, choice, explained, player, timeline, since } = moves;
+function pickNext(handlers: PlaybackKeyHandlers, by: 1 | -1): void {
+  const { at, diagramOptions, explained, player, timeline, since } = handlers;
   const { frames } = timeline;
   const end = partitionPoint(frames, ({ sentAt }) => sentAt > at);
   const start = explained === undefined ? end : frames.indexOf(explained);
   for (let i = start + by; i >= 0 && i < end; i += by) {
     const frame = frames[i];
     if (frame === undefined || frame.sentAt < since) return;
-    if (isFrameShown(frame, choice.filter)) return player.pick(frame.number);
+    if (isFrameShown(frame, diagramOptions.filter)) return player.pick(frame.number);
   }
 }

@@ -7,7 +7,7 @@ import { playFor, finalTextsIn } from './testing/play-on.ts';
 import { crash } from './tour.ts';
 import { frameCategoryOf } from '../views/diagram/frame-style.ts';
 
-const CALM_MS = 5_000;
+const IDLE_MS = 5_000;
 
 /** Steps until a frame of this kind is in flight to that peer. */
 function stepTo(session: PlaygroundSession, kind: FrameContent['kind'], to: number): TracedFrame {
@@ -19,7 +19,7 @@ function stepTo(session: PlaygroundSession, kind: FrameContent['kind'], to: numb
         (each) => each.sentAt >= since && each.content.kind === kind && each.to === to,
       );
     if (frame !== undefined) return frame;
-    session.stepOn();
+    session.stepForward();
   }
 }
 
@@ -34,7 +34,7 @@ test('a crash is noticed at once, a frozen leader after more than half a second'
   const [crashed, frozen] = [new PlaygroundSession(freeRun(5)), new PlaygroundSession(freeRun(5))];
   crashed.act(crash(4));
   frozen.act({ kind: 'pause', host: 4 });
-  for (const session of [crashed, frozen]) playFor(session, CALM_MS);
+  for (const session of [crashed, frozen]) playFor(session, IDLE_MS);
   expect(electionMs(crashed)).toBeLessThan(300);
   expect(electionMs(frozen)).toBeGreaterThan(500);
   expect(electionMs(frozen)).toBeLessThan(2_000);
@@ -45,7 +45,7 @@ test('a lost promise costs three peers a new attempt, and five peers nothing', (
     const session = new PlaygroundSession(freeRun(peers));
     session.act(crash(peers - 1));
     session.lose(stepTo(session, 'promise', peers - 1).number);
-    playFor(session, CALM_MS);
+    playFor(session, IDLE_MS);
     return electionMs(session);
   });
   expect(five).toBeLessThan(300);
@@ -57,7 +57,7 @@ test('a message numbered by a crashed leader becomes final under the next one', 
   session.act({ kind: 'say', host: 0, text: 'hello' });
   stepTo(session, 'accept', 1);
   session.act(crash(2));
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   const { timeline, at } = session.store.getState();
   expect(timeline.lanes.slice(0, 2).map((lane) => finalTextsIn(snapshotAt(lane, at)))).toEqual([
     ['hello'],
@@ -70,12 +70,12 @@ test("a minority leader's entry is truncated, and its message is renumbered", ()
   session.moveAcross(4);
   session.moveAcross(5);
   session.act({ kind: 'say', host: 4, text: 'from Emil' });
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   session.act({ kind: 'say', host: 0, text: 'from Ada' });
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   session.moveAcross(4);
   session.moveAcross(5);
-  playFor(session, 2 * CALM_MS);
+  playFor(session, 2 * IDLE_MS);
   const { timeline, at } = session.store.getState();
   expect(timeline.narrative.some(({ kind }) => kind === 'withdrew')).toBe(true);
   for (const lane of timeline.lanes) {
@@ -86,14 +86,14 @@ test("a minority leader's entry is truncated, and its message is renumbered", ()
 test("a message written in isolation survives its author's crash", () => {
   const session = new PlaygroundSession(freeRun(5));
   session.moveAcross(1);
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   session.act({ kind: 'say', host: 0, text: 'hello' });
   playFor(session, 100);
   session.act(crash(0));
   playFor(session, 1_000);
   session.act({ kind: 'start', host: 0 });
   session.moveAcross(1);
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   const { timeline, at } = session.store.getState();
   for (const lane of timeline.lanes) expect(finalTextsIn(snapshotAt(lane, at))).toEqual(['hello']);
 });
@@ -102,7 +102,7 @@ test("an election's frame count grows quadratically with the group", () => {
   const prices = [3, 5, 7, 9].map((peers) => {
     const session = new PlaygroundSession(freeRun(peers));
     session.act(crash(peers - 1));
-    playFor(session, CALM_MS);
+    playFor(session, IDLE_MS);
     const { timeline, run } = session.store.getState();
     const news = timeline.frames.filter(({ isQuiet, sentAt }) => !isQuiet && sentAt >= run.since);
     return news.filter(({ content }) => frameCategoryOf(content) === 'election').length;
@@ -117,7 +117,7 @@ test('a follower’s message is final after three sequential frames', () => {
   session.act({ kind: 'say', host: 0, text: 'hello' });
   const submit = stepTo(session, 'submit', 3);
   const ack = stepTo(session, 'ack', 3);
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   const { timeline } = session.store.getState();
   const accepts = timeline.frames.filter(
     ({ content, sentAt, to }) =>
@@ -144,12 +144,12 @@ test('in an even split only the side with the highest voter commits', () => {
   const session = new PlaygroundSession(freeRun(4));
   session.moveAcross(1);
   session.moveAcross(2);
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   session.act(
     { kind: 'say', host: 0, text: 'from Ada' },
     { kind: 'say', host: 3, text: 'from Dina' },
   );
-  playFor(session, CALM_MS);
+  playFor(session, IDLE_MS);
   const { timeline, at } = session.store.getState();
   const logs = timeline.lanes.map((lane) => finalTextsIn(snapshotAt(lane, at)));
   expect(logs).toEqual([[], [], ['from Dina'], ['from Dina']]);

@@ -46,14 +46,14 @@ export function PeerCircle(props: PeerCircleProps) {
     places[lanes.findIndex(({ id }) => id === peer)] ?? { x: 0, y: 0 };
   const frames = framesAt(timeline, since, at);
   // With many peers there is room for one label only.
-  const heard = lanes.length > 5 ? frames.slice(0, 1) : frames;
+  const labelled = lanes.length > 5 ? frames.slice(0, 1) : frames;
   const colours = coloursOf(lanes.map(({ key }) => key));
   /** A frame in flight, drawn as a dot. */
   const dotOf = (frame: TracedFrame) => {
     const [from, to] = [placeOf(frame.from), placeOf(frame.to)];
-    const way = frameProgress(frame, at);
+    const progress = frameProgress(frame, at);
     const isLost = frame.end?.fate === 'lost' && frame.end.at <= at;
-    const transform = `translate(${from.x + way * (to.x - from.x)} ${from.y + way * (to.y - from.y)})`;
+    const transform = `translate(${from.x + progress * (to.x - from.x)} ${from.y + progress * (to.y - from.y)})`;
     return (
       <g
         key={frame.number}
@@ -77,7 +77,7 @@ export function PeerCircle(props: PeerCircleProps) {
     >
       <div className="circle-scaled" style={{ width, height, scale }}>
         <svg width={width} height={height} aria-hidden>
-          <Ways lanes={lanes} snapshots={snapshots} placeOf={placeOf} />
+          <ConnectionLines lanes={lanes} snapshots={snapshots} placeOf={placeOf} />
           {frames
             .filter(({ end }) => end === null || end.at > at || end.fate === 'lost')
             .map(dotOf)}
@@ -90,7 +90,7 @@ export function PeerCircle(props: PeerCircleProps) {
             colour={colours.get(lane.key) ?? 0}
             place={placeOf(lane.id)}
             width={width}
-            says={heard.find(({ from }) => from === lane.id)?.content}
+            says={labelled.find(({ from }) => from === lane.id)?.content}
             nameOf={nameOf}
             onPress={() => onPeer(lane.id)}
           />
@@ -114,7 +114,7 @@ function framesAt(timeline: TraceTimeline, since: number, at: number): readonly 
 }
 
 /** A line between each pair of connected peers. */
-function Ways(props: {
+function ConnectionLines(props: {
   readonly lanes: readonly Lane[];
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
   readonly placeOf: (peer: PeerId) => CirclePosition;
@@ -124,13 +124,13 @@ function Ways(props: {
     const snapshot = snapshots[index];
     return snapshot === undefined || snapshot.doing === 'gone' ? [] : [{ id, side: snapshot.side }];
   });
-  return up.flatMap((one, index) =>
+  return up.flatMap((peer, index) =>
     up
       .slice(index + 1)
-      .filter(({ side }) => side === one.side)
+      .filter(({ side }) => side === peer.side)
       .map((other) => {
-        const [a, b] = [placeOf(one.id), placeOf(other.id)];
-        return <line key={`${one.id} ${other.id}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
+        const [a, b] = [placeOf(peer.id), placeOf(other.id)];
+        return <line key={`${peer.id} ${other.id}`} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />;
       }),
   );
 }

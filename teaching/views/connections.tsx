@@ -18,7 +18,7 @@ const SAMPLES = 40;
 /** With more peers, only one peer's connections are shown. */
 const ALL_UP_TO = 3;
 
-const STATES: readonly ConnectionCondition[] = ['whole', 'slow', 'lossy', 'cut'];
+const CONDITIONS: readonly ConnectionCondition[] = ['whole', 'slow', 'lossy', 'cut'];
 
 /** Injects or removes a fault in one direction of a connection. */
 export type SetConnectionCondition = (from: PeerId, to: PeerId, how: ConnectionCondition) => void;
@@ -33,13 +33,13 @@ export function ConnectionsPanel(props: {
   const { lanes } = timeline;
   const [chosen, setChosen] = useState<PeerId | null>(null);
   const peer = chosen ?? (lanes.length > ALL_UP_TO ? (lanes[0]?.id ?? null) : null);
-  const ways = lanes.flatMap((to) =>
+  const directions = lanes.flatMap((to) =>
     lanes
-      .filter((from) => from !== to && to.isWatched)
+      .filter((from) => from !== to && to.isTraced)
       .filter((from) => peer === null || from.id === peer || to.id === peer)
       .map((from) => ({ from, to })),
   );
-  if (ways.length === 0) return <p>{texts.links.empty}</p>;
+  if (directions.length === 0) return <p>{texts.links.empty}</p>;
   return (
     <>
       {lanes.length > ALL_UP_TO && (
@@ -65,12 +65,12 @@ export function ConnectionsPanel(props: {
           </tr>
         </thead>
         <tbody>
-          {ways.map(({ from, to }) => (
-            <Way
+          {directions.map(({ from, to }) => (
+            <DirectionRow
               key={`${from.id} ${to.id}`}
               names={texts.arrow(from.name, to.name)}
               samples={samplesOf(to, from.id, at)}
-              how={stateOf(timeline, from.id, to.id, at)}
+              how={conditionOf(timeline, from.id, to.id, at)}
               onTreat={treat === null ? null : (how) => treat(from.id, to.id, how)}
             />
           ))}
@@ -81,7 +81,7 @@ export function ConnectionsPanel(props: {
   );
 }
 
-function Way(props: {
+function DirectionRow(props: {
   readonly names: string;
   readonly samples: readonly PeerHealth[];
   readonly how: ConnectionCondition;
@@ -101,7 +101,7 @@ function Way(props: {
             value={how}
             onChange={({ target }) => onTreat(target.value as ConnectionCondition)}
           >
-            {STATES.map((state) => (
+            {CONDITIONS.map((state) => (
               <option key={state} value={state}>
                 {texts.links.states[state]}
               </option>
@@ -112,12 +112,12 @@ function Way(props: {
       <td>
         <Suspicion levels={samples.map(({ isConnected, phi }) => (isConnected ? phi : 0))} />
       </td>
-      <td>{isSuspect ? texts.links.silent : isHeard ? speedOf(now) : texts.links.apart}</td>
+      <td>{isSuspect ? texts.links.silent : isHeard ? roundTripText(now) : texts.links.apart}</td>
     </tr>
   );
 }
 
-function speedOf({ rttMs }: PeerHealth): string {
+function roundTripText({ rttMs }: PeerHealth): string {
   return rttMs === null ? '…' : texts.links.speed(rttMs);
 }
 
@@ -139,21 +139,23 @@ function Suspicion({ levels }: { readonly levels: readonly number[] }) {
 
 /** A peer's failure detector samples for another peer up to this time; empty if it is not running. */
 function samplesOf(lane: Lane, of: PeerId, at: number): readonly PeerHealth[] {
-  const { hearings } = lane;
+  const { healthSamples } = lane;
   const doing = snapshotAt(lane, at)?.doing ?? 'gone';
   if (doing === 'gone' || doing === 'frozen') return [];
-  const end = partitionPoint(hearings, (sample) => sample.at > at);
-  return hearings
+  const end = partitionPoint(healthSamples, (sample) => sample.at > at);
+  return healthSamples
     .slice(Math.max(0, end - SAMPLES), end)
     .flatMap(({ others }) => others.filter((other) => other.of === of));
 }
 
-function stateOf(
-  { treatments }: TraceTimeline,
+function conditionOf(
+  { connectionFaults }: TraceTimeline,
   from: PeerId,
   to: PeerId,
   at: number,
 ): ConnectionCondition {
-  const last = treatments.findLast((each) => each.at <= at && each.from === from && each.to === to);
+  const last = connectionFaults.findLast(
+    (fault) => fault.at <= at && fault.from === from && fault.to === to,
+  );
   return last?.how ?? 'whole';
 }

@@ -38,14 +38,14 @@ export function ElectionsPanel(props: TimelineProps & { readonly onGo: (at: numb
             <strong>{texts.elections.result(nameOf(election.winner), election.established)}</strong>
             <span>{texts.elections.took(election.at - election.from)}</span>
           </button>
-          <Course election={election} at={at} nameOf={nameOf} />
+          <ElectionDetails election={election} at={at} nameOf={nameOf} />
         </li>
       ))}
     </ol>
   );
 }
 
-function Course(props: {
+function ElectionDetails(props: {
   readonly election: TracedElection;
   readonly at: number;
   readonly nameOf: NameOf;

@@ -6,7 +6,7 @@ import { texts } from '../i18n/index.ts';
 import type { TimelineProps } from './timeline-props.ts';
 
 /** How many of the newest messages can be selected. */
-const CHOICE = 30;
+const SELECTABLE = 30;
 
 export function JourneysPanel(
   props: TimelineProps & {
@@ -18,11 +18,11 @@ export function JourneysPanel(
   const { at, chosen, onChoose, timeline } = props;
   const begun = timeline.journeys.all.filter(({ steps }) => (steps[0]?.at ?? Infinity) <= at);
   const wanted = begun.find(({ id }) => id === chosen);
-  const newest = begun.slice(-CHOICE).toReversed();
+  const newest = begun.slice(-SELECTABLE).toReversed();
   const journey = wanted ?? newest[0];
   const { ways } = texts;
   if (journey === undefined) return <p>{chosen === null ? ways.empty : ways.missed}</p>;
-  const choice = newest.includes(journey) ? newest : [...newest, journey];
+  const selectable = newest.includes(journey) ? newest : [...newest, journey];
   return (
     <div className="journey">
       {chosen !== null && wanted === undefined && <p>{ways.missed}</p>}
@@ -31,7 +31,7 @@ export function JourneysPanel(
         value={journey.id}
         onChange={({ target }) => onChoose(target.value)}
       >
-        {choice.map(({ id, seq, text }) => (
+        {selectable.map(({ id, seq, text }) => (
           <option key={id} value={id}>
             {seq === null ? '' : `#${seq} `}
             {truncateToLength(texts.inList(text), 60)}

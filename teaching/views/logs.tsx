@@ -30,11 +30,11 @@ export interface LogsProps {
 }
 
 export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: LogsProps) {
-  const frame = useRef<HTMLDivElement>(null);
-  const { width } = useSize(frame);
+  const section = useRef<HTMLDivElement>(null);
+  const { width } = useSize(section);
   const { last, waiting } = extentOf(snapshots);
-  const room = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
-  const first = Math.max(1, last - room + Math.min(waiting, room - 1) + 1);
+  const columns = Math.max(2, Math.floor((width - NAME - PADDING) / CELL));
+  const first = Math.max(1, last - columns + Math.min(waiting, columns - 1) + 1);
   const numbers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
   const rows = lanes.map((lane, index) => {
     const snapshot = snapshots[index];
@@ -57,7 +57,7 @@ export const LogRows = memo(function Logs({ lanes, snapshots, nameOf }: LogsProp
     );
   });
   return (
-    <section className="logs" data-many={lanes.length > 6} ref={frame} aria-label={texts.logs}>
+    <section className="logs" data-many={lanes.length > 6} ref={section} aria-label={texts.logs}>
       <table>
         <tbody>{rows}</tbody>
       </table>

@@ -21,8 +21,8 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
   const end = useRef<HTMLLIElement>(null);
   const list = useRef<HTMLOListElement>(null);
   const { height } = useSize(list);
-  const first = partitionPoint(narrative, (each) => each.at >= since);
-  const last = partitionPoint(narrative, (each) => each.at > at);
+  const first = partitionPoint(narrative, (item) => item.at >= since);
+  const last = partitionPoint(narrative, (item) => item.at > at);
   const from = Math.max(first, last - SHOWN);
   useLayoutEffect(() => {
     // Chromium 156 returns a promise here, and an effect may return only its cleanup function.
@@ -32,7 +32,7 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
     <section className="story" aria-label={texts.story}>
       {last <= first && <p className="story-empty">{texts.storyEmpty}</p>}
       <ol ref={list} aria-live="polite">
-        {narrative.slice(from, last).map((happening, index) => (
+        {narrative.slice(from, last).map((item, index) => (
           <li
             key={from + index}
             ref={from + index === last - 1 ? end : undefined}
@@ -40,11 +40,11 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
           >
             <button
               type="button"
-              title={texts.goThere(texts.seconds(happening.at - since))}
-              onClick={() => onGo(happening.at)}
+              title={texts.goThere(texts.seconds(item.at - since))}
+              onClick={() => onGo(item.at)}
             >
-              <time>{texts.seconds(happening.at - since)}</time>
-              <span>{texts.tell(narrativeItemAt(happening, at), nameOf)}</span>
+              <time>{texts.seconds(item.at - since)}</time>
+              <span>{texts.tell(narrativeItemAt(item, at), nameOf)}</span>
             </button>
           </li>
         ))}

@@ -29,24 +29,24 @@ export function SideTabs(
     setChosen(message);
     setTab('ways');
   }, [message]);
-  const seen = { timeline, since, at, onGo };
+  const timelineProps = { timeline, since, at, onGo };
   return (
     <Tabs.Root className="side-tabs" value={tab} onValueChange={setTab}>
       <Tabs.List className="side-tabs-list" aria-label={texts.side} activateOnFocus>
-        {TABS.map((each) => (
-          <Tabs.Tab key={each} className="tab side-tab" value={each}>
-            {texts.tabs[each]}
+        {TABS.map((name) => (
+          <Tabs.Tab key={name} className="tab side-tab" value={name}>
+            {texts.tabs[name]}
           </Tabs.Tab>
         ))}
       </Tabs.List>
       <Tabs.Panel className="side-panel" value="story">
-        <NarrativePanel {...seen} at={lastStop(timeline, at)} />
+        <NarrativePanel {...timelineProps} at={lastStop(timeline, at)} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="elections">
-        <ElectionsPanel {...seen} />
+        <ElectionsPanel {...timelineProps} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="ways">
-        <JourneysPanel {...seen} chosen={chosen} onChoose={setChosen} />
+        <JourneysPanel {...timelineProps} chosen={chosen} onChoose={setChosen} />
       </Tabs.Panel>
       <Tabs.Panel className="side-panel side-panel-padded" value="links">
         <ConnectionsPanel timeline={timeline} at={at} treat={treat} />

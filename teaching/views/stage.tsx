@@ -10,7 +10,7 @@ import type { DiagramOptions } from './diagram/use-diagram.ts';
 import type { DiagramProps } from './diagram/scene.ts';
 
 export interface PaneProps extends Omit<DiagramProps, 'filter' | 'zoom'> {
-  readonly choice: DiagramOptions;
+  readonly diagramOptions: DiagramOptions;
   /** The peers' snapshots at the playhead. */
   readonly snapshots: readonly (PeerSnapshot | undefined)[];
   /** Null in read-only views. */
@@ -21,31 +21,31 @@ export interface PaneProps extends Omit<DiagramProps, 'filter' | 'zoom'> {
 }
 
 export function DiagramPane(props: PaneProps) {
-  const { before, children, choice, actions, snapshots, ...seen } = props;
-  const { filter, isText, zoom } = choice;
-  const { timeline } = seen;
+  const { before, children, diagramOptions, actions, snapshots, ...timelineProps } = props;
+  const { filter, isText, zoom } = diagramOptions;
+  const { timeline } = timelineProps;
   const colours = coloursOf(timeline.lanes.map(({ key }) => key));
   return (
     <main className="stage">
-      <DiagramBar lanes={timeline.lanes} choice={choice}>
+      <DiagramBar lanes={timeline.lanes} diagramOptions={diagramOptions}>
         {before}
       </DiagramBar>
       <SpaceTimeDiagram
-        {...seen}
+        {...timelineProps}
         filter={filter}
         zoom={zoom}
-        head={(lane, index, room) => (
+        head={(lane, index, laneWidth) => (
           <LaneHead
             lane={lane}
             snapshot={snapshots[index]}
             colour={colours.get(lane.key) ?? 0}
             nameOf={timeline.nameOf}
-            size={laneHeadSize(room)}
+            size={laneHeadSize(laneWidth)}
             actions={actions}
           />
         )}
       />
-      {isText && <FramesAsText {...seen} filter={filter} />}
+      {isText && <FramesAsText {...timelineProps} filter={filter} />}
       {children}
     </main>
   );

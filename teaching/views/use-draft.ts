@@ -11,15 +11,15 @@ export interface PeerDraft {
   readonly end: () => void;
 }
 
-/** `propose` supplies the suggested text. */
-export function usePeerDraft(propose: () => string): PeerDraft {
+/** `suggestText` supplies the suggested text. */
+export function usePeerDraft(suggestText: () => string): PeerDraft {
   const [isOpen, setIsOpen] = useState(false);
   const [text, setText] = useState<string | null>(null);
   return {
     text: isOpen ? text : null,
     setText,
     begin: () => {
-      setText((begun) => begun ?? propose());
+      setText((begun) => begun ?? suggestText());
       setIsOpen(true);
     },
     leave: () => setIsOpen(false),

@@ -5,10 +5,10 @@ import { texts } from '../i18n/index.ts';
 
 /** Renders nothing without a verdict: no checkers run for a real group. */
 export const VerdictBadge = memo(function Verdict(props: {
-  readonly judgement: CheckerVerdict | undefined;
+  readonly checkerVerdict: CheckerVerdict | undefined;
 }) {
-  if (props.judgement === undefined) return null;
-  const { broken, final, open } = props.judgement;
+  if (props.checkerVerdict === undefined) return null;
+  const { broken, final, open } = props.checkerVerdict;
   const { verdict } = texts;
   return (
     <p className="verdict" role="status" data-well={broken === null} title={broken ?? undefined}>

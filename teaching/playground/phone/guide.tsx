@@ -17,34 +17,34 @@ import { usePlaygroundSession, usePlaygroundState } from '../use-view.ts';
 const SENTENCES = 3;
 
 export function PhoneGuide() {
-  const view = usePlaygroundState();
+  const state = usePlaygroundState();
   const lesson = useLesson();
-  const { isCalm, isRecorded, picked, run } = view;
-  const happened = useHappened(view);
+  const { isIdle, isRecorded, picked, run } = state;
+  const recentNarrative = useRecentNarrative(state);
   if (picked !== null) return <FrameCaption />;
-  if (isActionPaused(view)) return <Card>{texts.held}</Card>;
+  if (isActionPaused(state)) return <Card>{texts.held}</Card>;
   if (isRecorded)
-    return <Card title={texts.recording.title}>{happened ?? texts.recording.text}</Card>;
+    return <Card title={texts.recording.title}>{recentNarrative ?? texts.recording.text}</Card>;
   if (lesson === undefined) {
-    if (happened === null) return <Card title={texts.free.title}>{texts.free.onPhone}</Card>;
-    return <Card>{isCalm ? texts.free.onPhone : happened}</Card>;
+    if (recentNarrative === null) return <Card title={texts.free.title}>{texts.free.onPhone}</Card>;
+    return <Card>{isIdle ? texts.free.onPhone : recentNarrative}</Card>;
   }
   const words = texts.lessons[lesson.id];
   const isNew = run.acts.length === lesson.before.length;
   // Also true after seeking back to the start.
-  const isAtStart = isNew || happened === null;
+  const isAtStart = isNew || recentNarrative === null;
   const next = nextTryIndex(lesson, run.acts);
   const attempt = lesson.tries[next];
-  if (attempt === undefined && isCalm) return <Question key={lesson.id} {...words} />;
+  if (attempt === undefined && isIdle) return <Question key={lesson.id} {...words} />;
   return (
     <Card
       {...(isAtStart && { title: words.title })}
       next={
         attempt !== undefined &&
-        (isNew || isCalm) && <TryButton isNext attempt={attempt} words={words.tries[next] ?? ''} />
+        (isNew || isIdle) && <TryButton isNext attempt={attempt} words={words.tries[next] ?? ''} />
       }
     >
-      {isAtStart ? words.text : happened}
+      {isAtStart ? words.text : recentNarrative}
     </Card>
   );
 }
@@ -92,18 +92,18 @@ function Question(props: { readonly question: string; readonly answer: string })
 }
 
 /** The narrative's last sentences; null while it is empty. */
-function useHappened({ at, timeline, run }: PlaygroundState): ReactNode {
+function useRecentNarrative({ at, timeline, run }: PlaygroundState): ReactNode {
   const stop = lastStop(timeline, at);
   return useMemo(() => {
     const { narrative, nameOf } = timeline;
-    const end = partitionPoint(narrative, (each) => each.at > stop);
+    const end = partitionPoint(narrative, (item) => item.at > stop);
     const recent = narrative
       .slice(Math.max(0, end - SENTENCES), end)
       .filter(({ at: when }) => when >= run.since);
     if (recent.length === 0) return null;
-    return recent.map((happening, index) => (
+    return recent.map((item, index) => (
       <span key={end - recent.length + index}>
-        {texts.tell(narrativeItemAt(happening, stop), nameOf)}
+        {texts.tell(narrativeItemAt(item, stop), nameOf)}
       </span>
     ));
   }, [timeline, run.since, stop]);

@@ -45,7 +45,7 @@ function PeerSheet(props: {
   readonly onClose: () => void;
 }) {
   const { actions, isOpen, lane, snapshot, title, onClose } = props;
-  const draft = usePeerDraft(actions.proposal);
+  const draft = usePeerDraft(actions.suggestText);
   return (
     <BottomSheet title={title} isOpen={isOpen} onClose={onClose}>
       {draft.text !== null && (

@@ -32,14 +32,14 @@ const PARTS = {
 
 type Part = keyof typeof PARTS;
 
-export function PhonePage(props: Pick<PaneProps, 'actions' | 'choice' | 'snapshots'>) {
-  const { actions, choice, snapshots } = props;
+export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions' | 'snapshots'>) {
+  const { actions, diagramOptions, snapshots } = props;
   const session = usePlaygroundSession();
   const { at, isPlaying, isRecorded, picked, timeline, run } = usePlaygroundState();
-  const seen = { timeline, since: run.since, at, picked, onPick: session.pick };
+  const timelineProps = { timeline, since: run.since, at, picked, onPick: session.pick };
   const [part, setPart] = useState<Part>('peers');
   const [peer, setPeer] = useState<PeerId | null>(null);
-  const [isMore, setIsMore] = useState(false);
+  const [isMoreOpen, setIsMoreOpen] = useState(false);
   // After an action from the text panel, switch to the panel that shows its effect.
   useEffect(() => {
     if (isPlaying) setPart((open) => (open === 'lesson' ? 'peers' : open));
@@ -55,11 +55,11 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'choice' | 'snapsho
             <LessonSteps />
           </>
         )}
-        <IconButton label={texts.more} size={24} Icon={Menu} onClick={() => setIsMore(true)} />
+        <IconButton label={texts.more} size={24} Icon={Menu} onClick={() => setIsMoreOpen(true)} />
       </header>
       <main className="phone-main">
         <Tabs.Panel className="phone-part phone-peers" value="peers">
-          <PeerCircle {...seen} snapshots={snapshots} onPeer={setPeer} />
+          <PeerCircle {...timelineProps} snapshots={snapshots} onPeer={setPeer} />
           <PhoneGuide />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="lesson">
@@ -67,9 +67,9 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'choice' | 'snapsho
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="diagram">
           <SpaceTimeDiagram
-            {...seen}
-            filter={choice.filter}
-            zoom={choice.zoom}
+            {...timelineProps}
+            filter={diagramOptions.filter}
+            zoom={diagramOptions.zoom}
             isPhone
             onDrag={session.lose}
             head={({ id, name }) => (
@@ -82,10 +82,10 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'choice' | 'snapsho
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="logs">
           <LogColumns lanes={timeline.lanes} snapshots={snapshots} nameOf={timeline.nameOf} />
-          <VerdictBadge judgement={verdictAt(timeline, at)} />
+          <VerdictBadge checkerVerdict={verdictAt(timeline, at)} />
         </Tabs.Panel>
         <Tabs.Panel className="phone-part" value="story">
-          <SideTabs {...seen} onGo={session.go} />
+          <SideTabs {...timelineProps} onGo={session.go} />
         </Tabs.Panel>
       </main>
       <footer className="phone-controls">
@@ -93,18 +93,18 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'choice' | 'snapsho
       </footer>
       <nav className="phone-tabs">
         <Tabs.List aria-label={texts.parts.all} activateOnFocus>
-          {(Object.keys(PARTS) as Part[]).map((each) => {
-            const Icon = PARTS[each];
+          {(Object.keys(PARTS) as Part[]).map((name) => {
+            const Icon = PARTS[name];
             return (
-              <Tabs.Tab key={each} value={each}>
-                <Icon aria-hidden /> {texts.parts[each]}
+              <Tabs.Tab key={name} value={name}>
+                <Icon aria-hidden /> {texts.parts[name]}
               </Tabs.Tab>
             );
           })}
         </Tabs.List>
       </nav>
       <PeerSheets snapshots={snapshots} actions={actions} open={peer} onOpen={setPeer} />
-      <MoreSheet isOpen={isMore} onClose={() => setIsMore(false)} />
+      <MoreSheet isOpen={isMoreOpen} onClose={() => setIsMoreOpen(false)} />
     </Tabs.Root>
   );
 }

@@ -2,7 +2,7 @@
 import { type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
 
 /** Speed-up factor while the group is idle. */
-const HURRY = 14;
+const IDLE_SPEEDUP = 14;
 /** The group counts as busy for this long after an event, in simulated milliseconds. */
 const RECENT_MS = 40;
 
@@ -22,13 +22,13 @@ export interface PlaybackRate {
 
 export function playbackRateAt(timeline: TraceTimeline, at: number, speed: number): PlaybackRate {
   const last = timeline.moments[partitionPoint(timeline.moments, (moment) => moment > at) - 1] ?? 0;
-  const isBusy = at - last < RECENT_MS || isUnderWay(timeline, at);
-  const hurried = Math.max(speed, DEFAULT_PLAYBACK_SPEED) * HURRY;
+  const isBusy = at - last < RECENT_MS || hasFrameInFlight(timeline, at);
+  const hurried = Math.max(speed, DEFAULT_PLAYBACK_SPEED) * IDLE_SPEEDUP;
   return { last, isBusy, rate: Math.min(1, isBusy ? speed : hurried) };
 }
 
 /** Whether a frame with new information is in flight. */
-function isUnderWay(timeline: TraceTimeline, at: number): boolean {
+function hasFrameInFlight(timeline: TraceTimeline, at: number): boolean {
   const recent = timeline.framesSent(at - 200, at);
   return recent.some(({ end, isQuiet }) => !isQuiet && (end === null || end.at > at));
 }

@@ -30,7 +30,7 @@ test('any simulator run can be recorded, parsed, drawn and narrated', () => {
       .filter((snapshot) => snapshot?.doing === 'leads')
       .map((snapshot) => snapshot?.log.final);
     expect(finals).toHaveLength(1);
-    const narrative = timeline.narrative.map((happening) => texts.tell(happening, String));
+    const narrative = timeline.narrative.map((item) => texts.tell(item, String));
     expect(narrative.every((sentence) => sentence !== '')).toBe(true);
   }
 });
@@ -48,7 +48,7 @@ test("a seed's page shows the run that the simulator checks, byte for byte", () 
   expect(logs[0]?.length).toBeGreaterThan(400);
   expect(logs[1]?.join('\n')).toBe(logs[0]?.join('\n'));
   const [seen, replayed] = [new TraceTimeline(), timelineFromRecording(serializeRecording(facts))];
-  for (const fact of facts) seen.see(fact);
+  for (const fact of facts) seen.apply(fact);
   expect(replayed?.frames).toEqual(seen.frames);
   expect(replayed?.lanes).toEqual(seen.lanes);
   expect(replayed?.narrative).toEqual(seen.narrative);

@@ -50,7 +50,7 @@ test('an action resumes playback unless the user has paused', () => {
   session.go(0);
   session.act(crash(2));
   expect(isPlaying()).toBe(true);
-  session.stepOn();
+  session.stepForward();
   session.act({ kind: 'start', host: 2 });
   expect(isPlaying()).toBe(false);
 });

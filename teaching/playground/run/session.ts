@@ -32,9 +32,9 @@ export interface PlaygroundState {
   readonly end: number;
   readonly isPlaying: boolean;
   /** The user has paused or is single-stepping, so actions do not resume playback. */
-  readonly isHeld: boolean;
+  readonly isPausedByUser: boolean;
   /** Playback stopped by itself because only heartbeats remain. */
-  readonly isCalm: boolean;
+  readonly isIdle: boolean;
   /** Simulated time per unit of wall-clock time. */
   readonly speed: number;
   /** The frame that the caption explains. */
@@ -42,11 +42,11 @@ export interface PlaygroundState {
   /** The timeline is a recording, and so is read-only. */
   readonly isRecorded: boolean;
   /** The undo stack: the run before each action, the newest last. */
-  readonly undoable: readonly Past[];
+  readonly undoStack: readonly UndoEntry[];
   readonly language: Language;
 }
 
-interface Past {
+interface UndoEntry {
   readonly run: PlaygroundRun;
   readonly at: number;
 }
@@ -55,28 +55,29 @@ interface Past {
  * Simulated milliseconds without notable events after which a group is idle; longer than any timeout of a healthy
  * group.
  */
-const CALM_MS = 2_600;
+const IDLE_MS = 2_600;
 
 /** Depth of the undo stack. */
-const PASTS_MAX = 100;
+const UNDO_MAX = 100;
 
-const STILL = { isPlaying: false, isHeld: false, isCalm: false, picked: null } as const;
+const STOPPED = { isPlaying: false, isPausedByUser: false, isIdle: false, picked: null } as const;
 
 export const SPEEDS = [READING_SPEED, DEFAULT_PLAYBACK_SPEED, 0.2, 1] as const;
 
+/** Owns the playground's store, and has the commands that change it. */
 export class PlaygroundSession {
   readonly store: StoreApi<PlaygroundState>;
   /** Null for a recording. */
-  #play: InteractiveRun | null = null;
+  #simulation: InteractiveRun | null = null;
   /** When Play was last pressed. Playback continues for a while after that, even if the group is idle. */
   #playedFrom = 0;
 
   constructor(run: PlaygroundRun) {
     this.store = createStore<PlaygroundState>(() => ({
       ...this.#simulate(run, run.since),
-      ...STILL,
+      ...STOPPED,
       speed: DEFAULT_PLAYBACK_SPEED,
-      undoable: [],
+      undoStack: [],
       language: teachingLanguage,
     }));
   }
@@ -86,45 +87,45 @@ export class PlaygroundSession {
     this.#playedFrom = 0;
     this.store.setState({
       ...this.#simulate(run, Math.max(at, run.since)),
-      ...STILL,
-      undoable: [],
+      ...STOPPED,
+      undoStack: [],
     });
   }
 
   /** Replaces the current run with a recording. */
   showRecording(timeline: TraceTimeline): void {
-    this.#play = null;
+    this.#simulation = null;
     const since = timeline.moments[0] ?? 0;
     this.store.setState({
       run: { peers: timeline.lanes.length, seed: 0, since, acts: [], lesson: null },
       timeline,
       at: since,
       end: timeline.until,
-      ...STILL,
+      ...STOPPED,
       isRecorded: true,
-      undoable: [],
+      undoStack: [],
     });
   }
 
   /** Applies actions at the playhead, discards the run's later part, and resumes playback unless paused. */
   act(...acts: readonly SimAction[]): void {
-    const { isHeld, undoable, run: before, end } = this.store.getState();
+    const { isPausedByUser, undoStack, run: before, end } = this.store.getState();
     const now = this.#branch();
     if (now === null) return;
-    const { play, at } = now;
+    const { simulation, at } = now;
     const past = { run: before, at: end };
-    this.store.setState({ undoable: [...undoable, past].slice(-PASTS_MAX) });
-    for (const act of acts) play.act(act);
+    this.store.setState({ undoStack: [...undoStack, past].slice(-UNDO_MAX) });
+    for (const act of acts) simulation.act(act);
     const { run } = this.store.getState();
     const more = acts.map((act) => ({ at, act }));
     this.#update(at, { run: { ...run, acts: [...run.acts, ...more] } });
-    this.store.setState({ isCalm: false, isPlaying: !isHeld });
+    this.store.setState({ isIdle: false, isPlaying: !isPausedByUser });
   }
 
   /** Like `act`, but resumes playback even if paused. */
   actAndPlay(...acts: readonly SimAction[]): void {
     this.act(...acts);
-    this.store.setState({ isPlaying: true, isHeld: false });
+    this.store.setState({ isPlaying: true, isPausedByUser: false });
   }
 
   /** Applies a lesson's action. */
@@ -135,11 +136,11 @@ export class PlaygroundSession {
 
   /** Undoes the last action, including any branch that it created. */
   readonly undo = (): void => {
-    const { undoable } = this.store.getState();
-    const past = undoable.at(-1);
+    const { undoStack } = this.store.getState();
+    const past = undoStack.at(-1);
     if (past === undefined) return;
     this.show(past.run, past.at);
-    this.store.setState({ undoable: undoable.slice(0, -1) });
+    this.store.setState({ undoStack: undoStack.slice(0, -1) });
   };
 
   /** Starts a new peer that asks to join. */
@@ -158,12 +159,12 @@ export class PlaygroundSession {
       const isPartitioned = (snapshotAt(lane, at)?.side ?? 0) > 0;
       sides[isPartitioned === (lane.id !== id) ? 1 : 0]?.push(lane.id - 1);
     }
-    this.#takeBackSplit();
+    this.#undoLastSplit();
     this.act({ kind: 'split', sides: sides.filter((side) => side.length > 0) });
   }
 
   /** Peers that change sides at the same instant move together, so the connection between them survives. */
-  #takeBackSplit(): void {
+  #undoLastSplit(): void {
     const { run, at } = this.store.getState();
     const last = run.acts.at(-1);
     if (last?.act.kind !== 'split' || last.at < at) return;
@@ -185,32 +186,36 @@ export class PlaygroundSession {
     const { run, end } = this.store.getState();
     const to = Math.min(Math.max(at, run.since), end);
     this.#playedFrom = 0;
-    this.store.setState({ ...STILL, at: to });
+    this.store.setState({ ...STOPPED, at: to });
   };
 
   /** Advances to the next delivered frame or narrated event. */
-  readonly stepOn = (): void => {
+  readonly stepForward = (): void => {
     const { timeline, at } = this.store.getState();
-    const limit = at + CALM_MS;
-    const play = this.#play;
-    while (play !== null && (timeline.stops.at(-1) ?? 0) <= at && play.nextAt <= limit) {
-      play.runTo(play.nextAt);
+    const limit = at + IDLE_MS;
+    const simulation = this.#simulation;
+    while (
+      simulation !== null &&
+      (timeline.stops.at(-1) ?? 0) <= at &&
+      simulation.nextAt <= limit
+    ) {
+      simulation.runTo(simulation.nextAt);
     }
     const next = timeline.stopAfter(at);
-    const isCalm = next === undefined;
-    this.#update(next ?? limit, { ...STILL, isHeld: !isCalm, isCalm });
+    const isIdle = next === undefined;
+    this.#update(next ?? limit, { ...STOPPED, isPausedByUser: !isIdle, isIdle });
   };
 
   readonly stepBack = (): void => {
     const { timeline, at, run } = this.store.getState();
     this.go(timeline.stopBefore(at) ?? run.since);
-    this.store.setState({ isHeld: true });
+    this.store.setState({ isPausedByUser: true });
   };
 
   readonly toggle = (): void => {
     const { isPlaying, at } = this.store.getState();
     this.#playedFrom = at;
-    this.store.setState({ ...STILL, isPlaying: !isPlaying, isHeld: isPlaying });
+    this.store.setState({ ...STOPPED, isPlaying: !isPlaying, isPausedByUser: isPlaying });
   };
 
   setSpeed(speed: number): void {
@@ -235,46 +240,46 @@ export class PlaygroundSession {
     if (!isPlaying) return;
     const { isBusy, last, rate } = playbackRateAt(timeline, at, speed);
     const next = at + elapsedMs * rate;
-    const isCalm = at - Math.max(last, this.#playedFrom) > CALM_MS && !isBusy && at >= end;
-    this.#update(next, { isPlaying: !isCalm, isCalm });
+    const isIdle = at - Math.max(last, this.#playedFrom) > IDLE_MS && !isBusy && at >= end;
+    this.#update(next, { isPlaying: !isIdle, isIdle });
   };
 
   #update(at: number, changes: Partial<PlaygroundState>): void {
-    if (this.#play === null) {
+    if (this.#simulation === null) {
       const { end } = this.store.getState();
       const isOver = at >= end;
-      this.store.setState({ at: Math.min(at, end), ...changes, ...(isOver && STILL) });
+      this.store.setState({ at: Math.min(at, end), ...changes, ...(isOver && STOPPED) });
       return;
     }
-    this.#play.runTo(at);
-    this.store.setState({ at, end: this.#play.now, ...changes });
+    this.#simulation.runTo(at);
+    this.store.setState({ at, end: this.#simulation.now, ...changes });
   }
 
   /** Discards everything after the playhead. Null for a recording, which cannot branch. */
-  #branch(): { readonly play: InteractiveRun; readonly at: number } | null {
-    if (this.#play === null) return null;
+  #branch(): { readonly simulation: InteractiveRun; readonly at: number } | null {
+    if (this.#simulation === null) return null;
     const { run, at: seen } = this.store.getState();
     const at = Math.ceil(seen * 1_000) / 1_000;
-    if (at < this.#play.now) {
+    if (at < this.#simulation.now) {
       const acts = run.acts.filter((operation) => operation.at <= at);
       this.store.setState(this.#simulate({ ...run, acts }, at));
     } else this.#update(at, {});
-    return { play: this.#play, at };
+    return { simulation: this.#simulation, at };
   }
 
   /** Replaces the simulation with one of this run, from its start up to `until`. Returns the state that shows it. */
   #simulate(run: PlaygroundRun, until: number) {
     const timeline = new TraceTimeline();
     const names = texts.names.slice(0, run.peers);
-    const play = new InteractiveRun({ seed: run.seed, names }, timeline.see);
+    const simulation = new InteractiveRun({ seed: run.seed, names }, timeline.apply);
     for (const { at, act } of run.acts) {
       if (at > until) break;
-      play.runTo(at);
-      play.act(act);
+      simulation.runTo(at);
+      simulation.act(act);
     }
-    play.runTo(until);
-    this.#play = play;
-    return { run, timeline, at: play.now, end: play.now, isRecorded: false };
+    simulation.runTo(until);
+    this.#simulation = simulation;
+    return { run, timeline, at: simulation.now, end: simulation.now, isRecorded: false };
   }
 }
 
@@ -295,7 +300,7 @@ export function frameToDrop(
 
 /** A lesson's initial run. */
 export function lessonRun(id: LessonId): PlaygroundRun {
-  const lesson = tour().find((each) => each.id === id) ?? (tour()[0] as Lesson);
+  const lesson = tour().find((candidate) => candidate.id === id) ?? (tour()[0] as Lesson);
   const { peers, seed, since, before } = lesson;
   return { peers, seed, since, acts: before, lesson: id };
 }

@@ -86,7 +86,7 @@ export function runFromHash(hash: string): SharedRun | null {
   if (encoded === undefined) return null;
   try {
     const bytes = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
-    const json = decodeUtf8(Uint8Array.from(bytes, (letter) => letter.charCodeAt(0)));
+    const json = decodeUtf8(Uint8Array.from(bytes, (character) => character.charCodeAt(0)));
     return json === null ? null : parseRun(json);
   } catch {
     return null;

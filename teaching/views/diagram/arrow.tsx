@@ -12,7 +12,7 @@ export interface ArrowProps extends ArrowSegment {
   /** The label; empty if it does not fit. */
   readonly words: string;
   /** The label's position as a fraction of the arrow's length. */
-  readonly wordsAt: number;
+  readonly labelAt: number;
   /** The label would cover another, so it shows only while the arrow is pointed at or picked. */
   readonly isCrowded?: boolean;
   readonly onPick: (number: number) => void;
@@ -21,20 +21,20 @@ export interface ArrowProps extends ArrowSegment {
 }
 
 /** Drag distance in pixels beyond which the frame is dropped. */
-const PULL = 40;
+const DRAG_THRESHOLD = 40;
 
 export const Arrow = memo(function Arrow(props: ArrowProps) {
-  const { number, content, words, wordsAt, fate, isPicked, x1, y1, x2, y2, onPick, onDrag } = props;
-  const pull = usePull(
+  const { number, content, words, labelAt, fate, isPicked, x1, y1, x2, y2, onPick, onDrag } = props;
+  const drag = useDrag(
     () => onPick(number),
     () => onDrag(number),
   );
   const topic = frameCategoryOf(content);
   const line = { x1, y1, x2, y2 };
   const angle = (Math.atan((y2 - y1) / (x2 - x1)) * 180) / Math.PI;
-  const middle = `translate(${x1 + wordsAt * (x2 - x1)} ${y1 + wordsAt * (y2 - y1) - 6})`;
+  const middle = `translate(${x1 + labelAt * (x2 - x1)} ${y1 + labelAt * (y2 - y1) - 6})`;
   return (
-    <g className="arrow" data-topic={topic} data-fate={fate} data-picked={isPicked} {...pull}>
+    <g className="arrow" data-topic={topic} data-fate={fate} data-picked={isPicked} {...drag}>
       <line className="arrow-reach" {...line} />
       <line
         className="arrow-line"
@@ -58,8 +58,8 @@ export const Arrow = memo(function Arrow(props: ArrowProps) {
   );
 });
 
-/** Drags an element with the pointer. Releasing it beyond the threshold calls `onPulled`; anything less is a click. */
-function usePull(onClick: () => void, onPulled: () => void) {
+/** Drags an element with the pointer. Releasing it beyond the threshold calls `onDragged`; anything less is a click. */
+function useDrag(onClick: () => void, onDragged: () => void) {
   const [start, setStart] = useState<{ readonly x: number; readonly y: number } | null>(null);
   const [moved, setMoved] = useState({ x: 0, y: 0 });
   const end = (): void => {
@@ -77,7 +77,7 @@ function usePull(onClick: () => void, onPulled: () => void) {
     },
     onPointerUp: () => {
       end();
-      if (Math.hypot(moved.x, moved.y) > PULL) onPulled();
+      if (Math.hypot(moved.x, moved.y) > DRAG_THRESHOLD) onDragged();
       else onClick();
     },
     onPointerCancel: end,

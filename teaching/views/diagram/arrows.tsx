@@ -12,8 +12,8 @@ import type { ArrowSegment } from './label-layout.ts';
 const GAP = 9;
 
 export function Arrows({ scene }: { readonly scene: DiagramContext }) {
-  const { timeline, since, labels, axis, filter, room, window } = scene;
-  labels.begin(axis, room);
+  const { timeline, since, labels, axis, filter, laneWidth, window } = scene;
+  labels.begin(axis, laneWidth);
   return timeline
     .framesSent(Math.max(since, window.from - FRAME_LATENCY_MAX_MS), window.to)
     .filter((frame) => isFrameShown(frame, filter) && (frame.end?.at ?? Infinity) >= window.from)
@@ -26,20 +26,20 @@ function arrowOf(frame: TracedFrame, scene: DiagramContext) {
   const end = frame.end !== null && frame.end.at <= at ? frame.end : null;
   const [start, target] = [xOf(from), xOf(to)];
   const side = Math.sign(target - start) * GAP;
-  const whole = target - start - 2 * side;
+  const fullLength = target - start - 2 * side;
   const y1 = yOf(sentAt);
   const y2 = end === null ? now : yOf(end.at);
   const line = {
     x1: start + side,
     y1,
-    x2: start + side + frameProgress(frame, at) * whole,
+    x2: start + side + frameProgress(frame, at) * fullLength,
     y2: end?.fate === 'lost' ? Math.max(y2, y1 + 12) : y2,
   };
   return (
     <Arrow
       key={number}
       {...line}
-      {...wordsOf(frame, scene, line, Math.abs(whole))}
+      {...labelOf(frame, scene, line, Math.abs(fullLength))}
       number={number}
       content={content}
       fate={end?.fate ?? 'under-way'}
@@ -63,26 +63,30 @@ export function frameProgress({ sentAt, due, end }: TracedFrame, at: number): nu
  * Places a label between two adjacent lanes: near the receiver for broadcasts, where the arrows have fanned out, and
  * otherwise near the sender.
  */
-function wordsOf(
+function labelOf(
   { number, content, isQuiet }: TracedFrame,
-  { letter, labels, room, timeline, zoom }: DiagramContext,
+  { characterWidth, labels, laneWidth, timeline, zoom }: DiagramContext,
   line: ArrowSegment,
-  whole: number,
-): { readonly words: string; readonly wordsAt: number; readonly isCrowded?: boolean } {
-  const letters = Math.floor((Math.min(room, whole) - 20) / letter);
+  fullLength: number,
+): { readonly words: string; readonly labelAt: number; readonly isCrowded?: boolean } {
+  const characters = Math.floor((Math.min(laneWidth, fullLength) - 20) / characterWidth);
   const text = texts.frameLabel(content, timeline.nameOf);
-  if (isQuiet || letters < 4 || zoom < 1) return { words: '', wordsAt: 0.5 };
-  const words = truncateWithEllipsis(text, letters);
-  const halfWidth = (words.length * letter) / 2;
-  const edge = (halfWidth + 8) / whole;
-  const middle = Math.min(0.5, room / 2 / whole);
+  if (isQuiet || characters < 4 || zoom < 1) return { words: '', labelAt: 0.5 };
+  const words = truncateWithEllipsis(text, characters);
+  const halfWidth = (words.length * characterWidth) / 2;
+  const edge = (halfWidth + 8) / fullLength;
+  const middle = Math.min(0.5, laneWidth / 2 / fullLength);
   const atEnd = isBroadcastFrame(content);
   const bounds = atEnd ? ([1 - middle, 1 - edge] as const) : ([middle, edge] as const);
   // A frame in flight is labelled at the position that it will have after delivery.
   const drawn = Math.abs(line.x2 - line.x1) || 1;
-  const arrived = { ...line, x2: line.x1 + Math.sign(line.x2 - line.x1) * whole };
+  const arrived = { ...line, x2: line.x1 + Math.sign(line.x2 - line.x1) * fullLength };
   const free = labels.placeOf(number, arrived, halfWidth, bounds);
   const part = free ?? bounds[0];
-  const isThere = (part * whole + halfWidth) / drawn <= 1.02;
-  return { words: isThere ? words : '', wordsAt: (part * whole) / drawn, isCrowded: free === null };
+  const fitsOnArrow = (part * fullLength + halfWidth) / drawn <= 1.02;
+  return {
+    words: fitsOnArrow ? words : '',
+    labelAt: (part * fullLength) / drawn,
+    isCrowded: free === null,
+  };
 }

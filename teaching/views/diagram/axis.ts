@@ -30,9 +30,9 @@ export class TimeAxis {
   #seen = 0;
 
   /** With heartbeats shown, events are dense, so they get less space each. */
-  constructor(timeline: TraceTimeline, since: number, withSignsOfLife: boolean, zoom: number) {
-    this.#moments = withSignsOfLife ? timeline.beats : timeline.moments;
-    this.#gapMin = zoom * (withSignsOfLife ? GAP_MIN / 3 : GAP_MIN);
+  constructor(timeline: TraceTimeline, since: number, withHeartbeats: boolean, zoom: number) {
+    this.#moments = withHeartbeats ? timeline.frameTimes : timeline.moments;
+    this.#gapMin = zoom * (withHeartbeats ? GAP_MIN / 3 : GAP_MIN);
     this.#gapMax = zoom * GAP_MAX;
     this.#pxPerMs = zoom * PX_PER_MS;
     this.since = since;

@@ -11,12 +11,12 @@ import type { DiagramOptions } from './use-diagram.ts';
 
 export function DiagramBar(props: {
   readonly lanes: readonly Lane[];
-  readonly choice: DiagramOptions;
+  readonly diagramOptions: DiagramOptions;
   /** Content before the legend. */
   readonly children?: ReactNode;
 }) {
-  const { filter, isText, setFilter, setIsText, zoom, zoomBy } = props.choice;
-  const turn = (topic: FrameCategory): void => {
+  const { filter, isText, setFilter, setIsText, zoom, zoomBy } = props.diagramOptions;
+  const toggle = (topic: FrameCategory): void => {
     const hidden = new Set(filter.hidden);
     if (!hidden.delete(topic)) hidden.add(topic);
     setFilter({ ...filter, hidden });
@@ -32,7 +32,7 @@ export function DiagramBar(props: {
           data-topic={topic}
           aria-pressed={!filter.hidden.has(topic)}
           title={texts.topicHints[topic]}
-          onClick={() => turn(topic)}
+          onClick={() => toggle(topic)}
         >
           <i aria-hidden /> {texts.topics[topic]}
         </button>

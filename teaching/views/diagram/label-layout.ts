@@ -26,13 +26,13 @@ export class LabelLayout {
   readonly #places = new Map<number, number | null>();
   #boxes: Box[] = [];
   #axis: TimeAxis | null = null;
-  #room = 0;
+  #laneWidth = 0;
 
   /** Call before each render. A different axis or lane spacing invalidates the cached positions. */
-  begin(axis: TimeAxis, room: number): void {
-    if (axis !== this.#axis || room !== this.#room) this.#places.clear();
+  begin(axis: TimeAxis, laneWidth: number): void {
+    if (axis !== this.#axis || laneWidth !== this.#laneWidth) this.#places.clear();
     this.#axis = axis;
-    this.#room = room;
+    this.#laneWidth = laneWidth;
     this.#boxes = [];
   }
 
@@ -46,7 +46,8 @@ export class LabelLayout {
     const known = this.#places.get(frame);
     const candidates = known === undefined ? [0, 0.35, 0.7, 1] : [];
     const parts = candidates.map((step) => from + step * (to - from));
-    const part = known ?? parts.find((each) => this.#isFree(boxAt(line, halfWidth, each))) ?? null;
+    const part =
+      known ?? parts.find((candidate) => this.#isFree(boxAt(line, halfWidth, candidate))) ?? null;
     this.#places.set(frame, part);
     if (part !== null) this.#boxes.push(boxAt(line, halfWidth, part));
     return part;

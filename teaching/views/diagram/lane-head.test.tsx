@@ -11,10 +11,10 @@ const lane = {
   id: 1,
   key: 'a',
   name: 'Ada',
-  isWatched: true,
+  isTraced: true,
   snapshots: [],
   spans: [],
-  hearings: [],
+  healthSamples: [],
 };
 
 /** Renders the head of Ada's lane; each trace event re-renders it. */
@@ -23,7 +23,7 @@ function showHead() {
   const actions: PeerActions = {
     actionsFor: () => [],
     say: (_, text) => void said.push(text),
-    proposal: () => 'hello',
+    suggestText: () => 'hello',
   };
   const draw = (doing: PeerSnapshot['doing'], at: number) => (
     <LaneHead

@@ -24,7 +24,7 @@ export interface PeerActions {
   readonly actionsFor: (lane: Lane, snapshot: PeerSnapshot | undefined) => readonly PeerAction[];
   readonly say: (lane: Lane, text: string) => void;
   /** A suggested text for the next message. */
-  readonly proposal: () => string;
+  readonly suggestText: () => string;
 }
 
 interface Props {
@@ -38,14 +38,14 @@ interface Props {
 }
 
 /** The head's size variant for a lane of this width in pixels. */
-export function laneHeadSize(room: number): Props['size'] {
-  if (room > 128) return room > 195 ? 'large' : 'small';
-  return room >= 96 ? 'tiny' : 'crowded';
+export function laneHeadSize(laneWidth: number): Props['size'] {
+  if (laneWidth > 128) return laneWidth > 195 ? 'large' : 'small';
+  return laneWidth >= 96 ? 'tiny' : 'crowded';
 }
 
 export const LaneHead = memo(function LaneHead(props: Props) {
   const { lane, snapshot, colour, nameOf, size, actions } = props;
-  const draft = usePeerDraft(() => actions?.proposal() ?? '');
+  const draft = usePeerDraft(() => actions?.suggestText() ?? '');
   const doing = snapshot?.doing ?? 'gone';
   const buttonFor = ({ word, label, icon: Icon, isOn = false, perform }: PeerAction) => (
     <button

@@ -4,7 +4,7 @@ import type { DiagramContext } from './scene.ts';
 
 export function LaneLine({ scene, lane }: { readonly scene: DiagramContext; readonly lane: Lane }) {
   const { spans } = lane;
-  const { yOf, xOf, room, since, window } = scene;
+  const { yOf, xOf, laneWidth, since, window } = scene;
   const x = xOf(lane.id);
   const first = Math.max(0, partitionPoint(spans, (span) => span.from > window.from) - 1);
   const pieces = [];
@@ -19,7 +19,13 @@ export function LaneLine({ scene, lane }: { readonly scene: DiagramContext; read
     pieces.push(
       <g key={span.from}>
         {span.side > 0 && (
-          <rect className="beyond" x={x - room / 2} y={y1} width={room} height={y2 - y1} />
+          <rect
+            className="beyond"
+            x={x - laneWidth / 2}
+            y={y1}
+            width={laneWidth}
+            height={y2 - y1}
+          />
         )}
         <line className="lane" data-doing={span.doing} x1={x} x2={x} y1={y1} y2={y2} />
       </g>,

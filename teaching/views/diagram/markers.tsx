@@ -11,31 +11,31 @@ const BOLD = 1.13;
 const BESIDE = 60;
 
 export function LaneMarkers({ scene }: { readonly scene: DiagramContext }) {
-  const { letter, timeline, right, xOf, yOf, since, room, zoom, window } = scene;
+  const { characterWidth, timeline, right, xOf, yOf, since, laneWidth, zoom, window } = scene;
   const { narrative, lanes } = timeline;
   const marks = [];
-  const first = partitionPoint(narrative, (each) => each.at >= Math.max(window.from, since));
+  const first = partitionPoint(narrative, (item) => item.at >= Math.max(window.from, since));
   for (let i = first; i < narrative.length; i++) {
-    const happening = narrative[i] as NarrativeItem;
-    if (happening.at > window.to) break;
-    const mark = markOf(happening);
+    const item = narrative[i] as NarrativeItem;
+    if (item.at > window.to) break;
+    const mark = markOf(item);
     if (mark === null) continue;
     const x = xOf(mark.peer);
     // The first lane's labels go on the outside, clear of arrows.
     const isOutside = mark.peer === lanes[0]?.id && x > BESIDE;
     const isLeft = isOutside || right - x < BESIDE;
-    const space = isOutside ? x - 16 : room - 20;
+    const space = isOutside ? x - 16 : laneWidth - 20;
     marks.push(
       <g
         key={i}
         className="mark"
         data-kind={mark.kind}
-        transform={`translate(${x} ${yOf(happening.at)})`}
+        transform={`translate(${x} ${yOf(item.at)})`}
       >
         {mark.kind === 'ended' ? <path d="M-7-7L7 7M7-7L-7 7" /> : <circle r="5" />}
         {zoom >= 0.5 && (
           <text x={isLeft ? -13 : 13} y="4" textAnchor={isLeft ? 'end' : 'start'}>
-            {truncateWithEllipsis(mark.text, Math.floor(space / (letter * BOLD)))}
+            {truncateWithEllipsis(mark.text, Math.floor(space / (characterWidth * BOLD)))}
           </text>
         )}
       </g>,
@@ -51,30 +51,30 @@ interface Mark {
 }
 
 /** The marker for a narrative item, if it has one. */
-function markOf(happening: NarrativeItem): Mark | null {
+function markOf(item: NarrativeItem): Mark | null {
   const { marks } = texts;
-  switch (happening.kind) {
+  switch (item.kind) {
     case 'wrote':
-      return { peer: happening.peer, kind: 'plain', text: marks.wrote(happening.text) };
+      return { peer: item.peer, kind: 'plain', text: marks.wrote(item.text) };
     case 'numbered':
-      return { peer: happening.peer, kind: 'good', text: marks.numbered(happening.messages) };
+      return { peer: item.peer, kind: 'good', text: marks.numbered(item.messages) };
     case 'final':
-      return { peer: happening.peer, kind: 'good', text: marks.final(happening.messages) };
+      return { peer: item.peer, kind: 'good', text: marks.final(item.messages) };
     case 'ended': {
-      const text = happening.how === 'crashed' ? marks.ended : marks.left;
-      return { peer: happening.peer, kind: 'ended', text };
+      const text = item.how === 'crashed' ? marks.ended : marks.left;
+      return { peer: item.peer, kind: 'ended', text };
     }
     case 'joined':
     case 'began':
     case 'froze':
     case 'thawed':
-      return { peer: happening.peer, kind: 'plain', text: marks[happening.kind] };
+      return { peer: item.peer, kind: 'plain', text: marks[item.kind] };
     case 'led':
-      return { peer: happening.peer, kind: 'good', text: marks.led };
+      return { peer: item.peer, kind: 'good', text: marks.led };
     case 'led-for-now':
-      return { peer: happening.peer, kind: 'plain', text: marks.ledForNow };
+      return { peer: item.peer, kind: 'plain', text: marks.ledForNow };
     case 'withdrew':
-      return { peer: happening.peer, kind: 'plain', text: marks.withdrew(happening.messages) };
+      return { peer: item.peer, kind: 'plain', text: marks.withdrew(item.messages) };
     default:
       return null;
   }

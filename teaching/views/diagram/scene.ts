@@ -24,9 +24,9 @@ export interface DiagramContext extends DiagramProps {
   /** The playhead's position. */
   readonly now: number;
   /** Approximate character width, in pixels. */
-  readonly letter: number;
+  readonly characterWidth: number;
   /** The distance between two lanes, pixels. */
-  readonly room: number;
+  readonly laneWidth: number;
   /** The horizontal extent of the lanes. */
   readonly left: number;
   readonly right: number;

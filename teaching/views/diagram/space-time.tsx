@@ -31,12 +31,11 @@ const PHONE_EDGE = 36;
 /** Vertical scale factor for the phone's larger font. */
 const PHONE_ZOOM = 1.6;
 /** Approximate character width, in pixels. */
-const LETTER = { usual: 6.2, phone: 7.2 } as const;
+const CHARACTER_WIDTH = { usual: 6.2, phone: 7.2 } as const;
 
 interface Props extends DiagramProps {
   readonly isPhone?: boolean;
-  /** Renders a lane's head; `room` is the lane's width. */
-  readonly head: (lane: Lane, index: number, room: number) => ReactNode;
+  readonly head: (lane: Lane, index: number, laneWidth: number) => ReactNode;
 }
 
 export function SpaceTimeDiagram(props: Props) {
@@ -44,17 +43,17 @@ export function SpaceTimeDiagram(props: Props) {
   const scroller = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(scroller);
   const [top, setTop] = useState(0);
-  const withLife = showsHeartbeats(filter);
+  const withHeartbeats = showsHeartbeats(filter);
   const axis = useMemo(
-    () => new TimeAxis(timeline, since, withLife, isPhone ? zoom * PHONE_ZOOM : zoom),
-    [isPhone, timeline, since, withLife, zoom],
+    () => new TimeAxis(timeline, since, withHeartbeats, isPhone ? zoom * PHONE_ZOOM : zoom),
+    [isPhone, timeline, since, withHeartbeats, zoom],
   );
   axis.grow();
   const [labels] = useState(() => new LabelLayout());
   const { lanes } = timeline;
   const xs = isPhone
-    ? between(lanes.length, width, PHONE_EDGE, PHONE_EDGE)
-    : placesOf(lanes.length, width);
+    ? spacedEvenly(lanes.length, width, PHONE_EDGE, PHONE_EDGE)
+    : lanePositions(lanes.length, width);
   const [first = 0, second = first + width] = xs;
   const scene: DiagramContext = {
     ...props,
@@ -65,14 +64,14 @@ export function SpaceTimeDiagram(props: Props) {
       to: Math.min(at, axis.timeAt(top - TOP + height + MARGIN) + FRAME_LATENCY_MAX_MS),
     },
     now: TOP + axis.yOf(at),
-    room: second - first,
-    letter: isPhone ? LETTER.phone : LETTER.usual,
+    laneWidth: second - first,
+    characterWidth: isPhone ? CHARACTER_WIDTH.phone : CHARACTER_WIDTH.usual,
     left: isPhone ? 0 : GUTTER - 8,
     right: isPhone ? width : (xs.at(-1) ?? 0) + 60,
     xOf: (peer) => xs[lanes.findIndex(({ id }) => id === peer)] ?? 0,
     yOf: (at) => TOP + axis.yOf(at),
   };
-  const { now, room } = scene;
+  const { now, laneWidth } = scene;
 
   // Scrolls to keep the playhead visible.
   useLayoutEffect(() => {
@@ -85,7 +84,7 @@ export function SpaceTimeDiagram(props: Props) {
       <div className="heads">
         {lanes.map((lane, index) => (
           <div key={lane.id} className="head" style={{ left: xs[index] }}>
-            {head(lane, index, room)}
+            {head(lane, index, laneWidth)}
           </div>
         ))}
       </div>
@@ -119,15 +118,20 @@ export function SpaceTimeDiagram(props: Props) {
 }
 
 /** The x coordinate of each lane. */
-function placesOf(count: number, width: number): readonly number[] {
+function lanePositions(count: number, width: number): readonly number[] {
   const isTight = count > 6 || width < count * LANE;
   const edge = isTight ? 74 : count < 4 ? 140 : 108;
   const first = isTight ? GUTTER + 44 : GUTTER + edge - 20;
-  return between(count, width, first, edge);
+  return spacedEvenly(count, width, first, edge);
 }
 
 /** Spaces `count` lanes evenly, given the outer lanes' distances from the edges. */
-function between(count: number, width: number, first: number, edge: number): readonly number[] {
+function spacedEvenly(
+  count: number,
+  width: number,
+  first: number,
+  edge: number,
+): readonly number[] {
   const step = count < 2 ? 0 : (width - edge - first) / (count - 1);
   return Array.from({ length: count }, (_, index) => Math.round(first + index * step));
 }
@@ -171,13 +175,13 @@ function ArrowHeads() {
 function Folds({ scene }: { readonly scene: DiagramContext }) {
   const { axis, filter, left, right, window, zoom } = scene;
   // When zoomed out there is no room for labels.
-  const withWords = zoom >= 1;
+  const withLabels = zoom >= 1;
   const first = partitionPoint(axis.folds, (fold) => fold.to >= window.from);
   const last = partitionPoint(axis.folds, (fold) => fold.to > window.to);
   return axis.folds.slice(first, last).map((fold) => (
     <g key={fold.from} className="fold">
       <line x1={left} x2={right} y1={TOP + fold.y} y2={TOP + fold.y} />
-      {withWords && (
+      {withLabels && (
         <text x={(left + right) / 2} y={TOP + fold.y + 4}>
           {texts.quiet(fold.to - fold.from, showsHeartbeats(filter))}
         </text>

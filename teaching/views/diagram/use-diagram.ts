@@ -13,7 +13,7 @@ export interface DiagramOptions {
   readonly setIsText: (isText: boolean) => void;
 }
 
-export function useDiagram(): DiagramOptions {
+export function useDiagramOptions(): DiagramOptions {
   const [filter, setFilter] = useState(WITHOUT_HEARTBEATS);
   const [place, setPlace] = useState(ZOOMS.indexOf(1));
   const [isText, setIsText] = useState(false);
