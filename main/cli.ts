@@ -11,7 +11,7 @@ import { runCheckCommand } from './cli/commands/check.ts';
 import { runInviteCommand, runStatusCommand } from './cli/commands/status-and-invite.ts';
 import type { SubcommandResult } from './cli/commands/subcommand.ts';
 import { verifyFile } from './cli/commands/verify.ts';
-import { serveControlSocket } from './platform/control-socket.ts';
+import { type ControlHandlers, serveControlSocket } from './platform/control-socket.ts';
 import { boundHeap } from './cli/heap-limits.ts';
 import { parentInput, pipeInput, TerminalInput } from './cli/input.ts';
 import { JsonInterface } from './cli/json/json-interface.ts';
@@ -85,7 +85,7 @@ async function main(argv: readonly string[]): Promise<number> {
     logger,
     services: {
       nearby,
-      mailbox: mailboxOptionsOf(options.relays, options.fileServers, logger, options.data),
+      mailbox: mailboxOptionsOf(options, logger),
       // In the lab this is a utility process, which cannot fork Node.
       webRtc: 'parentPort' in process ? null : answerWebRtc(stunServers, forkHostProcess, logger),
       pages: pages.value?.attach,
@@ -109,10 +109,7 @@ async function main(argv: readonly string[]): Promise<number> {
   return code;
 }
 
-function controlHandlersOf(
-  peer: Peer,
-  pages: PageHost | null,
-): Parameters<typeof serveControlSocket>[1] {
+function controlHandlersOf(peer: Peer, pages: PageHost | null): ControlHandlers {
   return {
     status: () => peer.status(),
     invite: () => makeSingleUseLink(peer, pages?.url ?? null),

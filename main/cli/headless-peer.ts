@@ -35,7 +35,7 @@ const ENTRIES_PER_READ = 500;
 export const EXIT_BAD_OPTION = 2;
 const EXIT_FATAL = 1;
 
-export interface HeadlessPeerOptions {
+export interface HeadlessPeerDeps {
   readonly options: CommandLine;
   readonly output: BufferedStdout;
   /** Null: read no input, and run until stopped. */
@@ -49,25 +49,22 @@ export interface HeadlessPeerOptions {
 
 /** One run of the headless peer; `run` resolves with the exit code. */
 export class HeadlessPeer {
-  readonly #options: CommandLine;
-  readonly #output: BufferedStdout;
-  readonly #input: LineInput | null;
-  readonly #logger: Logger;
-  readonly #services: HeadlessPeerOptions['services'];
-  readonly #onOpened: HeadlessPeerOptions['onOpened'];
+  readonly #deps: HeadlessPeerDeps;
   #interface: HeadlessInterface | null = null;
   #peer: Peer | null = null;
   #exitCode = 0;
-  #isQuitting = false;
   /** The fork to apply once the peer has closed. */
   #pendingFork: ForkRequest | null = null;
   /** The data folder was an old copy: the peer closes and reopens with a new id. */
   #hasNewId = false;
   /** Set when the group has forked without this peer: the fork's roots, from which its group id is derived. */
   #announcedFork: Uint8Array | null = null;
+  /** Null until `quit` is called. */
   #quitStartedAt: number | null = null;
   #finish: (code: number) => void = () => {};
-  readonly #finished: Promise<number>;
+  readonly #finished = new Promise<number>((resolve) => {
+    this.#finish = resolve;
+  });
   /** This peer's messages that are persisted but not final. */
   readonly #ownPending = new Set<MessageId>();
   /** Called whenever a message is persisted, becomes final or is shown. */
@@ -79,16 +76,8 @@ export class HeadlessPeer {
   #inputPaused = false;
   #waitsForOutput = false;
 
-  constructor({ options, output, input, logger, services, onOpened }: HeadlessPeerOptions) {
-    this.#options = options;
-    this.#output = output;
-    this.#input = input;
-    this.#logger = logger;
-    this.#services = services;
-    this.#onOpened = onOpened;
-    this.#finished = new Promise((resolve) => {
-      this.#finish = resolve;
-    });
+  constructor(deps: HeadlessPeerDeps) {
+    this.#deps = deps;
   }
 
   /** Null until the peer is open. */
@@ -102,24 +91,23 @@ export class HeadlessPeer {
     const error = await this.#open();
     if (error !== null) return this.#flushOutput(exitCodeOf(error));
     if (this.#isQuitting) void this.#peer?.stop();
-    else if (this.#input !== null) this.#readInput(this.#input);
+    else if (this.#deps.input !== null) this.#readInput(this.#deps.input);
     return this.#flushOutput(await this.#finished);
   }
 
   /** Opens the peer, forking its group first if requested. Returns the error if that fails. */
   async #open(fork?: ForkRequest): Promise<PeerError | null> {
-    const { facts, pages: _address, ...options } = this.#options;
+    const { logger, onOpened, services } = this.#deps;
+    const { facts, pages: _address, ...options } = this.#deps.options;
     // After a fork, keep the stored name: the user may have changed it since the start.
     const how = { ...options, ...(fork && { fork, name: null }) };
-    const opened = await openPeer({ ...how, ...this.#services, logger: this.#logger }, (event) =>
-      this.#onEvent(event),
-    );
+    const opened = await openPeer({ ...how, ...services, logger }, (event) => this.#onEvent(event));
     if (!opened.ok) {
       this.#interface?.showError(opened.error);
       return opened.error;
     }
     this.#peer = opened.value;
-    this.#onOpened?.(this.#peer);
+    onOpened?.(this.#peer);
     if (facts) this.#peer.setTraceListener((events) => this.#interface?.showFacts?.(events));
     return null;
   }
@@ -155,14 +143,17 @@ export class HeadlessPeer {
   /** Stops the peer and exits; `depart` also leaves the group. */
   quit(mode?: StopMode): void {
     if (this.#isQuitting) return;
-    this.#isQuitting = true;
     this.#quitStartedAt = performance.now();
     void this.#stop(mode);
   }
 
+  get #isQuitting(): boolean {
+    return this.#quitStartedAt !== null;
+  }
+
   /** Lets streamed output lines finish before the peer closes its log, unless the reader stalls. */
   async #stop(mode?: StopMode): Promise<void> {
-    await this.#output.longLinesWritten(HISTORY_STALL_MS);
+    await this.#deps.output.longLinesWritten(HISTORY_STALL_MS);
     await this.#peer?.stop(mode);
   }
 
@@ -176,7 +167,7 @@ export class HeadlessPeer {
     // An interface may hold lines back until the end of a turn.
     await new Promise((resolve) => process.nextTick(resolve));
     const used = this.#quitStartedAt === null ? 0 : performance.now() - this.#quitStartedAt;
-    await this.#output.flushed(Math.max(FLUSH_MS_MIN, SHUTDOWN_TIMEOUT_MS - used));
+    await this.#deps.output.flushed(Math.max(FLUSH_MS_MIN, SHUTDOWN_TIMEOUT_MS - used));
     return code;
   }
 
@@ -228,7 +219,8 @@ export class HeadlessPeer {
     // If the output's reader is slow, the entries are read again from disk later, which bounds memory. If such a read ended
     // early, these entries are not shown either, because the output would have a gap.
     const follows = entries[0]?.seq === this.#lastShownSeq + 1;
-    if (!follows || this.#isReadingFromDisk || this.#output.isCongested) void this.#showFromDisk();
+    if (!follows || this.#isReadingFromDisk || this.#deps.output.isCongested)
+      void this.#showFromDisk();
     else this.#show(entries);
     if (this.#ownPending.size > 0) for (const { id } of entries) this.#ownPending.delete(id);
     this.#onProgress?.();
@@ -243,7 +235,7 @@ export class HeadlessPeer {
     if (this.#isReadingFromDisk) return;
     this.#isReadingFromDisk = true;
     while (this.#lastShownSeq < this.#lastFinalSeq && !this.#isQuitting) {
-      await this.#output.drained();
+      await this.#deps.output.drained();
       const entries =
         (await this.#peer?.history.entries(this.#lastShownSeq + 1, ENTRIES_PER_READ)) ?? [];
       if (entries.length === 0) break;
@@ -264,7 +256,7 @@ export class HeadlessPeer {
         this.#interface?.handleLine(line);
         if (this.#inputPaused) return;
         const behind = this.#interface?.idle?.() ?? null;
-        const isFree = !this.#output.isOverfull && this.#unstoredCount < UNSTORED_MAX;
+        const isFree = !this.#deps.output.isOverfull && this.#unstoredCount < UNSTORED_MAX;
         if (isFree && behind === null) return;
         this.#inputPaused = true;
         input.pause();
@@ -280,18 +272,18 @@ export class HeadlessPeer {
 
   #maybeResumeInput(): void {
     if (!this.#inputPaused || this.#unstoredCount > UNSTORED_MAX / 2) return;
-    if (this.#output.isOverfull) {
+    if (this.#deps.output.isOverfull) {
       void this.#resumeWithRoom();
       return;
     }
     this.#inputPaused = false;
-    this.#input?.resume();
+    this.#deps.input?.resume();
   }
 
   async #resumeWithRoom(): Promise<void> {
     if (this.#waitsForOutput) return;
     this.#waitsForOutput = true;
-    await this.#output.untilNotOverfull();
+    await this.#deps.output.untilNotOverfull();
     this.#waitsForOutput = false;
     this.#maybeResumeInput();
   }

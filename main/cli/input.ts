@@ -87,9 +87,7 @@ export class TerminalInput implements LineInput {
   readonly #output: NodeJS.WritableStream;
   readonly #onInterrupt: () => void;
   #closed = false;
-  /**
-   * Whether the input is valid UTF-8. Another encoding is detected at the first non-ASCII character.
-   */
+  /** Whether the input is valid UTF-8. Another encoding is detected at the first non-ASCII character. */
   #isUtf8 = true;
 
   /** `onInterrupt` handles Ctrl-C, which readline intercepts before it becomes a signal. */
@@ -97,9 +95,14 @@ export class TerminalInput implements LineInput {
     this.#onInterrupt = onInterrupt;
     this.#output = output;
     // Registered before readline's listener, so that a line's encoding is checked before readline emits the line.
-    const isUtf8 = utf8Check();
+    const decoder = new TextDecoder('utf-8', { fatal: true });
     input.on('data', (bytes: Buffer) => {
-      if (this.#isUtf8) this.#isUtf8 = isUtf8(bytes);
+      try {
+        // Streaming, because a character may span two chunks.
+        if (this.#isUtf8) decoder.decode(bytes, { stream: true });
+      } catch {
+        this.#isUtf8 = false;
+      }
     });
     this.#editor = createInterface({ input, output, terminal: true, prompt: '> ' });
   }
@@ -134,18 +137,4 @@ export class TerminalInput implements LineInput {
     // There is no prompt after Ctrl-D.
     if (!this.#closed) this.#editor.prompt(true);
   }
-}
-
-/** Returns a streaming UTF-8 validator; a character may span two chunks. */
-function utf8Check(): (piece: Buffer) => boolean {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  return (piece) => {
-    try {
-      decoder.decode(piece, { stream: true });
-      return true;
-    } catch {
-      // The decoder throws on invalid UTF-8 and gives no detail.
-      return false;
-    }
-  };
 }

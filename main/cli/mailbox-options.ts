@@ -3,6 +3,7 @@ import { lazy } from '../../shared/util/lazy.ts';
 import type { Logger } from '../util/logger.ts';
 import type { Relays } from '../peer/network/nostr-relays.ts';
 import type { MailboxOptions } from '../peer/peer-options.ts';
+import type { CommandLine } from './options.ts';
 
 /**
  * The URLs in `allowed` are exempt from the SSRF guard. The relay code is imported lazily, so that a peer without a mailbox starts
@@ -17,16 +18,12 @@ export async function openRelayPool(
   return createRelayPool({ allowed, folder, logger });
 }
 
-/** `urls` are those of `--mailbox`; null stands for `--no-mailbox`. */
-export function mailboxOptionsOf(
-  urls: readonly string[] | null,
-  fileServers: readonly string[],
-  logger: Logger,
-  folder: string,
-): MailboxOptions | null {
+/** Null with `--no-mailbox`. */
+export function mailboxOptionsOf(options: CommandLine, logger: Logger): MailboxOptions | null {
+  const { data, fileServers, relays: urls } = options;
   if (urls === null) return null;
   return {
-    relays: lazy(() => openRelayPool(urls, logger, folder)),
+    relays: lazy(() => openRelayPool(urls, logger, data)),
     ...(urls.length > 0 && { choose: urls }),
     fileServers: { allowed: fileServers, choose: fileServers },
   };

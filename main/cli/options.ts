@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { PEER_ID_MAX, type PeerId } from '../../shared/model.ts';
 import { configFor, HEARTBEAT_MS_MIN, type ProtocolConfig } from '../../shared/protocol/config.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { parseDeviceLink, parseInvite } from '../peer/keys/invite.ts';
 import { parseJoinCode } from '../peer/keys/join-code.ts';
@@ -145,8 +146,9 @@ export const OPTIONS = {
 } as const;
 
 const HEARTBEAT_MS_MAX = 60_000;
-const EVICT_MS_MAX = 7 * 24 * 3_600_000;
-const LEAD_MS_MAX = EVICT_MS_MAX;
+/** The range of `--evict-after-ms` and `--lead-after-ms`. */
+const DELAY_RANGE = { min: 1, max: 7 * DAY_MS };
+const ID_RANGE = { min: 1, max: PEER_ID_MAX };
 
 /** An invalid option; thrown and caught in this file only. */
 class BadOption extends Error {}
@@ -184,9 +186,9 @@ function read(
   });
   if (values.help === true) return 'help';
   if (values.version === true) return 'version';
-  const id = integer('--id', values.id, { min: 1, max: PEER_ID_MAX });
-  for (const seed of values.seed ?? []) address('--seed', seed);
-  for (const node of values.bootstrap ?? []) address('--bootstrap', node);
+  const id = integer('--id', values.id, ID_RANGE);
+  for (const seed of values.seed ?? []) valueOf('--seed', parseAddress(seed));
+  for (const node of values.bootstrap ?? []) valueOf('--bootstrap', parseAddress(node));
   const { code, host, name } = values;
   const invite = values.invite ?? env['LOCKSTEP_INVITE'];
   if (invite !== undefined) checkInvite(invite);
@@ -198,11 +200,9 @@ function read(
   checkName('--name', name);
   checkName('--group-name', values['group-name']);
   const heartbeat = { min: HEARTBEAT_MS_MIN, max: HEARTBEAT_MS_MAX };
-  const evict = { min: 1, max: EVICT_MS_MAX };
   const heartbeatMs = integer('--heartbeat-ms', values['heartbeat-ms'], heartbeat) ?? 250;
-  const evictAfterMs = integer('--evict-after-ms', values['evict-after-ms'], evict) ?? 30_000;
-  const leadRange = { min: 1, max: LEAD_MS_MAX };
-  const leadAfterMs = integer('--lead-after-ms', values['lead-after-ms'], leadRange);
+  const evictAfterMs = integer('--evict-after-ms', values['evict-after-ms'], DELAY_RANGE) ?? 30_000;
+  const leadAfterMs = integer('--lead-after-ms', values['lead-after-ms'], DELAY_RANGE);
   const silence = quietestSilenceMs(configFor(heartbeatMs, evictAfterMs));
   if (evictAfterMs <= silence) {
     throw new BadOption(
@@ -280,9 +280,10 @@ function pagesOption(at: string | undefined, url: string | undefined): Pick<Comm
   return pages.value === null ? {} : { pages: pages.value };
 }
 
-function address(option: string, text: string): void {
-  const parsed = parseAddress(text);
+/** The parsed value of an option. Throws the parser's error. */
+function valueOf<Value>(option: string, parsed: Result<Value, string>): Value {
   if (!parsed.ok) throw new BadOption(`${option}: ${parsed.error}`);
+  return parsed.value;
 }
 
 /** Reads the tokens, because `parseArgs` takes `--no-mailbox` for a value of `--mailbox`. */
@@ -295,12 +296,11 @@ function mailboxServers(
     const named = options
       .filter(({ rawName }) => rawName === option)
       .map(({ value = '' }) => value);
-    const urls = parseServerUrls(option, named);
-    if (!urls.ok) throw new BadOption(`${option}: ${urls.error}`);
-    if (urls.value.length > max) throw new BadOption(`${option}: at most ${max} ${noun}s`);
+    const urls = valueOf(option, parseServerUrls(option, named));
+    if (urls.length > max) throw new BadOption(`${option}: at most ${max} ${noun}s`);
     if (staysOut && named.length > 0)
       throw new BadOption(`${option} and --no-mailbox exclude each other`);
-    return urls.value;
+    return urls;
   };
   const relays = urlsOf('--mailbox');
   return { relays: staysOut ? null : relays, fileServers: urlsOf('--file-server') };
@@ -320,8 +320,7 @@ function deviceLinkIn(
 ): Pick<CommandLine, 'deviceLink'> {
   if (deviceLink === undefined) return {};
   if (other !== undefined) throw new BadOption('--device-link excludes --invite and --code');
-  const parsed = parseDeviceLink(deviceLink);
-  if (!parsed.ok) throw new BadOption(`--device-link: ${parsed.error}`);
+  valueOf('--device-link', parseDeviceLink(deviceLink));
   return { deviceLink };
 }
 
@@ -336,8 +335,8 @@ function checkInvite(link: string): void {
 }
 
 function dataFolder(given: string | undefined, id: PeerId | null): string {
-  if (given !== undefined && given !== '') return given;
   if (given === '') throw new BadOption('--data: the folder is empty');
+  if (given !== undefined) return given;
   if (id === null)
     throw new BadOption('Which peer? Name its folder with --data, or its number with --id');
   return join(userFolder(), 'peers', String(id));
@@ -352,9 +351,9 @@ function logLevel(text: string | undefined): LogLevel | null {
 function dialRoute(text: string): [PeerId, string] {
   const at = text.indexOf('=');
   if (at < 1) throw new BadOption(`--dial: "${text}" is not ID=HOST:PORT`);
-  const id = integer('--dial', text.slice(0, Math.max(0, at)), { min: 1, max: PEER_ID_MAX });
+  const id = integer('--dial', text.slice(0, at), ID_RANGE);
   const to = text.slice(at + 1);
-  address('--dial', to);
+  valueOf('--dial', parseAddress(to));
   return [id ?? 0, to];
 }
 

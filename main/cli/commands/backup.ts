@@ -15,14 +15,13 @@ import {
   stat,
 } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { parseCommandLine } from '../options.ts';
 import { makePrivateFolder } from '../../platform/fs/private-folder.ts';
 import { describeStale } from '../../peer/data-folder/stale-folder.ts';
 import { retryWhileBusy } from '../../platform/fs/retry-busy.ts';
 import { copyClosedDatabase, markAsBackup } from '../../platform/sqlite/backup.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import type { Pin } from '../../peer/storage/sqlite-log-store.ts';
-import { splitPositional, type SubcommandResult } from './subcommand.ts';
+import { parseDataFolder, splitPositional, type SubcommandResult } from './subcommand.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../../platform/control-socket.ts';
 
 /** Staging folder inside DIR, used until the backup is complete. */
@@ -39,10 +38,9 @@ export async function backUp(argv: readonly string[]): Promise<SubcommandResult>
   const { others, positional } = splitPositional(argv);
   const usage = 'backup needs a new or empty folder for the copy: lockstep backup DIR --data DIR';
   if (positional === '') return { code: 2, output: usage };
-  const options = parseCommandLine(others);
-  if (!options.ok) return { code: 2, output: options.error };
-  if (typeof options.value === 'string') return { code: 2, output: usage };
-  const [data, target] = [resolve(options.value.data), resolve(positional)];
+  const folder = parseDataFolder(others, usage);
+  if (!folder.ok) return { code: 2, output: folder.error };
+  const [data, target] = [resolve(folder.value), resolve(positional)];
   try {
     const warnings = await writeBackup(data, target);
     const saved = `Saved in ${target}. It holds private keys: keep it to yourself.`;
@@ -162,11 +160,8 @@ async function copyTree(
 
 /** A running peer may delete a file at any moment. */
 async function copyIfThere(from: string, to: string): Promise<void> {
-  const isCopied = await copyFile(from, to, constants.COPYFILE_FICLONE).then(
-    () => true,
-    unlessGone,
-  );
-  if (isCopied === true) await sync(to);
+  const copied = await copyFile(from, to, constants.COPYFILE_FICLONE).catch(unlessGone);
+  if (copied !== null) await sync(to);
 }
 
 async function entriesIn(folder: string): Promise<readonly Dirent[]> {

@@ -5,11 +5,10 @@ import { createLogger } from '../../platform/logger.ts';
 import { probePort } from '../../platform/network/port-probe.ts';
 import { queryControlSocket } from '../../platform/control-socket.ts';
 import { openRelayPool } from '../mailbox-options.ts';
-import { parseCommandLine } from '../options.ts';
 import { parseServerUrls } from '../server-urls.ts';
 import { findingLines } from '../terminal/diagnostics.ts';
 import { probeLine } from '../terminal/mailbox-lines.ts';
-import type { SubcommandResult } from './subcommand.ts';
+import { parseDataFolder, type SubcommandResult } from './subcommand.ts';
 
 /** Succeeds if a peer accepts connections at the address, or if every server stores the probe's test data. */
 export function runCheckCommand(args: readonly string[]): Promise<SubcommandResult> {
@@ -23,11 +22,9 @@ async function checkAddress(text: string): Promise<SubcommandResult> {
   if (!address.ok) return { code: 2, output: `check needs HOST:PORT: ${address.error}` };
   const place = formatAddress(address.value);
   const answer = await probePort(address.value);
-  const output =
-    answer === 'answers'
-      ? `A peer answers at ${place}.`
-      : findingLines({ kind: 'not-linked', who: place, place, answer }).join('\n');
-  return { code: answer === 'answers' ? 0 : 1, output };
+  if (answer === 'answers') return { code: 0, output: `A peer answers at ${place}.` };
+  const lines = findingLines({ kind: 'not-linked', who: place, place, answer });
+  return { code: 1, output: lines.join('\n') };
 }
 
 async function checkServers(args: readonly string[]): Promise<SubcommandResult> {
@@ -48,14 +45,10 @@ async function checkServers(args: readonly string[]): Promise<SubcommandResult> 
 }
 
 async function checkRunningPeer(args: readonly string[]): Promise<SubcommandResult> {
-  const options = parseCommandLine(args);
-  if (!options.ok) return { code: 2, output: options.error };
-  if (typeof options.value === 'string')
-    return {
-      code: 2,
-      output: 'check needs HOST:PORT, URLs of relays or file servers, or --data DIR',
-    };
-  const probes = await queryControlSocket(options.value.data, 'probe');
+  const usage = 'check needs HOST:PORT, URLs of relays or file servers, or --data DIR';
+  const folder = parseDataFolder(args, usage);
+  if (!folder.ok) return { code: 2, output: folder.error };
+  const probes = await queryControlSocket(folder.value, 'probe');
   if (!probes.ok) return { code: 1, output: probes.error };
   if (probes.value.length === 0) return { code: 1, output: 'This peer uses no mailbox.' };
   return resultOf(probes.value);

@@ -23,8 +23,7 @@ import { ExportInterrupted } from '../../view/export-source.ts';
 import { writeFileAtomically } from '../../platform/fs/atomic-write.ts';
 import { queryControlSocket } from '../../platform/control-socket.ts';
 import { pendingIn } from '../log-batch.ts';
-import { parseCommandLine } from '../options.ts';
-import { splitPositional, type SubcommandResult } from './subcommand.ts';
+import { parseDataFolder, splitPositional, type SubcommandResult } from './subcommand.ts';
 
 /** Bytes of entries in one read. */
 const READ_BYTES = 256 * 1024;
@@ -44,24 +43,22 @@ export async function exportAs(argv: readonly string[]): Promise<SubcommandResul
   if (form === undefined) {
     return { code: 2, output: 'export needs a FILE that ends with .html, .txt or .json.' };
   }
-  const options = parseCommandLine(others);
-  if (!options.ok || typeof options.value === 'string') {
-    return { code: 2, output: options.ok ? 'export FILE --data DIR' : options.error };
-  }
-  const log = await openLog(options.value.data);
+  const folder = parseDataFolder(others, 'export FILE --data DIR');
+  if (!folder.ok) return { code: 2, output: folder.error };
+  const log = await openLog(folder.value);
   if (!log.ok) return { code: 1, output: log.error };
   // Use the system's language, as the app does.
   const { locale } = new Intl.DateTimeFormat().resolvedOptions();
   setAppLanguage('system', locale);
   try {
-    const { close, source } = await sourceOfLog({ ...log.value, folder: options.value.data });
+    const { close, source } = await sourceOfLog({ ...log.value, folder: folder.value });
     try {
       await writeFileAtomically(file, form.write(source));
     } finally {
       close();
     }
     const { stale } = log.value;
-    const warning = stale === undefined ? '' : `\n${describeStale(options.value.data, stale)}`;
+    const warning = stale === undefined ? '' : `\n${describeStale(folder.value, stale)}`;
     return { code: 0, output: `Saved as ${resolve(file)}${warning}` };
   } catch (error) {
     const why =

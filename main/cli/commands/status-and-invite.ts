@@ -20,9 +20,8 @@ export async function runStatusCommand(folder: string, asJson: boolean): Promise
 export async function runInviteCommand(folder: string): Promise<SubcommandResult> {
   const invite = await queryControlSocket(folder, 'invite');
   if (!invite.ok) return { code: 1, output: invite.error };
+  const link = invite.value;
+  if (link === null) return { code: 1, output: 'This peer has not found its group yet.' };
   // A link to the web client works in a browser, whichever address the peer itself listens on.
-  if (invite.value?.startsWith('http') === true) return { code: 0, output: invite.value };
-  return invite.value === null
-    ? { code: 1, output: 'This peer has not found its group yet.' }
-    : { code: 0, output: invite.value, note: localLinkWarning(invite.value) };
+  return { code: 0, output: link, note: link.startsWith('http') ? null : localLinkWarning(link) };
 }

@@ -159,16 +159,8 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
     }
     case 'file': {
       const { digest, here, isHeldBack, isWanted, mail, size, sources } = event;
-      return JSON.stringify({
-        event: 'file',
-        digest,
-        size,
-        here,
-        isWanted,
-        sources,
-        isHeldBack,
-        mail,
-      });
+      const state = { digest, size, here, isWanted, sources, isHeldBack, mail };
+      return JSON.stringify({ event: 'file', ...state });
     }
     case 'mail-deliveries':
       return JSON.stringify({ event: 'mail-deliveries', deliveries: event.deliveries });
@@ -184,14 +176,7 @@ function lineOf(event: Exclude<ShownEvent, { kind: 'accepted' }>): string {
 }
 
 function provisionalLine(pending: PendingMessage): string {
-  const {
-    author: person,
-    device: author = person,
-    id: message,
-    isDetached,
-    provisionalSeq,
-    payload,
-  } = pending;
+  const { author: person, device: author = person, id: message, isDetached, payload } = pending;
   const { text = null, ...others } = payloadFields(payload);
   return safeJson({
     event: 'provisional',
@@ -200,7 +185,7 @@ function provisionalLine(pending: PendingMessage): string {
     person,
     text,
     ...others,
-    n: provisionalSeq,
+    n: pending.provisionalSeq,
     ...(isDetached && { detached: true }),
   });
 }

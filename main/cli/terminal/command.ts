@@ -14,6 +14,11 @@ export function errorLine({ code, message }: Pick<PeerError, 'code' | 'message'>
   return `!! ${printable(message)} [${code}]`;
 }
 
+/** Marks lines as the program's own, unlike those of the conversation. */
+export function asNotices(lines: Lines): Lines {
+  return lines.map((line) => `-- ${line}`);
+}
+
 export function usageError(message: string): Lines {
   return [errorLine({ code: 'BAD_COMMAND', message })];
 }

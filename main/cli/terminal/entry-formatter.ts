@@ -33,12 +33,14 @@ export class EntryFormatter {
 
   /** Null for a record that only announces the next message's topic: that message's line shows the topic. */
   entryLine(entry: Entry, peer: Peer, topicAssignments: TopicAssignments): string | null {
-    const assignedTopic = entry.kind === 'message' ? assignedTopicIn(entry.body) : null;
-    const topic =
-      entry.kind === 'message' ? topicOf(topicAssignments, entry, assignedTopic) : undefined;
+    const { body, id, kind, seq } = entry;
+    if (kind !== 'message') return `#${seq} -- ${this.#describeProtocolEntry(entry)}`;
+    const assignedTopic = assignedTopicIn(body);
+    const topic = topicOf(topicAssignments, entry, assignedTopic);
     if (assignedTopic !== null) return null;
+    this.#trackNumber(id, seq);
     const label = topic === undefined ? '' : `[${this.#topicName(topic)}] `;
-    return `#${entry.seq} ${label}${this.#describe(entry, peer)}`;
+    return `#${seq} ${label}${this.#lineOfFinal(entry, peer)}`;
   }
 
   #topicName(topic: TopicId): string {
@@ -48,21 +50,13 @@ export class EntryFormatter {
     return printable(known?.name ?? 'a new topic');
   }
 
-  /** An entry's line without its sequence number and topic. */
-  #describe(entry: Entry, peer: Peer): string {
-    const { epoch, id, seq } = entry;
-    switch (entry.kind) {
-      case 'message':
-        this.#trackNumber(id, seq);
-        return this.#lineOfFinal(entry, peer);
-      case 'leader':
-        return `-- ${this.#names.ofId(epoch.leader)} leads, epoch ${epoch.number}`;
-      default: {
-        const voters = votersIn(entry);
-        this.#names.addMissing(voters);
-        return `-- voters: ${voters.map((voter) => this.#names.ofId(voter.id)).join(', ')}`;
-      }
-    }
+  /** Describes a `leader` or a `voters` entry. */
+  #describeProtocolEntry(entry: Entry): string {
+    const { epoch, kind } = entry;
+    if (kind === 'leader') return `${this.#names.ofId(epoch.leader)} leads, epoch ${epoch.number}`;
+    const voters = votersIn(entry);
+    this.#names.addMissing(voters);
+    return `voters: ${voters.map((voter) => this.#names.ofId(voter.id)).join(', ')}`;
   }
 
   #lineOfFinal(entry: Entry, peer: Peer): string {

@@ -1,7 +1,7 @@
 /** The terminal's commands for pins, the description and pictures, and the lines that it prints for their records. */
 import type { InfoChange } from '../../../shared/record/group-info.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { payloadOf } from '../../../shared/record/payload.ts';
+import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import { displayNamesOf } from '../../../shared/names.ts';
 import { type Lines, parseTarget, report, type SlashCommandTable, usageError } from './command.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -59,21 +59,17 @@ async function listPins(peer: Peer): Promise<Lines> {
 async function lastEditOf({ history }: Peer, message: MessageId): Promise<string | null> {
   const author = (await history.find(message))?.author;
   if (author === undefined) return null;
+  const editIn = (payload: Payload): string | null =>
+    payload.kind === 'edit' && payload.message === message ? payload.text : null;
   let text: string | null = null;
   for await (const entries of history.all({ additionsBy: author }, Infinity)) {
     for (const entry of entries) {
-      const payload = payloadOf(entry.body);
-      if (
-        payload.kind === 'edit' &&
-        payload.message === message &&
-        history.hasValidSignature(entry)
-      )
-        ({ text } = payload);
+      const edit = editIn(payloadOf(entry.body));
+      if (edit !== null && history.hasValidSignature(entry)) text = edit;
     }
   }
-  for (const { author: by, payload } of history.pending())
-    if (payload.kind === 'edit' && payload.message === message && by === author)
-      ({ text } = payload);
+  for (const pending of history.pending())
+    if (pending.author === author) text = editIn(pending.payload) ?? text;
   return text;
 }
 

@@ -2,7 +2,7 @@
 import type { MailDelivery } from '../../../shared/status/mailbox.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import { type Lines, report } from './command.ts';
+import { asNotices, type Lines, report } from './command.ts';
 import { mailboxHeadline, mailboxLines, memberList } from './mailbox-lines.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 
@@ -15,7 +15,7 @@ const OFF = 'the mailbox is off';
 export async function runMailboxCommand(peer: Peer, argument: string): Promise<Lines> {
   if (argument === '') {
     const lines = mailboxLines(peer.status());
-    return (lines.length === 0 ? [OFF] : lines).map((line) => `-- ${line}`);
+    return asNotices(lines.length === 0 ? [OFF] : lines);
   }
   if (argument === 'out' || argument === 'in') {
     await peer.mailbox.setOptedOut({ isOut: argument === 'out' });

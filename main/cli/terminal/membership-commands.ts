@@ -80,16 +80,16 @@ function listInvites(peer: Peer): Lines {
   return [lines.length === 0 ? '-- nobody has made an invite yet' : printable(lines.join('\n'))];
 }
 
-function describe(one: InviteView, members: readonly MemberDevice[]): string {
-  const maker = members.find(({ key }) => key === one.maker)?.name ?? 'somebody';
-  const uses = one.uses === 0 ? 'any number' : String(one.uses);
-  const until = one.until === 0 ? 'for ever' : `until ${new Date(one.until).toISOString()}`;
-  const state = one.isRevoked
-    ? 'taken back'
-    : one.until !== 0 && one.until < Date.now()
-      ? 'over'
-      : until;
-  return `by ${maker}, used by ${one.used} of ${uses}, ${state}`;
+function describe(invite: InviteView, members: readonly MemberDevice[]): string {
+  const maker = members.find(({ key }) => key === invite.maker)?.name ?? 'somebody';
+  const uses = invite.uses === 0 ? 'any number' : String(invite.uses);
+  return `by ${maker}, used by ${invite.used} of ${uses}, ${validityOf(invite)}`;
+}
+
+function validityOf({ isRevoked, until }: InviteView): string {
+  if (isRevoked) return 'taken back';
+  if (until === 0) return 'for ever';
+  return until < Date.now() ? 'over' : `until ${new Date(until).toISOString()}`;
 }
 
 /** Members with the same name are distinguished by their display name, such as “Ben (2)”, or by their peer id. */

@@ -7,6 +7,7 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import { saveFileTo, sendFileAt } from '../files.ts';
 import type { HeadlessActions } from '../user-interface.ts';
 import {
+  asNotices,
   errorLine,
   type Lines,
   parseTarget,
@@ -84,8 +85,8 @@ export class SlashCommands {
     '/name': (peer, name) => report(peer.info.renameSelf({ name })),
     '/group': (peer, name) => report(peer.info.renameGroup({ name })),
     '/check': (peer) => this.#check(peer),
-    '/go-on': (peer, argument) => this.#fork(peer, '/go-on', argument),
-    '/come-along': (peer, argument) => this.#fork(peer, '/come-along', argument),
+    '/go-on': (peer, argument, name) => this.#fork(peer, name, argument),
+    '/come-along': (peer, argument, name) => this.#fork(peer, name, argument),
     '/help': () => [HELP],
   };
 
@@ -138,7 +139,7 @@ export class SlashCommands {
   }
 
   /** A fork leaves members behind, so while there is a quorum the user must confirm it with "anyway". */
-  #fork(peer: Peer, name: '/go-on' | '/come-along', argument: string): Lines {
+  #fork(peer: Peer, name: string, argument: string): Lines {
     if (argument !== 'anyway' && peer.status().established) {
       const why =
         name === '/go-on'
@@ -171,7 +172,7 @@ export class SlashCommands {
       this.#print(
         failure === null
           ? `-- saved as ${printable(request.path)}`
-          : `!! ${printable(failure)} [BAD_COMMAND]`,
+          : errorLine({ code: 'BAD_COMMAND', message: failure }),
       );
     });
   }
@@ -206,8 +207,4 @@ function onMessage(
       return usageError(`${name} #${entry.seq} needs something more; /help says what`);
     return report(send(peer.messages, entry.id, text));
   };
-}
-
-function asNotices(lines: Lines): Lines {
-  return lines.map((line) => `-- ${line}`);
 }

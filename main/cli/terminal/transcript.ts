@@ -23,8 +23,8 @@ export class TerminalTranscript {
   readonly #names: TerminalNames;
   readonly #lists: TerminalListsAndTopics;
   readonly #formatter: EntryFormatter;
-  /** Pending messages, each with its timer, or null once it has been printed. */
-  readonly #pending = new Map<MessageId, NodeJS.Timeout | null>();
+  /** Pending messages, each with the timer that prints it. */
+  readonly #pending = new Map<MessageId, NodeJS.Timeout>();
   /** Topics announced for messages that are not final yet. */
   readonly #topicAssignments: TopicAssignments = {};
 
@@ -45,8 +45,7 @@ export class TerminalTranscript {
     const peer = this.#peer();
     if (peer === null) return;
     for (const entry of entries) {
-      const timer = this.#pending.get(entry.id);
-      if (timer) clearTimeout(timer);
+      clearTimeout(this.#pending.get(entry.id));
       this.#pending.delete(entry.id);
       this.#printEntry(entry, peer, this.#topicAssignments);
       this.#printOptions(entry, peer);
@@ -57,7 +56,6 @@ export class TerminalTranscript {
     const { id } = message;
     if (this.#pending.has(id) || message.payload.kind === 'topic-assignment') return;
     const timer = setTimeout(() => {
-      this.#pending.set(id, null);
       this.#print(`#… ${this.#formatter.messageLine(message)} (not final yet)`);
     }, PENDING_DELAY_MS);
     this.#pending.set(id, timer);

@@ -24,6 +24,9 @@ export type JsonCommand = (
   context: JsonCommandContext,
 ) => Promise<void> | null;
 
+/** Commands by the value of their `cmd` field. */
+export type JsonCommandTable = Readonly<Record<string, JsonCommand>>;
+
 /**
  * A command that validates its fields and calls `run`; later commands do not wait for `run`. The first issue's message is
  * the error, verbatim, so the order of the schema's fields is part of the contract.
@@ -40,10 +43,12 @@ export function jsonCommand<Fields>(
   };
 }
 
+export type Submit<Fields> = (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>;
+
 /** A {@link jsonCommand} that submits a record. Its answer is an `accepted` or an `error` event. */
 export function recordCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  submit: (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>,
+  submit: Submit<Fields>,
 ): JsonCommand {
   return jsonCommand(schema, (fields, context) =>
     context.events.answerLater(submit(fields, context), context.correlationId),

@@ -4,13 +4,13 @@ import { devicesOf, personKeyOf } from '../../../../shared/persons.ts';
 import {
   fieldlessCommand,
   jsonCommand,
-  type JsonCommand,
+  type JsonCommandTable,
   recordCommand,
   replyWith,
 } from './command.ts';
 import { stringField } from './fields.ts';
 
-export function jsonDeviceCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonDeviceCommands(): JsonCommandTable {
   return {
     'link-device': jsonCommand(
       v.object({ recovery: v.optional(v.boolean('"recovery" is true or false'), false) }),

@@ -1,10 +1,10 @@
 /** JSON commands for pins, the description and pictures. Each finishes before the next command starts. */
 import * as v from 'valibot';
 import { setPictureFrom } from '../../files.ts';
-import { type JsonCommand, blockingCommand } from './command.ts';
+import { type JsonCommand, type JsonCommandTable, blockingCommand } from './command.ts';
 import { message, MISSING, on } from './fields.ts';
 
-export function jsonGroupInfoCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonGroupInfoCommands(): JsonCommandTable {
   return {
     pin: blockingCommand(v.object({ message, on }, MISSING), ({ message, on }, { peer }) =>
       peer.info.pinMessage({ message, isOn: on }),

@@ -1,6 +1,11 @@
 /** JSON commands that fork the group, query the peer, or stop the program. */
 import * as v from 'valibot';
-import { fieldlessCommand, jsonCommand, type JsonCommand } from './command.ts';
+import {
+  fieldlessCommand,
+  jsonCommand,
+  type JsonCommand,
+  type JsonCommandTable,
+} from './command.ts';
 import type { ForkRequest } from '../../../peer/peer-options.ts';
 
 /** Default number of entries in a `history` event. */
@@ -9,7 +14,7 @@ const HISTORY_LIMIT = 500;
 const BAD_RANGE = '"from" and "limit" are whole numbers from 1';
 const count = v.pipe(v.number(BAD_RANGE), v.safeInteger(BAD_RANGE), v.minValue(1, BAD_RANGE));
 
-export function jsonLifecycleCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonLifecycleCommands(): JsonCommandTable {
   return {
     'go-on': forkCommand('create'),
     'come-along': forkCommand('follow'),

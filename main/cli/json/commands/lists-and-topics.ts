@@ -9,7 +9,7 @@ import { NO_LIST } from '../../../peer/commands/list-commands.ts';
 import { badCommand } from '../../../peer/command-errors.ts';
 import { NO_TOPIC } from '../../../peer/commands/topic-commands.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
-import { blockingCommand, type JsonCommand, type JsonCommandContext } from './command.ts';
+import { blockingCommand, type JsonCommandTable, type JsonCommandContext } from './command.ts';
 import { message, MISSING, on, topicRefOf } from './fields.ts';
 
 const text = v.pipe(
@@ -18,7 +18,7 @@ const text = v.pipe(
 );
 const whole = v.pipe(v.number('is a whole number'), v.integer('is a whole number'));
 const flag = v.boolean('is true or false');
-const option = v.union(
+const newOption = v.union(
   [text, v.object({ label: text, seats: v.optional(whole) })],
   'has texts, or objects with a "label" and "seats"',
 );
@@ -29,12 +29,12 @@ const newList = v.object(
     topic: v.optional(text),
     single: v.optional(flag),
     look: v.optional(v.picklist(LIST_STYLES, `is one of ${LIST_STYLES.join(', ')}`), 'poll'),
-    options: v.optional(v.array(option, 'is a list')),
+    options: v.optional(v.array(newOption, 'is a list')),
   },
   MISSING,
 );
 
-export function jsonListAndTopicCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonListAndTopicCommands(): JsonCommandTable {
   return {
     list: blockingCommand(newList, sendList),
     pick: blockingCommand(
@@ -81,24 +81,23 @@ function sendList(
   { peer }: JsonCommandContext,
 ): Promise<SendOutcome> {
   const { hasLabels, isSingle, seats } = PRESETS[style];
-  const given = (options ?? (hasLabels ? [] : [''])).map((one) =>
-    typeof one === 'string'
-      ? { label: one, seats }
-      : { label: one.label, seats: one.seats ?? seats },
+  const given = (options ?? (hasLabels ? [] : [''])).map((option) =>
+    typeof option === 'string'
+      ? { label: option, seats }
+      : { label: option.label, seats: option.seats ?? seats },
   );
-  const list = { style, isSingle: single ?? isSingle, options: given };
   return peer.messages.sendList({
-    ...list,
+    style,
+    isSingle: single ?? isSingle,
+    options: given,
     text,
     topic: topic === undefined ? topic : topicRefOf(peer, topic),
   });
 }
 
-function knownTopic(peer: Peer, named: string): TopicId | undefined {
-  const wanted = topicRefOf(peer, named);
-  return typeof wanted === 'string'
-    ? wanted
-    : findTopicByName(peer.status().topics ?? [], named)?.id;
+function knownTopic(peer: Peer, idOrName: string): TopicId | undefined {
+  const { topics = [] } = peer.status();
+  return (topics.find(({ id }) => id === idOrName) ?? findTopicByName(topics, idOrName))?.id;
 }
 
 async function replyWithResult(
@@ -108,14 +107,9 @@ async function replyWithResult(
   const result = await peer.lists.resultOf(message);
   if (result === null) return badCommand(NO_LIST);
   const { list, seq, text } = result;
-  const options = list.options.map((one) => {
-    return {
-      number: one.number,
-      label: one.label,
-      seats: one.seats,
-      seated: seatedIn(one),
-      line: waitingListOf(one),
-    };
+  const options = list.options.map((option) => {
+    const { label, number, seats } = option;
+    return { number, label, seats, seated: seatedIn(option), line: waitingListOf(option) };
   });
   events.reply('result', { message, seq, text, closed: list.isClosed, options }, correlationId);
   return ok(null);

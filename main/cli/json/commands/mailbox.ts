@@ -1,12 +1,12 @@
 /** JSON commands for the mailbox. */
 import * as v from 'valibot';
-import { fieldlessCommand, type JsonCommand, jsonCommand, recordCommand } from './command.ts';
+import { fieldlessCommand, type JsonCommandTable, jsonCommand, recordCommand } from './command.ts';
 import { onField } from './fields.ts';
 
 const BAD_RELAYS =
   '"mailbox" needs "relays", a list of URLs; an empty one switches the mailbox off';
 
-export function jsonMailboxCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonMailboxCommands(): JsonCommandTable {
   return {
     mailbox: recordCommand(
       v.object({ relays: v.array(v.string(BAD_RELAYS), BAD_RELAYS) }, BAD_RELAYS),

@@ -5,7 +5,7 @@ import { INVITE_USES_MAX } from '../../../../shared/model.ts';
 import {
   fieldlessCommand,
   jsonCommand,
-  type JsonCommand,
+  type JsonCommandTable,
   recordCommand,
   replyWith,
 } from './command.ts';
@@ -22,7 +22,7 @@ const BAD_ADMIN = '"admin" needs the key of a "member"';
 /** `revoke`, `remove` and `admin` all validate `endsInvites` and `on`, even where they ignore the value. */
 const endsInvites = v.optional(v.boolean('"endsInvites" is true or false'), false);
 
-export function jsonMembershipCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonMembershipCommands(): JsonCommandTable {
   return {
     'name-self': recordCommand(
       v.object({ name: stringField('"name-self" needs a "name"') }),

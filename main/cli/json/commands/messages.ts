@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
 import { OPTION } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import { type JsonCommand, recordCommand } from './command.ts';
+import { type JsonCommand, type JsonCommandTable, recordCommand, type Submit } from './command.ts';
 import { BAD_FORMAT, ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
 import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
 import { storedText } from '../../../../shared/markup/typed-text.ts';
@@ -17,56 +17,54 @@ const deletable: TargetCheck = (target, peer) =>
     ? 'an option goes only with its list: people may be on it'
     : null);
 
-export function jsonMessageCommands(): Readonly<Record<string, JsonCommand>> {
+export function jsonMessageCommands(): JsonCommandTable {
   return {
-    edit: withTarget(
-      'message',
-      recordCommand(
-        v.object({
-          message: messageField('edit'),
-          text: v.pipe(
-            stringField('"edit" needs a "text"'),
-            v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
-          ),
-          format: v.optional(v.boolean(BAD_FORMAT), false),
-        }),
-        ({ format, message, text }, { peer }) =>
-          peer.messages.editMessage({ message, text: format ? storedText(text) : text }),
-      ),
+    edit: messageCommand(
+      v.object({
+        message: messageField('edit'),
+        text: v.pipe(
+          stringField('"edit" needs a "text"'),
+          v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
+        ),
+        format: v.optional(v.boolean(BAD_FORMAT), false),
+      }),
+      ({ format, message, text }, { peer }) =>
+        peer.messages.editMessage({ message, text: format ? storedText(text) : text }),
       authorOnly,
     ),
-    react: withTarget(
-      'message',
-      recordCommand(
-        v.object({
-          message: messageField('react'),
-          emoji: stringField(BAD_REACTION),
-          on: onField(BAD_REACTION),
-        }),
-        ({ emoji, message, on }, { peer }) => peer.messages.react({ message, emoji, isOn: on }),
-      ),
+    react: messageCommand(
+      v.object({
+        message: messageField('react'),
+        emoji: stringField(BAD_REACTION),
+        on: onField(BAD_REACTION),
+      }),
+      ({ emoji, message, on }, { peer }) => peer.messages.react({ message, emoji, isOn: on }),
     ),
-    preview: withTarget('message', previewCommand(), authorOnly),
-    delete: withTarget(
-      'message',
-      recordCommand(v.object({ message: messageField('delete') }), (deletion, { peer }) =>
-        peer.messages.deleteMessage(deletion),
-      ),
+    preview: previewCommand(),
+    delete: messageCommand(
+      v.object({ message: messageField('delete') }),
+      (deletion, { peer }) => peer.messages.deleteMessage(deletion),
       deletable,
     ),
-    hide: withTarget(
-      'message',
-      recordCommand(
-        v.object({ message: messageField('hide'), on: onField() }),
-        ({ message, on }, { peer }) => peer.messages.hideMessage({ message, isHidden: on }),
-      ),
+    hide: messageCommand(
+      v.object({ message: messageField('hide'), on: onField() }),
+      ({ message, on }, { peer }) => peer.messages.hideMessage({ message, isHidden: on }),
     ),
   };
 }
 
+/** A {@link recordCommand} about the message in its `message` field, which must pass `check`. */
+function messageCommand<Fields>(
+  schema: v.GenericSchema<unknown, Fields>,
+  submit: Submit<Fields>,
+  check?: TargetCheck,
+): JsonCommand {
+  return withTarget('message', recordCommand(schema, submit), check);
+}
+
 /** The program supplies the link preview; the headless peer fetches no web page. */
 function previewCommand(): JsonCommand {
-  return recordCommand(
+  return messageCommand(
     v.pipe(
       v.object({
         message: messageField('preview'),
@@ -80,6 +78,7 @@ function previewCommand(): JsonCommand {
       const preview = { address, site, title, picture: new Uint8Array(0) };
       return peer.messages.addLinkPreview({ message, preview });
     },
+    authorOnly,
   );
 }
 
