@@ -85,14 +85,8 @@ export class ChangesTable {
   /** The effective changes of a message: its reactions, and its author's last edit, link preview and reduced picture. */
   of(id: MessageId, author: Uint8Array): readonly MessageChange[] {
     const message = idBytes(id);
-    const stored = this.#run.of.all(
-      message,
-      author,
-      message,
-      author,
-      message,
-      author,
-    ) as ChangeColumns[];
+    const key = [message, author];
+    const stored = this.#run.of.all(key, key, key) as ChangeColumns[];
     // An ORDER BY would set up SQLite's sorter for each row that is shown, which costs more than reading the row.
     stored.sort((one, other) => one[3] - other[3]);
     return stored.flatMap((columns) => changeOf(id, columns) ?? []);

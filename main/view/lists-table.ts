@@ -39,15 +39,8 @@ export class ListsTable {
   /** Stores a step. It is ignored unless its list precedes it in the log. */
   add(change: ListChange, { id, seq }: Entry): void {
     const label = change.kind === 'option' ? change.label : null;
-    this.#run.add.run(
-      seq,
-      idBytes(id),
-      keyBytes(change.author),
-      label,
-      JSON.stringify(change),
-      idBytes(change.message),
-      seq,
-    );
+    const [list, author] = [idBytes(change.message), keyBytes(change.author)];
+    this.#run.add.run(seq, idBytes(id), author, label, JSON.stringify(change), list, seq);
   }
 
   /** Records that a member left at `seq`. Returns the indexes of the lists that they may be on. */

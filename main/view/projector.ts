@@ -149,7 +149,7 @@ export class Projector {
   }
 
   answer(query: ViewQuery): ViewAnswers[ViewQuery['kind']] {
-    let answer = emptyAnswerFor(query);
+    let answer = EMPTY_ANSWERS[query.kind];
     this.#runOrRebuild(() => {
       const view = this.#inMemory ?? this.#onDisk;
       if (view === null) return;
@@ -261,7 +261,6 @@ export class Projector {
       .filter((rowIndex) => rowIndex < from)
       .flatMap((rowIndex) => view.rows(rowIndex, 1));
     const rows = [...old, ...view.rows(from, EMITTED_ROWS_MAX)];
-    const [newest, shown] = [view.newest(), this.#topicFilter?.changeOf(view, changed) ?? null];
     this.#deps.onChange({
       isRenumbered,
       seq,
@@ -269,9 +268,9 @@ export class Projector {
       trailingProtocol,
       rows,
       skipped,
-      newest,
+      newest: view.newest(),
       listNotices,
-      topicChange: shown,
+      topicChange: this.#topicFilter?.changeOf(view, changed) ?? null,
     });
   }
 
@@ -362,25 +361,15 @@ export class Projector {
   }
 }
 
-/** The answer for an empty or closed view. */
-export function emptyAnswerFor({ kind }: ViewQuery): ViewAnswers[ViewQuery['kind']] {
-  switch (kind) {
-    case 'rows':
-    case 'find':
-    case 'lists':
-      return [];
-    case 'unread-in':
-      return {};
-    case 'show':
-    case 'details':
-      return null;
-    case 'rowIndex':
-      return 1;
-    case 'unread':
-      return { count: 0, first: null, mentions: 0 };
-    case 'search':
-      return { hits: [], isComplete: false };
-    default:
-      return assertNever(kind, 'query');
-  }
-}
+/** The answers of an empty or closed view. */
+export const EMPTY_ANSWERS: ViewAnswers = {
+  rows: [],
+  rowIndex: 1,
+  unread: { count: 0, first: null, mentions: 0 },
+  'unread-in': {},
+  show: null,
+  lists: [],
+  find: [],
+  details: null,
+  search: { hits: [], isComplete: false },
+};

@@ -17,7 +17,7 @@ import {
   ERASED_ROW,
   idBytes,
   keyBytes,
-  storedRowOf,
+  columnsOf,
   type StoredRow,
   rowOf,
 } from './stored-row.ts';
@@ -35,7 +35,7 @@ export interface CommitTiming {
   readonly arrivals?: ArrivalContext | undefined;
 }
 
-interface Tables {
+export interface Tables {
   readonly changes: ChangesTable;
   readonly hidden: HiddenTable;
   readonly lists: ListsTable;
@@ -90,14 +90,10 @@ export class RowWriter {
     const sentAt = isNew ? writtenAt(entry, timing.clocks) : entry.sentAt;
     const mayBeLate = isNew && row.kind === 'text';
     const arrivedAt = mayBeLate ? finalArrival(entry, timing.clocks, timing.arrivals) : undefined;
-    const [rowIndex, seq, id, kind, , signedAt, body, , more, topic] = storedRowOf(
-      row,
-      entry,
-      sentAt,
-      arrivedAt,
-    );
+    const { id, kind, body, more } = columnsOf(row, entry, sentAt, arrivedAt);
+    const { rowIndex, seq, topic = null } = row;
     const [author, finalAt] = [this.#authorNumberOf(row.author), isNew ? timing.at : null];
-    this.#run.add.run(rowIndex, seq, id, kind, author, signedAt, body, more, topic, finalAt);
+    this.#run.add.run(rowIndex, seq, id, kind, author, entry.sentAt, body, more, topic, finalAt);
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     if (row.topic !== undefined && entry.after !== null)
       this.#tables.topics.add(row, row.topic, entry.after);
@@ -138,7 +134,7 @@ export class RowWriter {
       case 'reduced-picture':
       case 'reaction':
         // A deletion takes effect before it is final, so changes with lower seqs can still arrive after it.
-        if (this.#isErased(message)) return null;
+        if (this.#find(message)?.[3] === ERASED_ROW) return null;
         if (change.kind !== 'reaction') this.#tables.search.beforeTextChange(message);
         this.#tables.changes.add(change, entry);
     }
@@ -147,7 +143,7 @@ export class RowWriter {
 
   /** A move that precedes its message is ignored. */
   #move(move: Extract<MessageChange, { readonly kind: 'move' }>, entry: Entry): RowIndex | null {
-    const stored = this.#run.find.get(idBytes(move.message)) as StoredRow | undefined;
+    const stored = this.#find(idBytes(move.message));
     if (stored === undefined || stored[3] > ERASED_ROW) return null;
     const row = rowOf(stored);
     this.#tables.topics.move(row, move, entry);
@@ -169,9 +165,9 @@ export class RowWriter {
 
   /** Erases a message with all its changes, or a single change, if it is by `author`. */
   #erase(id: Uint8Array, author: Uint8Array): RowIndex | null {
-    const stored = this.#run.find.get(id) as StoredRow | undefined;
+    const stored = this.#find(id);
     if (stored === undefined) return this.#eraseChange(id, author);
-    const [rowIndex, , , kind, by, , , , more] = stored;
+    const [rowIndex, , , kind, by] = stored;
     if (kind >= ERASED_ROW || !author.every((byte, i) => byte === by[i])) return null;
     this.hasErased = true;
     this.#tables.search.beforeTextChange(id);
@@ -179,16 +175,16 @@ export class RowWriter {
     this.#tables.lists.removeAllOf(id);
     this.#tables.hidden.remove(id);
     this.#tables.proofs.remove(rowIndex);
-    this.#run.erase.run(ERASED_ROW, more, rowIndex);
+    this.#run.erase.run(ERASED_ROW, rowIndex);
     return rowIndex;
   }
 
-  #isErased(id: Uint8Array): boolean {
-    return (this.#run.find.get(id) as StoredRow | undefined)?.[3] === ERASED_ROW;
+  #find(id: Uint8Array): StoredRow | undefined {
+    return this.#run.find.get(id) as StoredRow | undefined;
   }
 
   rowIndexOfMessage(id: Uint8Array): RowIndex | null {
-    return (this.#run.find.get(id) as StoredRow | undefined)?.[0] ?? null;
+    return this.#find(id)?.[0] ?? null;
   }
 }
 
@@ -205,8 +201,6 @@ function prepare(db: SqlDatabase) {
       )
       .pluck(),
     find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
-    erase: db.prepare(
-      `UPDATE rows SET kind = ?, body = NULL, is_forged = NULL, more = ? WHERE place = ?`,
-    ),
+    erase: db.prepare('UPDATE rows SET kind = ?, body = NULL, is_forged = NULL WHERE place = ?'),
   };
 }

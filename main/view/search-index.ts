@@ -69,10 +69,8 @@ export class SearchIndex {
     );
     if (query === null) return [];
     const { match, since, until } = query;
-    const [first, last] = this.#run.rowIndexesIn.get(dayOf(since), dayOf(until)) as [
-      RowIndex,
-      RowIndex,
-    ];
+    const range = this.#run.rowIndexesIn.get(dayOf(since), dayOf(until));
+    const [first, last] = range as [RowIndex, RowIndex];
     const meant = matchingTopicIds(wanted, topics);
     const within = { topics: meant && JSON.stringify(meant), hidden: JSON.stringify(hidden) };
     const where = [first, Math.min(last, (before ?? Infinity) - 1), since, until, limit];
@@ -86,10 +84,8 @@ export class SearchIndex {
   rowIndexFrom(time: number): RowIndex | null {
     // Rows with a time in the future come from fast clocks, and are ignored.
     const now = wallNow();
-    const rowIndex = this.#run.rowIndexFrom.get(dayOf(time), dayOf(now), time, now) as
-      | RowIndex
-      | undefined;
-    return rowIndex ?? null;
+    const rowIndex = this.#run.rowIndexFrom.get(dayOf(time), dayOf(now), time, now);
+    return (rowIndex as RowIndex | undefined) ?? null;
   }
 
   /** Indexes the texts in this inclusive range of row indexes. */

@@ -88,26 +88,23 @@ const IN_COLUMNS: ReadonlySet<string> = new Set([
   'topic',
 ]);
 
-/** The columns of a new row. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
-export function storedRowOf(
-  row: Row,
-  entry: Entry,
-  writtenAt: number,
-  arrivedAt?: number,
-): StoredRow {
+/** The columns of a new row that need encoding. `writtenAt`: when its author wrote it, corrected to this computer's clock. */
+export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt?: number) {
   const id = idBytes(entry.id);
-  const column = entry.kind === 'message' ? id : numberedId(id, row.seq);
-  const signed = [KINDS.indexOf(row.kind), keyBytes(row.author), entry.sentAt] as const;
-  const base = [row.rowIndex, row.seq, column, ...signed] as const;
+  const isText = row.kind === 'text';
   const more = {
     ...(row.protocol !== null && { protocol: row.protocol }),
     ...(writtenAt !== entry.sentAt && { sentAt: writtenAt }),
     ...(arrivedAt !== undefined && { arrivedAt }),
+    ...(!isText &&
+      Object.fromEntries(Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name)))),
   };
-  if (row.kind === 'text')
-    return [...base, bodyOf(entry.body), null, jsonOf(more), row.topic ?? null];
-  const rest = Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name));
-  return [...base, null, null, jsonOf({ ...more, ...Object.fromEntries(rest) }), row.topic ?? null];
+  return {
+    id: entry.kind === 'message' ? id : numberedId(id, row.seq),
+    kind: KINDS.indexOf(row.kind),
+    body: isText ? bodyOf(entry.body) : null,
+    more: jsonOf(more),
+  };
 }
 
 /** Null for an empty object: most rows have no extra fields. */

@@ -52,13 +52,8 @@ export class TopicsTable {
     { id, seq }: Entry,
   ): void {
     if (!mayMove(move, row.author)) return;
-    this.#run.addMove.run(
-      row.rowIndex,
-      seq,
-      idBytes(id),
-      move.asAdmin ? null : keyBytes(move.author),
-      move.topic,
-    );
+    const author = move.asAdmin ? null : keyBytes(move.author);
+    this.#run.addMove.run(row.rowIndex, seq, idBytes(id), author, move.topic);
     this.#applyLastMove(row.rowIndex);
   }
 

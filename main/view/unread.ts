@@ -25,22 +25,11 @@ export class UnreadRows {
    * The first `limit` unread messages. For the whole conversation, muted topics yield only possible mentions and
    * replies.
    */
-  find(
-    {
-      after,
-      sentAfter = -1,
-      sentElsewhere,
-      except,
-      muted = [],
-      readIn = {},
-      selfPerson,
-      topic,
-    }: UnreadQuery,
-    limit = UNREAD_MAX,
-  ): readonly UnreadColumns[] {
+  find(query: UnreadQuery, limit = UNREAD_MAX): readonly UnreadColumns[] {
+    const { after, except, muted = [], readIn = {}, selfPerson, sentElsewhere, topic } = query;
     const ids = JSON.stringify(except.map((id) => id.replaceAll('-', '')));
     const common = {
-      sentAfter,
+      sentAfter: query.sentAfter ?? -1,
       sentElsewhereSeq: sentElsewhere?.seq ?? 0,
       sentElsewhereAt: sentElsewhere?.sentAt ?? 0,
       selfPerson: keyBytes(selfPerson),
@@ -53,12 +42,8 @@ export class UnreadRows {
       return this.#run.inAll.all({ ...common, ...topics }) as UnreadColumns[];
     }
     const readTo = Math.max(after, readIn[topic] ?? 0);
-    return this.#run.inTopic.all({
-      ...common,
-      topic,
-      readTo,
-      next: this.#rowIndexOf(readTo + 1),
-    }) as UnreadColumns[];
+    const next = this.#rowIndexOf(readTo + 1);
+    return this.#run.inTopic.all({ ...common, topic, readTo, next }) as UnreadColumns[];
   }
 }
 

@@ -31,7 +31,7 @@ import { ChangesTable } from './changes-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable } from './lists-table.ts';
 import { ProofsTable } from './proofs-table.ts';
-import { RowWriter, type CommitTiming } from './row-writer.ts';
+import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
 import { parseJumpTarget } from './search-query.ts';
 import {
@@ -63,13 +63,8 @@ export class ViewDatabase {
   readonly #db: SqlDatabase;
   readonly #run: ReturnType<typeof prepare>;
   readonly #signatures: RecordVerifier;
-  readonly #changes: ChangesTable;
-  readonly #hidden: HiddenTable;
-  readonly #lists: ListsTable;
-  readonly #proofs: ProofsTable;
-  readonly #topics: TopicsTable;
+  readonly #tables: Tables;
   readonly #unread: UnreadRows;
-  readonly #search: SearchIndex;
   readonly #writer: RowWriter;
   #state: StoredViewState;
   /** Rows written in the open transaction. */
@@ -78,22 +73,17 @@ export class ViewDatabase {
   private constructor(db: SqlDatabase, state: StoredViewState) {
     this.#db = db;
     this.#run = prepare(db);
-    this.#changes = new ChangesTable(db);
-    this.#hidden = new HiddenTable(db);
-    this.#lists = new ListsTable(db);
     this.#signatures = new RecordVerifier(bytesOfHex(state.group));
-    this.#proofs = new ProofsTable(db, this.#signatures);
-    this.#topics = new TopicsTable(db);
+    this.#tables = {
+      changes: new ChangesTable(db),
+      hidden: new HiddenTable(db),
+      lists: new ListsTable(db),
+      proofs: new ProofsTable(db, this.#signatures),
+      topics: new TopicsTable(db),
+      search: new SearchIndex(db, () => this.#state.indexed),
+    };
     this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
-    this.#search = new SearchIndex(db, () => this.#state.indexed);
-    this.#writer = new RowWriter(db, {
-      changes: this.#changes,
-      hidden: this.#hidden,
-      lists: this.#lists,
-      proofs: this.#proofs,
-      topics: this.#topics,
-      search: this.#search,
-    });
+    this.#writer = new RowWriter(db, this.#tables);
     this.#state = state;
   }
 
@@ -160,9 +150,9 @@ export class ViewDatabase {
       (seq) => added[seq - view.seq - 1] as Entry,
       timing,
     );
-    this.#hidden.applyAfter(view.rowCount);
-    this.#search.flush();
-    this.#search.addDays(changes);
+    this.#tables.hidden.applyAfter(view.rowCount);
+    this.#tables.search.flush();
+    this.#tables.search.addDays(changes);
     this.#state = { ...this.#state, view: state, hash: hexOf(last.hash) };
     this.#wrote(changes.length);
     return [...changed].filter((rowIndex) => rowIndex <= view.rowCount);
@@ -172,7 +162,7 @@ export class ViewDatabase {
   erase(deletions: readonly Deletion[]): readonly RowIndex[] {
     this.#begin();
     const rowIndexes = this.#writer.erase(deletions);
-    this.#search.flush();
+    this.#tables.search.flush();
     return [...new Set(rowIndexes)];
   }
 
@@ -182,7 +172,7 @@ export class ViewDatabase {
     const to = Math.min(indexed + limit, this.rowCount);
     if (to === indexed) return false;
     this.#begin();
-    this.#search.addRows(indexed + 1, to);
+    this.#tables.search.addRows(indexed + 1, to);
     this.#state = { ...this.#state, indexed: to };
     this.#wrote(to - indexed);
     return true;
@@ -190,10 +180,10 @@ export class ViewDatabase {
 
   /** Verifies the signatures of up to `limit` more texts, which frees the space of their proofs. False if none were left. */
   verify(limit: number): boolean {
-    const first = this.#proofs.first();
+    const first = this.#tables.proofs.first();
     if (first === null) return false;
     this.#begin();
-    this.#proofs.verify(first, first + limit - 1);
+    this.#tables.proofs.verify(first, first + limit - 1);
     this.#wrote(limit);
     return true;
   }
@@ -253,11 +243,8 @@ export class ViewDatabase {
     const rowIndex = found[0]?.rowIndex ?? null;
     const first =
       rowIndex === null || topic === undefined ? rowIndex : this.countIn(topic, rowIndex) + 1;
-    return {
-      count: found.length,
-      first,
-      mentions: found.filter(({ isMention }) => isMention).length,
-    };
+    const mentions = found.filter(({ isMention }) => isMention).length;
+    return { count: found.length, first, mentions };
   }
 
   /** Unread counts per topic, capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
@@ -271,7 +258,7 @@ export class ViewDatabase {
 
   /** Up to `limit` rows of a topic from a position on. Their `rowIndex` is their position in the topic. */
   rowsIn(topic: TopicId, from: RowIndex, limit: number): Row[] {
-    const rowIndexes = JSON.stringify(this.#topics.rowIndexesFrom(topic, from, limit));
+    const rowIndexes = JSON.stringify(this.#tables.topics.rowIndexesFrom(topic, from, limit));
     const found = this.#run.readAt.all(rowIndexes) as StoredRow[];
     return found.map((stored, i) => ({
       ...this.#read(stored),
@@ -282,18 +269,18 @@ export class ViewDatabase {
 
   /** The number of a topic's rows before a row index; by default, all of them. */
   countIn(topic: TopicId, before: RowIndex = this.rowCount + 1): number {
-    return this.#topics.countBefore(topic, before);
+    return this.#tables.topics.countBefore(topic, before);
   }
 
   /** A counter that changes whenever the positions of this topic's rows may have changed. */
   shiftsIn(topic: TopicId): number {
-    return this.#topics.shiftsIn(topic);
+    return this.#tables.topics.shiftsIn(topic);
   }
 
   /** The newest lists that are not closed, the newest first. */
   openLists(limit: number): Row[] {
     const open: Row[] = [];
-    for (const rowIndex of this.#lists.rowIndexes()) {
+    for (const rowIndex of this.#tables.lists.rowIndexes()) {
       const [row] = this.rows(rowIndex, 1);
       if (row?.kind === 'text' && row.list?.isClosed === false) open.push(row);
       if (open.length === limit) break;
@@ -327,30 +314,21 @@ export class ViewDatabase {
   /** Null for a message that is not final. */
   details(id: MessageId): MessageDetails | null {
     const finalAt = this.#run.finalAt.get(idBytes(id)) as number | null | undefined;
-    return finalAt === undefined ? null : { finalAt, versions: this.#changes.versions(id) };
+    return finalAt === undefined ? null : { finalAt, versions: this.#tables.changes.versions(id) };
   }
 
   /** The matching messages, newest first. A seq or a date yields the one row that it jumps to. */
   search(question: ViewSearchQuery): SearchResult {
-    const {
-      before,
-      pendingHidings = new Map(),
-      limit,
-      names = new Map(),
-      topics = [],
-      query,
-    } = question;
-    const point = parseJumpTarget(query);
-    if (point !== null) {
+    const { before, pendingHidings = new Map(), limit, names = [], topics = [], query } = question;
+    const target = parseJumpTarget(query);
+    if (target !== null) {
       const rowIndex =
-        point.kind === 'number'
-          ? this.rowIndexOf(point.seq)
-          : (this.#search.rowIndexFrom(point.time) ?? this.rowCount + 1);
+        target.kind === 'number'
+          ? this.rowIndexOf(target.seq)
+          : (this.#tables.search.rowIndexFrom(target.time) ?? this.rowCount + 1);
       const rows = before === null ? this.rows(rowIndex, 1) : [];
-      return {
-        hits: rows.map((row) => ({ row: rowHiddenBy(pendingHidings, row), marks: [] })),
-        isComplete: true,
-      };
+      const hits = rows.map((row) => ({ row: rowHiddenBy(pendingHidings, row), marks: [] }));
+      return { hits, isComplete: true };
     }
     const wanted = parseSearch(query);
     const known = Object.entries(this.#state.view.people);
@@ -358,16 +336,12 @@ export class ViewDatabase {
     const hidden = [...pendingHidings.keys()].flatMap(
       (id) => this.#writer.rowIndexOfMessage(idBytes(id)) ?? [],
     );
-    const found = this.#search.find(wanted, { people, topics, hidden, before, limit });
+    const found = this.#tables.search.find(wanted, { people, topics, hidden, before, limit });
     const hits = found.map((stored) => {
       const row = this.#read(stored);
-      return {
-        row,
-        marks:
-          row.kind === 'text'
-            ? matchSearchTerms(searchableTextOf(row), wanted).marks.slice(0, MARKS_MAX)
-            : [],
-      };
+      if (row.kind !== 'text') return { row, marks: [] };
+      const { marks } = matchSearchTerms(searchableTextOf(row), wanted);
+      return { row, marks: marks.slice(0, MARKS_MAX) };
     });
     return { hits, isComplete: this.#state.indexed === this.rowCount };
   }
@@ -385,10 +359,10 @@ export class ViewDatabase {
   /** A row with its changes applied. A list's result is computed as of seq `upTo`. */
   #read(stored: StoredRow, upTo = this.seq): Row {
     const row = this.#readSigned(stored);
-    if (row.kind === 'hidden') return { ...row, by: this.#hidden.hiderOf(stored[2]) ?? '' };
+    if (row.kind === 'hidden') return { ...row, by: this.#tables.hidden.hiderOf(stored[2]) ?? '' };
     if (row.kind !== 'text') return row;
-    const changes = this.#changes.of(row.id, stored[4]);
-    return rowAfter(row, row.list ? [...changes, ...this.#lists.of(row, upTo)] : changes);
+    const changes = this.#tables.changes.of(row.id, stored[4]);
+    return rowAfter(row, row.list ? [...changes, ...this.#tables.lists.of(row, upTo)] : changes);
   }
 
   /** Verifies a text's signature, unless that has been done. */
@@ -398,7 +372,7 @@ export class ViewDatabase {
     if (row.kind !== 'text') return row;
     if (known === null) this.#begin();
     const hasValidSignature =
-      known === null ? this.#proofs.verify(rowIndex, rowIndex) : known === 1;
+      known === null ? this.#tables.proofs.verify(rowIndex, rowIndex) : known === 1;
     return hasValidSignature ? row : { ...row, isUnsigned: true };
   }
 

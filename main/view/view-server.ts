@@ -1,12 +1,7 @@
 /** The view server: one `Projector` per open view, driven by the requests of `ViewClient`. */
 import type { WorkerPort } from '#platform/workers';
 import { assertNever } from '../../shared/util/assert.ts';
-import {
-  emptyAnswerFor,
-  Projector,
-  type ProjectorDeps,
-  type ProjectorSource,
-} from './projector.ts';
+import { EMPTY_ANSWERS, Projector, type ProjectorDeps, type ProjectorSource } from './projector.ts';
 import type { ViewReply, ViewRequest } from './view-messages.ts';
 
 export function serveViews(
@@ -38,7 +33,7 @@ export function serveViews(
         return;
       case 'query': {
         const { query, token } = request;
-        const answer = projector?.answer(query) ?? emptyAnswerFor(query);
+        const answer = projector?.answer(query) ?? EMPTY_ANSWERS[query.kind];
         post({ kind: 'answered', token, answer });
         return;
       }
