@@ -100,6 +100,7 @@ import { assembleGroups } from './groups/assemble.ts';
 
 const dist = dirname(dirname(fileURLToPath(import.meta.url)));
 const preload = join(dist, 'preload', 'index.cjs');
+const icon = developmentIcon();
 /** URL of the latest release; null if this build has none. */
 const releases = app.isPackaged ? releaseUrlOf(process.resourcesPath) : null;
 /** URL of the site that invite links point to, for people without Lockstep; null if this build has none. */
@@ -126,10 +127,10 @@ Menu.setApplicationMenu(null);
 app.setAppUserModelId(app.isPackaged ? APP_ID : process.execPath);
 // The system language applies until the settings are loaded.
 setAppLanguage('system', app.getPreferredSystemLanguages()[0] ?? 'en', 'en');
-const line = readCommandLine(process.argv.slice(1));
+const commandLine = readCommandLine(process.argv.slice(1));
 // Every local user can read a process's command line. Setting the title overwrites the invite in it.
 if (hasInvite(process.argv)) process.title = 'lockstep';
-start(line);
+start(commandLine);
 
 /** Locks the data folder, or hands over to the instance that holds the lock. */
 function start(line: AppCommandLine): void {
@@ -217,14 +218,7 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   guardPage(store.settings(), findFile);
   const hidden = isStartedAtLogin(line);
   // The window comes first: its renderer loads slowest, and the groups open meanwhile.
-  const window = openWindow({
-    store,
-    preload,
-    icon: developmentIcon(),
-    hidden,
-    tile: line.tile,
-    logger,
-  });
+  const window = openWindow({ store, preload, icon, hidden, tile: line.tile, logger });
   const toFront = (): void => focusWindow(window);
   const emit = (event: RendererEvent): void => sendEvent(window, event);
   const isFocused = (): boolean => window.isFocused();
@@ -236,7 +230,15 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
     toFront();
     emit({ kind: 'command-chosen', payload: command });
   };
-  const inspectors = createInspectors(manager, root, line);
+  const inspectors = new InspectorWindows({
+    manager,
+    startProcess: startLabProcess(join(dist, 'main', 'cli.js')),
+    labFolder: join(root, 'lab'),
+    preload,
+    icon,
+    logger,
+  });
+  if (line.lab) inspectors.openLab();
   const licences = join(app.isPackaged ? process.resourcesPath : dist, 'licences.txt');
   const logs = join(root, 'logs');
   const menu = { data: root, logs, licences, developer: !app.isPackaged, run, inspectors };
@@ -279,9 +281,10 @@ function boot(line: AppCommandLine, root: string, store: SettingsStore, views: V
   serveRequests({ groups: manager, user: services.user, controller, system }, logger);
   hideOrQuitOnClose(window, { ...services, store, tray });
   followLinks(window, controller);
-  if (hidden) controller.setVisible(window.isVisible());
+  if (!hidden) return;
+  controller.setVisible(window.isVisible());
   // With neither a window nor a tray icon, the user could not reach the app.
-  if (hidden) void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
+  void tray.untilShown().then((isThere) => (isThere ? undefined : toFront()));
 }
 
 /** Lets the groups send events to the window, ask for its focus, and bring it to the front. */
@@ -440,27 +443,6 @@ function showProgress(window: BrowserWindow, share: number | null): void {
   if (!window.isDestroyed()) window.setProgressBar(share ?? -1);
 }
 
-/** The inspector and lab windows. */
-function createInspectors(
-  manager: GroupManager,
-  root: string,
-  { lab }: AppCommandLine,
-): InspectorWindows {
-  const startProcess = startLabProcess(join(dist, 'main', 'cli.js'));
-  const labFolder = join(root, 'lab');
-  const icon = developmentIcon();
-  const inspectors = new InspectorWindows({
-    manager,
-    startProcess,
-    labFolder,
-    preload,
-    icon,
-    logger,
-  });
-  if (lab) inspectors.openLab();
-  return inspectors;
-}
-
 /** Applies the settings that involve the operating system. `args` are the arguments for the start at login. */
 function applyToSystem(now: Settings, before: Settings, args: readonly string[]): void {
   nativeTheme.themeSource = now.theme;
@@ -504,6 +486,6 @@ function keepAwake(store: SettingsStore): SleepBlocker {
 
 /** A packaged app gets its icon from the system; a source checkout needs the file. A larger one would delay the window. */
 function developmentIcon(): string | null {
-  const icon = join(dirname(dist), 'build', 'icons', '256x256.png');
-  return !app.isPackaged && existsSync(icon) ? icon : null;
+  const file = join(dirname(dist), 'build', 'icons', '256x256.png');
+  return !app.isPackaged && existsSync(file) ? file : null;
 }

@@ -164,11 +164,8 @@ async function staysOpenForInvitees(
   for (const { ref } of unasked) store.updateGroupLater(ref, { hasSeenQuitWarning: true });
   const { close, detail, keep, message } = t.closing.door;
   const names = unasked.map((session) => sanitizeLine(session.card().name));
-  return !(await confirm(window, sessionEnd, {
-    message,
-    detail: detail(names),
-    buttons: [keep, close],
-  }));
+  const question = { message, detail: detail(names), buttons: [keep, close] };
+  return !(await confirm(window, sessionEnd, question));
 }
 
 /** Whether the user picks the second button. Shutdown or logout counts as picking it. */
@@ -261,14 +258,10 @@ async function showNotification(text: NotificationText, onShown?: () => void): P
   if (!Notification.isSupported()) return;
   const notification = new Notification(text);
   const shown = new Promise<void>((resolve) => {
-    notification.once('show', () => {
-      onShown?.();
-      resolve();
-    });
-    setTimeout(resolve, SHUTDOWN_STEP_MS);
+    notification.once('show', () => resolve(onShown?.()));
   });
   notification.show();
-  await shown;
+  await withTimeout(shown, SHUTDOWN_STEP_MS);
 }
 
 /** Focuses the window when a second instance starts, and handles invite links from the operating system. */

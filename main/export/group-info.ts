@@ -4,7 +4,7 @@ import { t } from '../../shared/i18n/texts.ts';
 import type { PersonKey } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
 import { type ExportSource, NO_SEQ } from '../view/export-source.ts';
-import { escapeExportHtml, markupToHtml } from './html.ts';
+import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml } from './html.ts';
 import { exportedFileLabel, exportedName, exportedRowText } from './row-text.ts';
 
 interface PinnedRow {
@@ -42,13 +42,8 @@ export async function infoParagraphsOf(source: ExportSource): Promise<readonly s
 
 export async function infoHtmlOf(source: ExportSource): Promise<string> {
   const { info: { description } = {}, names } = source;
-  const name = (who: PersonKey): string =>
-    `<bdi>${escapeExportHtml(exportedName(names, who))}</bdi>`;
   const pins = (await pinnedRowsOf(source)).map(({ by, row }) => {
-    const link =
-      row.seq === NO_SEQ
-        ? name(row.author)
-        : `<a href="#n${row.seq}">${name(row.author)}, #${row.seq}</a>`;
+    const link = rowLinkHtml(names, row);
     const file = exportedFileLabel(row);
     const label = file === '' ? '' : `<small>${escapeExportHtml(file)}</small>`;
     return `<blockquote class="pin"><small>${escapeExportHtml(by)} · ${link}</small>${label}<div class="text">${markupToHtml(row)}</div></blockquote>\n`;
@@ -56,7 +51,7 @@ export async function infoHtmlOf(source: ExportSource): Promise<string> {
   const head =
     description === undefined
       ? ''
-      : `<div class="text">${markupToHtml(description)}</div><small>${t.groupInfo.description} · ${name(description.by)}</small>\n`;
+      : `<div class="text">${markupToHtml(description)}</div><small>${t.groupInfo.description} · ${nameHtml(names, description.by)}</small>\n`;
   return head + pins.join('');
 }
 

@@ -3,7 +3,10 @@ import { t } from '../../shared/i18n/texts.ts';
 import { parseText } from '../../shared/markup/parse-text.ts';
 import { withReferences } from '../../shared/markup/references.ts';
 import type { TextNode } from '../../shared/markup/text-node.ts';
+import type { PersonKey } from '../../shared/model.ts';
 import type { Row } from '../../shared/view/row.ts';
+import { NO_SEQ } from '../view/export-source.ts';
+import { exportedName, type Names } from './row-text.ts';
 
 const SIGNS: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -15,6 +18,17 @@ const SIGNS: Readonly<Record<string, string>> = {
 /** Escapes text for HTML content and attribute values. */
 export function escapeExportHtml(text: string): string {
   return text.replaceAll(/[&<>"]/g, (sign) => SIGNS[sign] ?? sign);
+}
+
+/** A person's name, isolated from the text direction around it. */
+export function nameHtml(names: Names, who: PersonKey): string {
+  return `<bdi>${escapeExportHtml(exportedName(names, who))}</bdi>`;
+}
+
+/** A link to a row, labelled with its author and seq; only the name if the row is not final. */
+export function rowLinkHtml(names: Names, { author, seq }: Row): string {
+  const name = nameHtml(names, author);
+  return seq === NO_SEQ ? name : `<a href="#n${seq}">${name}, #${seq}</a>`;
 }
 
 export function markupToHtml({

@@ -47,20 +47,11 @@ export interface ExportableLog {
   readonly folder?: string;
 }
 
-/** An export source and the function that releases it. */
-export interface LogSource {
-  readonly source: ExportSource;
-  readonly close: () => void;
-}
-
-/** Reads the whole log once to project its rows. Throws `ExportInterrupted`. */
-export async function sourceOfLog({
-  commit,
-  folder,
-  group,
-  pending = () => [],
-  readEntries,
-}: ExportableLog): Promise<LogSource> {
+/** Reads the whole log once to project its rows; `close` releases them. Throws `ExportInterrupted`. */
+export async function sourceOfLog(
+  exportable: ExportableLog,
+): Promise<{ readonly source: ExportSource; readonly close: () => void }> {
+  const { commit, folder, group, pending = () => [], readEntries } = exportable;
   const people = new MembersFromLog(group);
   const view = ViewDatabase.temporary(group.origin);
   const log: ExportSource = {
@@ -91,13 +82,8 @@ export async function sourceOfLog({
   const { groupName, info, names, topics } = people;
   const pictures = folder === undefined ? new Map() : people.picturesIn(folder);
   const title = groupName === '' ? t.common.newGroup : groupName;
-  return {
-    source: withPending(
-      { ...log, title, info, pictures, names, topics, rowCount: view.rowCount },
-      shown,
-    ),
-    close: () => view.abandon(),
-  };
+  const final = { ...log, title, info, pictures, names, topics, rowCount: view.rowCount };
+  return { source: withPending(final, shown), close: () => view.abandon() };
 }
 
 /** The group's members and their names, derived from the final entries. */
@@ -150,11 +136,8 @@ class MembersFromLog {
       const key = this.#roster.personOf(given.author);
       const message = { ...given, author: key, device };
       const { payload } = message;
-      const topic = topicOf(
-        topicAssignments,
-        message,
-        payload.kind === 'topic-assignment' ? payload.topic : null,
-      );
+      const assigned = payload.kind === 'topic-assignment' ? payload.topic : null;
+      const topic = topicOf(topicAssignments, message, assigned);
       if (payload.kind === 'member-name') {
         this.#pendingNames.set(key, payload.name);
         if (!this.#members.has(key)) this.#members.set(key, { id: 0, key, name: '', address: '' });
@@ -178,14 +161,11 @@ class MembersFromLog {
   }
 
   picturesIn(folder: string): PictureReaders {
-    const all = [null, ...this.names.keys()].map(
-      (of) => [of, of === null ? this.#info.picture : this.#info.pictureOf(of)] as const,
-    );
-    return new Map(
-      all.flatMap(([of, one]) =>
-        one === null ? [] : [[of, () => readStoredPicture(folder, one)] as const],
-      ),
-    );
+    const readers = [null, ...this.names.keys()].flatMap((owner) => {
+      const picture = owner === null ? this.#info.picture : this.#info.pictureOf(owner);
+      return picture === null ? [] : [[owner, () => readStoredPicture(folder, picture)] as const];
+    });
+    return new Map(readers);
   }
 
   get groupName(): string {

@@ -11,7 +11,7 @@ const CONTROLS = /(?![\n\t])\p{Cc}/gu;
 /** Bidirectional embeddings and overrides affect the rest of the line. Isolates are self-contained and are kept. */
 const BIDI_OVERRIDES = /[\u202a-\u202e]/gu;
 
-type Names = ReadonlyMap<PersonKey, string>;
+export type Names = ReadonlyMap<PersonKey, string>;
 
 export function exportedName(names: Names, key: PersonKey): string {
   return names.get(key) ?? t.common.somebody;

@@ -9,10 +9,9 @@ import {
   readExportRows,
 } from '../view/export-source.ts';
 import { infoHtmlOf, pictureClassOf, pictureRulesOf } from './group-info.ts';
-import { escapeExportHtml, markupToHtml } from './html.ts';
+import { escapeExportHtml, markupToHtml, nameHtml, rowLinkHtml } from './html.ts';
 import {
   exportedFileLabel,
-  exportedName,
   exportedRowText,
   exportedTopicLabel,
   isExportedMessage,
@@ -71,7 +70,7 @@ export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
 <h1>${pictureOf(pictures, null)}<bdi>${title}</bdi></h1>
 `;
   yield sanitizeExportText(await infoHtmlOf(source));
-  const writer = new PageWriter(source, pictures, localDayAndTime(Date.now()).day);
+  const writer = new PageWriter(source, pictures);
   for await (const piece of readExportRows(source)) {
     yield sanitizeExportText(piece.rows.map((row) => writer.add(row, piece.answered)).join(''));
   }
@@ -82,17 +81,16 @@ export async function* webPageOf(source: ExportSource): AsyncGenerator<string> {
 class PageWriter {
   readonly #names: ExportSource['names'];
   readonly #topics: ExportSource['topics'];
-  readonly #today: string;
+  readonly #today = localDayAndTime(Date.now()).day;
   readonly #pictures: PictureRules;
   readonly #days = new Intl.DateTimeFormat(locale(), DAY);
   #day = '';
   #above: Row | null = null;
 
-  constructor({ names, topics }: ExportSource, pictures: PictureRules, today: string) {
+  constructor({ names, topics }: ExportSource, pictures: PictureRules) {
     this.#pictures = pictures;
     this.#names = names;
     this.#topics = topics;
-    this.#today = today;
   }
 
   add(row: Row, answered: ExportRowBatch['answered']): string {
@@ -130,22 +128,17 @@ class PageWriter {
     const { author, sentAt } = row;
     const topic = exportedTopicLabel(row, this.#topics);
     const { day, time } = localDayAndTime(sentAt);
-    const name = escapeExportHtml(exportedName(this.#names, author));
     const when = isLate ? t.dates.written(day, time) : time;
-    return `<header>${pictureOf(this.#pictures, author)}<b><bdi>${name}</bdi></b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
+    return `<header>${pictureOf(this.#pictures, author)}<b>${nameHtml(this.#names, author)}</b> <time>${when}</time>${topic === '' ? '' : ` <span class="note">${escapeExportHtml(topic)}</span>`}</header>`;
   }
 
   #body(row: Row, answered: ExportRowBatch['answered']): string {
     if (row.kind !== 'text') return small(escapeExportHtml(exportedRowText(row, this.#names)));
-    const name = (of: Row): string =>
-      `<bdi>${escapeExportHtml(exportedName(this.#names, of.author))}</bdi>`;
     const to = row.re === undefined ? undefined : answered.get(row.re);
-    const link = (of: Row): string =>
-      of.seq === NO_SEQ ? name(of) : `<a href="#n${of.seq}">${name(of)}, #${of.seq}</a>`;
-    const unsignedWarning = t.message.unsigned(name(row)).join('');
+    const unsignedWarning = t.message.unsigned(nameHtml(this.#names, row.author)).join('');
     const file = exportedFileLabel(row);
     return [
-      ...(to === undefined ? [] : [small(t.exported.to(link(to)).join(''))]),
+      ...(to === undefined ? [] : [small(t.exported.to(rowLinkHtml(this.#names, to)).join(''))]),
       ...(file === '' ? [] : [small(escapeExportHtml(file))]),
       `<div class="text">${markupToHtml(row)}</div>`,
       ...(row.isEdited === true ? [small(t.exported.edited)] : []),

@@ -91,6 +91,9 @@ interface ProcessCursor {
   readonly claims: Map<number, string>;
 }
 
+/** Reports a violation. */
+type ReportFault = (what: string) => void;
+
 /** Message counts. */
 export interface CheckerCounts {
   readonly sent: number;
@@ -220,7 +223,7 @@ export class HistoryChecker {
     return faults;
   }
 
-  #checkOutput(cursor: ProcessCursor, fault: (what: string) => void): void {
+  #checkOutput(cursor: ProcessCursor, fault: ReportFault): void {
     const { peer } = cursor;
     for (; cursor.events < peer.events.length; cursor.events++) {
       const event = peer.events[cursor.events];
@@ -241,7 +244,7 @@ export class HistoryChecker {
     }
   }
 
-  #onEvent(cursor: ProcessCursor, event: ObservedEvent, fault: (what: string) => void): void {
+  #onEvent(cursor: ProcessCursor, event: ObservedEvent, fault: ReportFault): void {
     switch (event.event) {
       case 'ready':
         cursor.due = event.commit + 1;
@@ -265,7 +268,7 @@ export class HistoryChecker {
   #onAccepted(
     id: number,
     event: Extract<ObservedEvent, { event: 'accepted' }>,
-    fault: (what: string) => void,
+    fault: ReportFault,
   ): void {
     const same = this.#sent.get(String(event.ref)) ?? [];
     const mine = same.filter(({ peer }) => peer === id);
@@ -281,14 +284,14 @@ export class HistoryChecker {
   }
 
   /** A message that was rejected must never appear. */
-  #onRefused(text: string, fault: (what: string) => void): void {
+  #onRefused(text: string, fault: ReportFault): void {
     this.#refused.add(text);
     const isFinal = this.#sent.get(text)?.some((sent) => sent.isFinal) === true;
     if (isFinal) fault(`refused “${text.slice(0, 60)}”, which is final`);
   }
 
   /** Checks G2 (total order without gaps) within one process, then G1 (agreement) or the rules for a new final entry. */
-  #onFinal(cursor: ProcessCursor, entry: ObservedFinal, fault: (what: string) => void): void {
+  #onFinal(cursor: ProcessCursor, entry: ObservedFinal, fault: ReportFault): void {
     if (cursor.due === null) fault(`told seq ${entry.seq} before it was ready`);
     else if (entry.seq !== cursor.due) fault(`told seq ${entry.seq} where ${cursor.due} was due`);
     cursor.due = entry.seq + 1;
@@ -303,7 +306,7 @@ export class HistoryChecker {
   }
 
   /** A new entry either extends the history, along with any buffered successors, or is buffered. */
-  #learn(entry: ObservedFinal, fault: (what: string) => void): void {
+  #learn(entry: ObservedFinal, fault: ReportFault): void {
     this.#ahead.set(entry.seq, entry);
     for (;;) {
       const next = this.#ahead.get(this.#end + 1);
@@ -345,7 +348,7 @@ export class HistoryChecker {
   }
 
   /** Checks G3 (integrity), G5 (author order) and G6 (one leader per epoch) for an entry that no peer has reported before. */
-  #extend(entry: ObservedFinal, fault: (what: string) => void): void {
+  #extend(entry: ObservedFinal, fault: ReportFault): void {
     const before = this.#canonical.get(entry.seq - 1);
     if (before !== undefined && compareEpochs(entry.epoch, before.epoch) < 0) {
       fault(`the epoch decreases at seq ${entry.seq}`);
@@ -365,11 +368,11 @@ export class HistoryChecker {
       this.#onFinalMessage(entry, fault);
     this.#canonical.set(entry.seq, entry);
     this.#seqs.set(entry.message, entry.seq);
-    this.#end = Math.max(this.#end, entry.seq);
+    this.#end = entry.seq;
     this.#open.delete(entry.message);
   }
 
-  #onFinalMessage(entry: ObservedFinal, fault: (what: string) => void): void {
+  #onFinalMessage(entry: ObservedFinal, fault: ReportFault): void {
     const { deletes, message } = entry;
     const unsaid = deletes === undefined ? this.#deleted.get(message) : encodeDeletion(deletes);
     const text = entry.picks === undefined ? (entry.text ?? unsaid ?? '') : PICK_REF;

@@ -11,6 +11,7 @@ import type { PeerId, PeerKey } from '../../shared/model.ts';
 import type { TraceEvent, CheckerVerdict, ReportedTraceEvent } from '../../shared/trace/events.ts';
 import { LineSplitter } from '../platform/line-splitter.ts';
 import { monotonicNow } from '../util/clock.ts';
+import { isDeepEqual } from '../util/deep-equal.ts';
 import {
   type ObservedFinal,
   HistoryChecker,
@@ -320,9 +321,7 @@ export class Lab {
   }
 
   #checkSoon(faults: readonly string[] = []): void {
-    const [broken = null] = faults;
-    if (broken !== null)
-      this.#verdict = { ...this.#verdict, broken: this.#verdict.broken ?? broken };
+    this.#verdict = { ...this.#verdict, broken: this.#verdict.broken ?? faults[0] ?? null };
     this.#checkTimer ??= setTimeout(() => {
       this.#checkTimer = null;
       this.#emitVerdict();
@@ -338,7 +337,7 @@ export class Lab {
     this.#returned = [];
     const { final, open } = this.#checker.counts();
     const verdict = { final, open, broken: this.#verdict.broken ?? faults[0] ?? null };
-    if (JSON.stringify(verdict) !== JSON.stringify(this.#verdict)) {
+    if (!isDeepEqual(verdict, this.#verdict)) {
       this.#verdict = verdict;
       this.#emit({ at: monotonicNow(), kind: 'judged', ...verdict });
     }
@@ -376,12 +375,9 @@ export class Lab {
     this.#beyond = beyond;
     this.#network?.split(beyond);
     const ids = [...this.#members].toSorted((a, b) => a - b);
-    const sides = [ids.filter((id) => !beyond.has(id)), ids.filter((id) => beyond.has(id))];
-    this.#emit({
-      at: monotonicNow(),
-      kind: 'splits',
-      sides: sides.filter(({ length }) => length > 0),
-    });
+    const both = [ids.filter((id) => !beyond.has(id)), ids.filter((id) => beyond.has(id))];
+    const sides = both.filter(({ length }) => length > 0);
+    this.#emit({ at: monotonicNow(), kind: 'splits', sides });
   }
 }
 

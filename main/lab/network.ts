@@ -4,6 +4,7 @@
  */
 import type { PeerId } from '../../shared/model.ts';
 import type { ConnectionCondition } from '../../shared/trace/events.ts';
+import type { Address } from '../util/addresses.ts';
 import { ChaosProxy, type ProxyFaults } from './proxy.ts';
 
 const HOST = '127.0.0.1';
@@ -86,7 +87,7 @@ export class LabNetwork {
     await Promise.all(this.#links.map(shut));
   }
 
-  #placeOf(id: PeerId): { readonly host: string; readonly port: number } | null {
+  #placeOf(id: PeerId): Address | null {
     const port = this.#ports.get(id);
     return port === undefined ? null : { host: HOST, port };
   }

@@ -5,6 +5,7 @@
  */
 import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, connect, createServer } from 'node:net';
+import type { Address } from '../util/addresses.ts';
 
 /** The faults applied to one direction. */
 export interface ProxyFaults {
@@ -33,17 +34,15 @@ class Pipe {
   broken = false;
   /** Total number of chunks delayed so far, including delivered ones. */
   delayed = 0;
-  readonly #to: Socket;
   readonly #treatment: () => ProxyFaults;
   /** Delayed chunks, in order. */
   readonly #late: { readonly due: number; readonly pass: () => void }[] = [];
   #timer: NodeJS.Timeout | null = null;
 
-  constructor(ends: { readonly from: Socket; readonly to: Socket }, treatment: () => ProxyFaults) {
-    this.#to = ends.to;
+  constructor(from: Socket, to: Socket, treatment: () => ProxyFaults) {
     this.#treatment = treatment;
-    ends.from.on('data', (chunk: Buffer) => this.#forward(() => this.#to.write(chunk)));
-    ends.from.on('end', () => this.#forward(() => this.#to.end()));
+    from.on('data', (chunk: Buffer) => this.#forward(() => to.write(chunk)));
+    from.on('end', () => this.#forward(() => to.end()));
   }
 
   /** Forwards a chunk or the end of stream, now or after a delay. */
@@ -99,22 +98,19 @@ interface Connection {
 /** A proxy on a port of its own. */
 export class ChaosProxy {
   readonly #server: Server;
-  readonly #target: () => { readonly host: string; readonly port: number } | null;
+  readonly #target: () => Address | null;
   readonly #connections = new Set<Connection>();
   readonly #treatments: Record<ProxyDirection, ProxyFaults> = { out: untreated, back: untreated };
 
   /** Listens on loopback; port 0 picks a free port. `target` is called for each connection and may not be known yet. */
-  static async open(
-    target: () => { readonly host: string; readonly port: number } | null,
-    port = 0,
-  ): Promise<ChaosProxy> {
+  static async open(target: () => Address | null, port = 0): Promise<ChaosProxy> {
     const proxy = new ChaosProxy(target);
     proxy.#server.listen(port, '127.0.0.1');
     await once(proxy.#server, 'listening');
     return proxy;
   }
 
-  private constructor(target: () => { readonly host: string; readonly port: number } | null) {
+  private constructor(target: () => Address | null) {
     this.#target = target;
     this.#server = createServer({ allowHalfOpen: true }, (client) => this.#accept(client));
   }
@@ -175,8 +171,8 @@ export class ChaosProxy {
   }
 
   #join(client: Socket, server: Socket): void {
-    const out = new Pipe({ from: client, to: server }, () => this.#treatments.out);
-    const back = new Pipe({ from: server, to: client }, () => this.#treatments.back);
+    const out = new Pipe(client, server, () => this.#treatments.out);
+    const back = new Pipe(server, client, () => this.#treatments.back);
     this.#keep({ ends: [client, server], pipes: [out, back] });
   }
 

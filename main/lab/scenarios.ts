@@ -213,7 +213,7 @@ export class Scenarios {
     const [last = 1, ...others] = members();
     for (const peer of others.toReversed()) {
       act({ kind: 'kill', peer });
-      await this.#until(() => !isUp(peer) && this.#everyLeader().length > 0);
+      await this.#until(() => !isUp(peer) && this.#hasAnyLeader());
     }
     await this.#until(() => this.#statuses.get(last)?.role === 'leader');
     act({ kind: 'say', peer: last, text: said.anybody });
@@ -232,11 +232,8 @@ export class Scenarios {
   /** All peers pick the same seat while the leader is killed. Afterwards each peer is asked who has the seat. */
   async #raceForSeat(): Promise<void> {
     const { act, command, fail, isUp, members, nameOfKey } = this.#host;
-    const [all, leader, race] = [
-      members(),
-      this.#highest(),
-      new SeatRace(t.inspector.said.lastSeat),
-    ];
+    const [all, leader] = [members(), this.#highest()];
+    const race = new SeatRace(t.inspector.said.lastSeat);
     const [driver = 1] = all;
     const isEverywhere = (): boolean =>
       all.every((peer) => (this.#finals.get(peer) ?? 0) >= race.seq);
@@ -287,9 +284,9 @@ export class Scenarios {
     return null;
   }
 
-  /** All leaders, with or without a quorum. */
-  #everyLeader(): readonly PeerId[] {
-    return [...this.#statuses].filter(([, { role }]) => role === 'leader').map(([id]) => id);
+  /** Whether any peer leads, with or without a quorum. */
+  #hasAnyLeader(): boolean {
+    return [...this.#statuses.values()].some(({ role }) => role === 'leader');
   }
 
   /** Never resolves if another scenario starts first. */

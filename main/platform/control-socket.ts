@@ -125,9 +125,10 @@ async function servePin(socket: Socket, folder: string): Promise<void> {
     socket.once('data', done).once('close', done);
   });
   const pin = await pinDatabase(folder);
-  if (pin !== null) socket.write('true\n');
-  if (pin !== null) await isDone;
-  socket.end(`${(await pin?.release()) ?? false}\n`);
+  if (pin === null) return void socket.end('false\n');
+  socket.write('true\n');
+  await isDone;
+  socket.end(`${await pin.release()}\n`);
 }
 
 /**

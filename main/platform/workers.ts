@@ -8,10 +8,7 @@ export const workers: Workers = {
   startStorage: async (folder, tail) => openStoragePort(folder, tail, await diskOf(folder)),
   startViews() {
     const worker = startWorker('view-worker');
-    const terminate = async (): Promise<void> => {
-      await worker.terminate();
-    };
-    return { ...portOver(worker), terminate };
+    return { ...portOver(worker), terminate: async () => void (await worker.terminate()) };
   },
   absolutePath: (folder) => resolve(folder),
 };

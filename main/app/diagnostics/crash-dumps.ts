@@ -6,9 +6,10 @@ import { readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, crashReporter, dialog, shell } from 'electron';
 import { t } from '../../../shared/i18n/texts.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
 
 /** Retention of dumps. A dump can contain message texts, including deleted ones. */
-const DUMP_AGE_MAX_MS = 7 * 24 * 60 * 60 * 1000;
+const DUMP_AGE_MAX_MS = 7 * DAY_MS;
 
 /** Writes crash dumps below the log folder. Call before Electron is ready, so that all later processes are covered. */
 export function enableCrashDumps(logs: string): void {

@@ -11,7 +11,6 @@ import {
   dialog,
   type MediaAccessPermissionRequest,
   type OnBeforeRequestListenerDetails,
-  type PermissionRequest,
   protocol,
   session,
   shell,
@@ -102,13 +101,13 @@ export function servePage(folder: string, findFile: FindFile, logger: Logger): v
     const url = new URL(request.url);
     if (url.host === 'files' && request.method === 'GET') {
       const answer = await serveAttachment(url, request.headers.get('range'), findFile);
-      return answer ?? plain(404, 'not found');
+      return answer ?? notFound();
     }
     const path = pageFile(folder, url.pathname);
     const type = path === null ? undefined : contentTypes[extname(path)];
     if (url.host !== 'app' || request.method !== 'GET' || path === null || type === undefined) {
       logger.warn('page-request-refused', { url: request.url });
-      return plain(404, 'not found');
+      return notFound();
     }
     try {
       return new Response(await readFile(path), {
@@ -122,7 +121,7 @@ export function servePage(folder: string, findFile: FindFile, logger: Logger): v
       });
     } catch {
       logger.warn('page-file-missing', { path });
-      return plain(404, 'not found');
+      return notFound();
     }
   });
 }
@@ -144,13 +143,10 @@ export function limitPermissions(): void {
   session.defaultSession.setDevicePermissionHandler(() => false);
 }
 
-type PermissionDetails = Pick<MediaAccessPermissionRequest, 'mediaTypes'> &
-  Pick<PermissionRequest, 'isMainFrame' | 'requestingUrl'>;
-
 async function isGranted(
   page: WebContents,
   permission: string,
-  { isMainFrame, mediaTypes, requestingUrl }: PermissionDetails,
+  { isMainFrame, mediaTypes, requestingUrl }: MediaAccessPermissionRequest,
 ): Promise<boolean> {
   if (!isMainFrame || requestingUrl !== PAGE_URL) return false;
   if (permission === 'fullscreen') return true;
@@ -200,20 +196,14 @@ function denyWebRtc(contents: WebContents): void {
 /** Cancels every network request of a renderer, as a second line of defence behind the CSP. */
 export function denyNetwork(logger: Logger): void {
   session.defaultSession.webRequest.onBeforeRequest((details, answer) => {
-    if (!isOwn(details)) {
-      logger.warn('page-network-refused', { url: redactUrl(details.url) });
-      answer({ cancel: true });
-      return;
-    }
-    answer({});
+    if (isOwn(details)) return answer({});
+    logger.warn('page-network-refused', { url: redactUrl(details.url) });
+    answer({ cancel: true });
   });
 }
 
 /** Allowed: the app's own files, `data:` and DevTools URLs, and attachments loaded as images or media. */
-function isOwn({
-  resourceType,
-  url,
-}: Pick<OnBeforeRequestListenerDetails, 'resourceType' | 'url'>): boolean {
+function isOwn({ resourceType, url }: OnBeforeRequestListenerDetails): boolean {
   if (url.startsWith(`${FILES_ORIGIN}/`)) return /^(?:image|media)$/.test(resourceType);
   return [`${PAGE_ORIGIN}/`, 'devtools:', 'data:'].some((start) => url.startsWith(start));
 }
@@ -315,12 +305,10 @@ async function confirm({ agree, question, ...more }: Question): Promise<boolean>
   }
 }
 
-function plain(status: number, text: string): Response {
-  return new Response(text, {
-    status,
-    headers: {
-      'content-type': 'text/plain',
-      'content-security-policy': CONTENT_SECURITY_POLICY,
-    },
-  });
+function notFound(): Response {
+  const headers = {
+    'content-type': 'text/plain',
+    'content-security-policy': CONTENT_SECURITY_POLICY,
+  };
+  return new Response('not found', { status: 404, headers });
 }

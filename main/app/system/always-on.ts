@@ -1,9 +1,10 @@
 /**
  * Always-on mode: the app starts at login and blocks system sleep while on mains power. The display may still sleep.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Settings } from '../../../shared/ipc/contract.ts';
+import { readTextOrEmpty } from '../../platform/fs/text-file.ts';
 
 export function startsAtLogin({ alwaysOn, startAtLogin }: Settings): boolean {
   return startAtLogin || alwaysOn === true;
@@ -35,7 +36,7 @@ export class SleepBlocker {
   readonly #options: SleepBlockerOptions;
   /** The blocker's id; null while the computer may sleep. */
   #block: number | null = null;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: NodeJS.Timeout | undefined;
 
   constructor(options: SleepBlockerOptions) {
     this.#options = options;
@@ -45,14 +46,9 @@ export class SleepBlocker {
   applySettings(): void {
     const { blocker, isOnBattery, isWanted } = this.#options;
     const isOn = isWanted();
-    if (isOn) {
-      this.#timer ??= setInterval(() => this.applySettings(), POLL_MS);
-    } else if (this.#timer !== null) {
-      clearInterval(this.#timer);
-      this.#timer = null;
-    }
-    const blocks = isOn && !isOnBattery();
-    if (blocks) {
+    clearTimeout(this.#timer);
+    if (isOn) this.#timer = setTimeout(() => this.applySettings(), POLL_MS);
+    if (isOn && !isOnBattery()) {
       this.#block ??= blocker.start('prevent-app-suspension');
     } else if (this.#block !== null) {
       blocker.stop(this.#block);
@@ -63,13 +59,8 @@ export class SleepBlocker {
 
 /** Whether a Linux computer runs on battery, which Electron does not report there. */
 export function isDischarging(supplies = '/sys/class/power_supply'): boolean {
-  const read = (supply: string, fact: string): string => {
-    try {
-      return readFileSync(join(supplies, supply, fact), 'utf8').trim();
-    } catch {
-      return '';
-    }
-  };
+  const read = (supply: string, attribute: string): string =>
+    readTextOrEmpty(join(supplies, supply, attribute)).trim();
   try {
     return readdirSync(supplies).some(
       (supply) =>

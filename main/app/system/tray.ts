@@ -35,8 +35,8 @@ export class TrayIcon {
   }
 
   /** Whether the desktop would show the icon. */
-  isSupported(): Promise<boolean> {
-    return showsIcons(this.#platform);
+  async isSupported(): Promise<boolean> {
+    return this.#platform !== 'linux' || hasStatusNotifierHost();
   }
 
   /** Shows or removes the icon according to the settings. True if it is visible now. */
@@ -87,9 +87,8 @@ export class TrayIcon {
 
 const watcher = 'org.kde.StatusNotifierWatcher';
 
-/** Whether the desktop has a tray. */
-async function showsIcons(platform: NodeJS.Platform): Promise<boolean> {
-  if (platform !== 'linux') return true;
+/** Whether the Linux desktop has a tray. */
+async function hasStatusNotifierHost(): Promise<boolean> {
   // Without a session bus there is no desktop to ask, and `dbus-send` would start a bus.
   if (process.env['DBUS_SESSION_BUS_ADDRESS'] === undefined) return false;
   const question = [

@@ -1,13 +1,14 @@
 /** This build's release URL and site URL, and whether it can update itself. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readTextOrEmpty } from '../../platform/fs/text-file.ts';
 
 /** Written by the packager if the build has a release URL. */
 const SETTINGS = 'app-update.yml';
 
 /** The release page: the configured URL without its `/download`. Null if this build has none. */
 export function releaseUrlOf(resources: string): string | null {
-  return /^url: (.+)\/download$/mu.exec(readResource(resources, SETTINGS))?.[1] ?? null;
+  return /^url: (.+)\/download$/mu.exec(readTextOrEmpty(join(resources, SETTINGS)))?.[1] ?? null;
 }
 
 /** This build's website URL, which the packaging step writes into `package.json`; null if it has none. */
@@ -29,15 +30,6 @@ export function canInstall(
   // Only the installer creates this file.
   if (platform === 'win32') return existsSync(join(resources, '..', 'Uninstall Lockstep.exe'));
   if (platform !== 'linux') return false;
-  const isDeb = readResource(resources, 'package-type').trim() === 'deb';
+  const isDeb = readTextOrEmpty(join(resources, 'package-type')).trim() === 'deb';
   return process.env['APPIMAGE'] !== undefined || isDeb;
-}
-
-/** Empty if this build lacks the file. */
-function readResource(resources: string, name: string): string {
-  try {
-    return readFileSync(join(resources, name), 'utf8');
-  } catch {
-    return '';
-  }
 }

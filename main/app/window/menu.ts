@@ -26,34 +26,25 @@ export interface MenuOptions {
 type Item = MenuItemConstructorOptions;
 
 const line: Item = { type: 'separator' };
+const isMac = process.platform === 'darwin';
 
 export function setMenu(options: MenuOptions): void {
-  Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options, process.platform)));
+  Menu.setApplicationMenu(Menu.buildFromTemplate(menuTemplate(options)));
 }
 
-function menuTemplate(
-  { data, developer, licences, logs, run, inspectors }: MenuOptions,
-  platform: NodeJS.Platform,
-): Item[] {
-  const mac = platform === 'darwin';
+function menuTemplate({ data, developer, licences, logs, run, inspectors }: MenuOptions): Item[] {
   const items = (...commands: readonly UiCommand[]): Item[] =>
     commands.map((command) => itemFor(command, () => run(command)));
-  const openData: Item = { label: t.menu.showData, click: () => void shell.openPath(data) };
-  const report: Item = { label: t.menu.reportFault, click: () => void showBugReportDialog(logs) };
-  const openLicences: Item = {
-    label: t.menu.licences,
-    click: () => void shell.openPath(licences),
-  };
-  const about: Item = { label: t.menu.about, click: () => app.showAboutPanel() };
-  const recording: Item = {
-    label: t.menu.openRecording,
-    click: () => void inspectors.openRecording(),
-  };
-  const ending: Item[] = mac
+  const openData = item(t.menu.showData, () => shell.openPath(data));
+  const report = item(t.menu.reportFault, () => showBugReportDialog(logs));
+  const openLicences = item(t.menu.licences, () => shell.openPath(licences));
+  const about = item(t.menu.about, () => app.showAboutPanel());
+  const recording = item(t.menu.openRecording, () => inspectors.openRecording());
+  const ending: Item[] = isMac
     ? [roleMenuItem('close')]
     : [...items('settings'), line, roleMenuItem('quit')];
   return [
-    ...(mac ? [macMenu(items('settings'))] : []),
+    ...(isMac ? [macMenu(items('settings'))] : []),
     {
       label: t.menu.file,
       submenu: [
@@ -68,7 +59,7 @@ function menuTemplate(
     {
       role: 'editMenu',
       label: t.menu.edit,
-      submenu: [...editItems(mac), ...items('select-messages')],
+      submenu: [...editItems(), ...items('select-messages')],
     },
     {
       label: t.menu.view,
@@ -87,7 +78,7 @@ function menuTemplate(
         ...items('next-unread', 'next-group', 'previous-group'),
       ],
     },
-    { role: 'windowMenu', label: t.menu.window, submenu: windowItems(mac) },
+    { role: 'windowMenu', label: t.menu.window, submenu: windowItems() },
     {
       role: 'help',
       label: t.menu.help,
@@ -96,7 +87,7 @@ function menuTemplate(
   ];
 }
 
-function editItems(mac: boolean): Item[] {
+function editItems(): Item[] {
   return [
     roleMenuItem('undo'),
     roleMenuItem('redo'),
@@ -104,18 +95,18 @@ function editItems(mac: boolean): Item[] {
     roleMenuItem('cut'),
     roleMenuItem('copy'),
     roleMenuItem('paste'),
-    ...(mac ? [roleMenuItem('pasteAndMatchStyle')] : []),
+    ...(isMac ? [roleMenuItem('pasteAndMatchStyle')] : []),
     roleMenuItem('delete'),
-    ...(mac ? [] : [line]),
+    ...(isMac ? [] : [line]),
     roleMenuItem('selectAll'),
   ];
 }
 
-function windowItems(mac: boolean): Item[] {
+function windowItems(): Item[] {
   return [
     roleMenuItem('minimize'),
     roleMenuItem('zoom'),
-    ...(mac ? [line, roleMenuItem('front')] : [roleMenuItem('close')]),
+    ...(isMac ? [line, roleMenuItem('front')] : [roleMenuItem('close')]),
   ];
 }
 
@@ -129,14 +120,16 @@ function macMenu(settings: readonly Item[]): Item {
   };
 }
 
+function item(label: string, action: () => unknown): Item {
+  return { label, click: () => void action() };
+}
+
 function itemFor(command: UiCommand, click: () => void): Item {
   const [accelerator] = shortcutsOf(command);
   return {
     label: t.menu.command(t.commands[command]),
     click,
-    ...(accelerator === undefined
-      ? {}
-      : { accelerator: accelerator.replace('Mod', 'CommandOrControl') }),
+    ...(accelerator && { accelerator: accelerator.replace('Mod', 'CommandOrControl') }),
   };
 }
 

@@ -4,7 +4,7 @@
  * next opened.
  */
 import { constants } from 'node:fs';
-import { access, chmod, copyFile, mkdir, rm, truncate } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, rm, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TemporaryCopies } from '../../peer/platform/files.ts';
 import { retryWhileBusy } from './retry-busy.ts';
@@ -27,11 +27,7 @@ export class TemporaryCopyFolder implements TemporaryCopies {
   ): Promise<string> {
     const folder = this.#folderOf(digest);
     const path = join(folder, name);
-    const isThere = await access(path).then(
-      () => true,
-      () => false,
-    );
-    if (isThere) return path;
+    if ((await stat(path).catch(() => null)) !== null) return path;
     await mkdir(folder, { recursive: true, mode: 0o700 });
     // A copy-on-write clone, where the file system supports it.
     await copyFile(from.path, path, constants.COPYFILE_FICLONE);

@@ -48,17 +48,11 @@ export function decodeDnsMessage(bytes: Uint8Array): DnsMessage | null {
   const questionCount = reader.u16();
   const recordCount = reader.u16() + reader.u16() + reader.u16();
   if (questionCount + recordCount > PARTS_MAX) return null;
-  const questions = listOf(reader.count(questionCount, QUESTION_BYTES_MIN), () =>
-    readQuestion(reader),
-  );
-  const records = isResponse
-    ? listOf(reader.count(recordCount, RECORD_BYTES_MIN), () => readRecord(reader))
-    : [];
+  const readAll = <Part>(count: number, bytesMin: number, read: (from: ByteReader) => Part) =>
+    Array.from({ length: reader.count(count, bytesMin) }, () => read(reader));
+  const questions = readAll(questionCount, QUESTION_BYTES_MIN, readQuestion);
+  const records = isResponse ? readAll(recordCount, RECORD_BYTES_MIN, readRecord) : [];
   return reader.error === null ? { questions, records } : null;
-}
-
-function listOf<T>(length: number, read: () => T): T[] {
-  return Array.from({ length }, read);
 }
 
 function readQuestion(reader: ByteReader): DnsQuestion {

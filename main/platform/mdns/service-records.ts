@@ -58,38 +58,32 @@ export type DiscoveryMessage =
   /** The group with this id is not visible any more. */
   | { readonly kind: 'goodbye'; readonly id: string };
 
-export function encodeDiscoveryMessage(discoveryMessage: DiscoveryMessage): Uint8Array {
-  if (discoveryMessage.kind !== 'question')
-    return encodeDnsMessage({ questions: [], records: recordsOf(discoveryMessage) });
+export function encodeDiscoveryMessage(message: DiscoveryMessage): Uint8Array {
+  if (message.kind !== 'question')
+    return encodeDnsMessage({ questions: [], records: recordsOf(message) });
   const questions = [{ name: DOMAIN, type: DNS_PTR }];
-  if (discoveryMessage.number !== null)
-    questions.push({ name: nameOf(discoveryMessage.number), type: DNS_TXT });
+  if (message.number !== null) questions.push({ name: nameOf(message.number), type: DNS_TXT });
   return encodeDnsMessage({ questions, records: [] });
 }
 
-function recordsOf(discoveryMessage: Exclude<DiscoveryMessage, { kind: 'question' }>): DnsRecord[] {
-  if (discoveryMessage.kind === 'answer') {
-    const texts = [discoveryMessage.number, ...discoveryMessage.entries];
-    return [{ name: nameOf(discoveryMessage.to), type: DNS_TXT, ttl: 0, data: textsOf(texts) }];
+function recordsOf(message: Exclude<DiscoveryMessage, { kind: 'question' }>): DnsRecord[] {
+  if (message.kind === 'answer') {
+    const texts = [message.number, ...message.entries];
+    return [{ name: nameOf(message.to), type: DNS_TXT, ttl: 0, data: textsOf(texts) }];
   }
-  const name = `${discoveryMessage.id}.${DOMAIN}`;
+  const name = `${message.id}.${DOMAIN}`;
   const pointer = { name: DOMAIN, type: DNS_PTR, data: written((w) => writeName(w, name)) };
-  if (discoveryMessage.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
+  if (message.kind === 'goodbye') return [{ ...pointer, ttl: 0 }];
   const place = written((writer) => {
     // The SRV priority and weight, which are unused.
     writer.u32(0);
-    writer.u16(discoveryMessage.port);
-    writeName(writer, `${discoveryMessage.id}.local`);
+    writer.u16(message.port);
+    writeName(writer, `${message.id}.local`);
   });
   return [
     { ...pointer, ttl: GROUP_TTL },
     { name, type: DNS_SRV, ttl: GROUP_TTL, data: place },
-    {
-      name,
-      type: DNS_TXT,
-      ttl: GROUP_TTL,
-      data: textsOf([Buffer.from(TITLE + discoveryMessage.name)]),
-    },
+    { name, type: DNS_TXT, ttl: GROUP_TTL, data: textsOf([Buffer.from(TITLE + message.name)]) },
   ];
 }
 
@@ -105,9 +99,9 @@ function textsOf(texts: readonly Uint8Array[]): Uint8Array {
 
 /** All messages for Lockstep in a datagram. */
 export function decodeDiscoveryMessages(bytes: Uint8Array): DiscoveryMessage[] {
-  const message = decodeDnsMessage(bytes);
-  if (message === null) return [];
-  const { questions, records } = message;
+  const decoded = decodeDnsMessage(bytes);
+  if (decoded === null) return [];
+  const { questions, records } = decoded;
   // An answer must be the only record, so that one datagram never triggers many replies (amplification).
   const answers = records.length === 1 ? records.flatMap(readAnswer) : [];
   return [...readQuestion(questions), ...answers, ...readGroups(records)];

@@ -113,7 +113,8 @@ export class DhtTransport implements Transport {
       const relay = dhtKeyOf(address);
       return relay === null || relay === key ? [] : [Buffer.from(relay, 'hex')];
     });
-    const node = await this.#join().catch(missing);
+    // `listen` has reported a load error.
+    const node = await this.#join().catch(() => null);
     if (node === null) return err({ kind: 'silent', why: 'a part of Lockstep is missing' });
     if (this.#isClosing) return err({ kind: 'silent', why: 'this peer closes' });
     const { dht } = node;
@@ -164,8 +165,8 @@ export class DhtTransport implements Transport {
   async close(): Promise<void> {
     this.#isClosing = true;
     clearTimeout(this.#watching);
-    const node = await this.#node?.catch(missing);
-    if (node === undefined || node === null) return;
+    const node = await this.#node?.catch(() => undefined);
+    if (node === undefined) return;
     const { dht } = node;
     for (const stream of this.#dialling) stream.destroy();
     const gone = [...this.#open].map(
@@ -224,11 +225,6 @@ export class DhtTransport implements Transport {
     const key = this.#options.groupId();
     return key === null ? null : relayKeys(key);
   }
-}
-
-/** Ignores a load error, which `listen` has reported. */
-function missing(): null {
-  return null;
 }
 
 /** The key pair, derived from the group id, that entitles a peer to use a member as a relay. */

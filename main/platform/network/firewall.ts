@@ -2,13 +2,12 @@
  * Host firewalls: which systems prompt the user, and the command that opens a port. The command is only displayed,
  * never run.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { readTextOrEmpty } from '../fs/text-file.ts';
 
-/** These systems prompt the user as soon as a program listens or connects in the local network. */
-const ASKING: ReadonlySet<NodeJS.Platform> = new Set(['darwin', 'win32']);
-
+/** Whether the system prompts the user as soon as a program listens or connects in the local network. */
 export function hasFirewallPrompt(platform: NodeJS.Platform = process.platform): boolean {
-  return ASKING.has(platform);
+  return platform === 'darwin' || platform === 'win32';
 }
 
 /** Null if no known firewall is found. */
@@ -19,18 +18,10 @@ export function openPortCommand(port: number): string | null {
     case 'darwin':
       return `sudo /usr/libexec/ApplicationFirewall/socketfilterfw --unblockapp '${process.execPath}'`;
     default:
-      if (isUfwOn()) return `sudo ufw allow ${port}/tcp`;
+      if (/^ENABLED=yes/m.test(readTextOrEmpty('/etc/ufw/ufw.conf')))
+        return `sudo ufw allow ${port}/tcp`;
       return existsSync('/usr/bin/firewall-cmd')
         ? `sudo firewall-cmd --permanent --add-port=${port}/tcp && sudo firewall-cmd --reload`
         : null;
-  }
-}
-
-function isUfwOn(): boolean {
-  try {
-    return /^ENABLED=yes/m.test(readFileSync('/etc/ufw/ufw.conf', 'utf8'));
-  } catch {
-    // ufw is not installed.
-    return false;
   }
 }

@@ -2,7 +2,7 @@
  * Finds a free port for the start screen to propose. It is not reserved: if another program takes it first, the peer reports
  * PORT_IN_USE.
  */
-import { createServer } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import { bareHost, isEveryInterface } from '../../util/addresses.ts';
 import { hasFirewallPrompt } from './firewall.ts';
 
@@ -31,8 +31,7 @@ function canListen(host: string, port: number): Promise<number | null> {
     const server = createServer();
     server.once('error', () => resolve(null));
     server.listen({ host: bareHost(host), port, exclusive: true }, () => {
-      const address = server.address();
-      const bound = typeof address === 'object' && address !== null ? address.port : port;
+      const bound = (server.address() as AddressInfo).port;
       server.close(() => resolve(bound));
     });
   });

@@ -3,12 +3,7 @@
  * authenticate with the session's exported keying material as the channel binding.
  */
 import { connect as connectTcp, type Socket } from 'node:net';
-import {
-  connect,
-  createServer as createTlsServer,
-  type Server as TlsServer,
-  type TLSSocket,
-} from 'node:tls';
+import { connect, createServer, type Server, type TLSSocket } from 'node:tls';
 import { type Duplex, getDefaultHighWaterMark, setDefaultHighWaterMark } from 'node:stream';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import {
@@ -27,7 +22,7 @@ import {
   type DialFailure,
   type Listening,
 } from '../../peer/network/transport.ts';
-import { createCertificate } from './certificate.ts';
+import { type Certificate, createCertificate } from './certificate.ts';
 import type { LimiterSlot } from '../../peer/network/connection-limiter.ts';
 import { CONNECT_MS, READ_AHEAD_BYTES, CRYPTO_HANDSHAKE_MS } from '../../peer/network/limits.ts';
 import { TcpListener } from './listener.ts';
@@ -37,10 +32,6 @@ import { watchNetwork } from './network-watch.ts';
 export const TLS = { minVersion: 'TLSv1.3', maxVersion: 'TLSv1.3' } as const;
 /** The exporter label (RFC 5705). */
 const BINDING_LABEL = 'EXPORTER-lockstep';
-
-/** Error codes for a closed port, and for a remote end that hangs up. */
-const REFUSED: ReadonlySet<string> = new Set(['ECONNREFUSED']);
-const CUT: ReadonlySet<string> = new Set(['ECONNRESET', 'EPIPE']);
 
 /** A DHT pseudo-address is never looked up in the DNS. */
 const NO_MACHINE: DialFailure = { kind: 'silent', why: 'reached through the internet only' };
@@ -85,12 +76,17 @@ export class TlsTransport implements Transport<Duplex> {
    * exchange.
    */
   #receiver(owner: TransportOwner<Duplex>): (socket: Socket) => void {
-    const secure = createTlsServer({
-      ...TLS,
-      ...createCertificate(),
-      handshakeTimeout: CRYPTO_HANDSHAKE_MS,
+    const secure = createTlsServer(createCertificate());
+    /** The limiter slots by remote `host:port`. */
+    const slots = new Map<string, LimiterSlot>();
+    secure.on('secureConnection', (socket) => {
+      socket.on('error', () => undefined);
+      const from = remoteAddressOf(socket);
+      const slot = slots.get(from);
+      if (slot === undefined) socket.destroy();
+      else owner.accepted(tlsChannel(socket, from), slot);
     });
-    const slots = admitTo(secure, owner);
+    secure.on('tlsClientError', (_error, socket) => socket.destroy());
     return (socket) => {
       const slot = owner.enter(socket.remoteAddress ?? '', () => socket.destroy());
       if (slot === null) {
@@ -164,23 +160,6 @@ export class TlsTransport implements Transport<Duplex> {
 }
 
 /**
- * Passes each channel to the owner when its TLS handshake is complete. Returns the map of limiter slots by remote
- * `host:port`, for the caller to fill.
- */
-function admitTo(secure: TlsServer, owner: TransportOwner<Duplex>): Map<string, LimiterSlot> {
-  const slots = new Map<string, LimiterSlot>();
-  secure.on('secureConnection', (socket) => {
-    socket.on('error', () => undefined);
-    const from = remoteAddressOf(socket);
-    const slot = slots.get(from);
-    if (slot === undefined) socket.destroy();
-    else owner.accepted(tlsChannel(socket, from), slot);
-  });
-  secure.on('tlsClientError', (_error, socket) => socket.destroy());
-  return slots;
-}
-
-/**
  * Sockets created inside `make` get {@link READ_AHEAD_BYTES} as their high-water mark. A TLS server has no option for
  * that.
  */
@@ -192,6 +171,11 @@ export function withMinimalReadAhead<Made>(make: () => Made): Made {
   } finally {
     setDefaultHighWaterMark(false, usual);
   }
+}
+
+/** The server side of TLS. It listens on no port: its caller emits a `connection` for each open stream. */
+export function createTlsServer(certificate: Certificate): Server {
+  return createServer({ ...TLS, ...certificate, handshakeTimeout: CRYPTO_HANDSHAKE_MS });
 }
 
 /** Starts the client side of TLS over an open stream, without SNI, which would reveal the host name. */
@@ -210,13 +194,14 @@ function tlsChannel(socket: TLSSocket, address: string): Channel<Duplex> {
   return { stream: socket, binding: bindingOf(socket), address, route: () => ({ kind: 'direct' }) };
 }
 
-function remoteAddressOf({ remoteAddress = '', remotePort = 0 }: Socket): string {
+/** The socket's remote `host:port`. */
+export function remoteAddressOf({ remoteAddress = '', remotePort = 0 }: Socket): string {
   return formatAddress({ host: remoteAddress, port: remotePort });
 }
 
 function failureOf(error: NodeJS.ErrnoException, isConnected: boolean): DialFailure {
   const why = error.code ?? error.message;
-  if (REFUSED.has(why)) return { kind: 'refused', why };
-  if (CUT.has(why)) return { kind: 'cut', why };
+  if (why === 'ECONNREFUSED') return { kind: 'refused', why };
+  if (why === 'ECONNRESET' || why === 'EPIPE') return { kind: 'cut', why };
   return { kind: isConnected ? 'foreign' : 'silent', why };
 }

@@ -1,15 +1,14 @@
 /** `Tunnel` on node:tls: a TLS session over a `Duplex` whose bytes the peer carries. */
 import { Duplex } from 'node:stream';
-import { createServer } from 'node:tls';
-import { CRYPTO_HANDSHAKE_MS } from '../../peer/network/limits.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
 import type { OpenTunnel, Tunnel, TunnelCarrier } from '../../peer/network/tunnel.ts';
 import { type Certificate, createCertificate } from './certificate.ts';
-import { beginTls, bindingOf, withMinimalReadAhead, TLS } from './tls-transport.ts';
+import { beginTls, bindingOf, createTlsServer, withMinimalReadAhead } from './tls-transport.ts';
 
 /** The certificate is created when the first tunnel accepts. */
 export function createTunnelOpener(): OpenTunnel {
-  let certificate: Certificate | null = null;
-  return (carrier) => openTunnel(carrier, () => (certificate ??= createCertificate()));
+  const certificate = lazy(createCertificate);
+  return (carrier) => openTunnel(carrier, certificate);
 }
 
 function openTunnel(carrier: TunnelCarrier, certificate: () => Certificate): Tunnel {
@@ -21,11 +20,7 @@ function openTunnel(carrier: TunnelCarrier, certificate: () => Certificate): Tun
       socket.once('secureConnect', () => secured({ stream: socket, binding: bindingOf(socket) }));
     },
     accept(secured) {
-      const server = createServer({
-        ...TLS,
-        ...certificate(),
-        handshakeTimeout: CRYPTO_HANDSHAKE_MS,
-      });
+      const server = createTlsServer(certificate());
       server.once('secureConnection', (socket) => {
         socket.on('error', () => undefined);
         secured({ stream: socket, binding: bindingOf(socket) });

@@ -9,7 +9,7 @@ import { assert } from '../../../shared/util/assert.ts';
 import { INVITATION_PAGE } from '../../../shared/invites/link.ts';
 import type { Result } from '../../../shared/util/result.ts';
 import { TokenBucket } from '../../../shared/util/token-bucket.ts';
-import { type Address, formatAddress } from '../../util/addresses.ts';
+import type { Address } from '../../util/addresses.ts';
 import { ConnectionLimiter, type LimiterSlot } from '../../peer/network/connection-limiter.ts';
 import {
   CLOSE_MS,
@@ -23,6 +23,7 @@ import { PEER_SOCKET_PATH, webSocketPipe } from '../../peer/network/pages/websoc
 import type { TransportOwner } from '../../peer/network/transport.ts';
 import { machineHosts } from '../network/interfaces.ts';
 import { TcpListener } from '../network/listener.ts';
+import { remoteAddressOf } from '../network/tls-transport.ts';
 import type { PageFiles } from './page-files.ts';
 import { originOf, securityHeaders } from './page-headers.ts';
 import { RequestGate } from './request-gate.ts';
@@ -166,10 +167,7 @@ export class PageServer {
     }
     this.#releaseSlot(socket);
     socket.once('close', () => slot.release(socket.bytesRead));
-    const address = formatAddress({
-      host: socket.remoteAddress ?? '',
-      port: socket.remotePort ?? 0,
-    });
+    const address = remoteAddressOf(socket);
     this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
       void this.#secure(webSocket, address, slot);
     });

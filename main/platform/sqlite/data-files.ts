@@ -5,26 +5,15 @@ import type { PeerError } from '../../../shared/model.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 
 /**
- * Remembers the inodes of an open database. Most systems allow deleting or replacing open files, and SQLite then keeps
- * writing to the unlinked ones.
+ * Remembers the inodes of an open database, and returns a check that fails once its paths refer to other files. Most systems
+ * allow deleting or replacing open files, and SQLite then keeps writing to the unlinked ones. Windows does not allow it.
  */
-export class OpenFiles {
-  readonly #identities: ReadonlyMap<string, string | null>;
-
-  constructor(folder: string) {
-    this.#identities = new Map(removableIn(folder).map((each) => [each, identityOf(each)]));
-  }
-
-  /** Whether the paths still refer to the same files. */
-  areThere(): boolean {
-    return [...this.#identities].every(([file, identity]) => identityOf(file) === identity);
-  }
-}
-
-/** Windows does not allow deleting open files. */
-function removableIn(folder: string): readonly string[] {
-  const names = [DATABASE_FILE, `${DATABASE_FILE}-wal`];
-  return process.platform === 'win32' ? [] : names.map((name) => join(folder, name));
+export function watchDataFiles(folder: string): () => PeerError | null {
+  if (process.platform === 'win32') return () => null;
+  const files = [DATABASE_FILE, `${DATABASE_FILE}-wal`].map((name) => join(folder, name));
+  const identities = files.map(identityOf);
+  return () =>
+    files.every((file, i) => identityOf(file) === identities[i]) ? null : filesGoneError(folder);
 }
 
 /** Device and inode; null if the file is missing. */
@@ -38,7 +27,7 @@ function identityOf(file: string): string | null {
   }
 }
 
-export function filesGoneError(folder: string): PeerError {
+function filesGoneError(folder: string): PeerError {
   return {
     code: 'DISK',
     message:

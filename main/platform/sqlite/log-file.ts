@@ -11,7 +11,7 @@ import type { LogFile, SqlDatabase, WalState } from '../../peer/platform/sql.ts'
 import { corrupt, errorCodeOf, readingError } from '../../peer/storage/storage-errors.ts';
 import { makePrivateFolder } from '../fs/private-folder.ts';
 import { addonError } from './addon-error.ts';
-import { OpenFiles, filesGoneError } from './data-files.ts';
+import { watchDataFiles } from './data-files.ts';
 import { DATABASE_FILE } from '../../peer/storage/file-names.ts';
 import { supportsFileLocks, noFileLocksError } from './file-locks.ts';
 import { JOURNAL_BYTES, readJournal, removeJournal, writesIn } from './legacy-journal.ts';
@@ -58,10 +58,7 @@ function logFileOf(folder: string, db: SqlDatabase, wal: WalState): LogFile {
   return {
     db,
     wal,
-    watch() {
-      const files = new OpenFiles(folder);
-      return () => (files.areThere() ? null : filesGoneError(folder));
-    },
+    watch: () => watchDataFiles(folder),
     readLegacyJournal(key) {
       const journal = readJournal(folder);
       const writes = writesIn(journal, key);

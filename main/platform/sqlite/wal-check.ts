@@ -70,7 +70,7 @@ function damageIn(fd: number, size: number): string | null {
       const at = i * frameBytes;
       const current =
         bytes.getUint32(at + 8) === chain.salts[0] && bytes.getUint32(at + 12) === chain.salts[1];
-      if (bad === null && current && follows(chain, bytes, { at, pageBytes })) continue;
+      if (bad === null && current && follows(chain, bytes, at, pageBytes)) continue;
       bad ??= first + i;
       if (!current) continue;
       if (committed) return `frame ${bad + 1} of the write-ahead log is corrupt`;
@@ -105,12 +105,7 @@ function chainOf(header: DataView): Chain | null {
 }
 
 /** Adds the frame to the running checksum; false if the frame's stored checksum differs. */
-function follows(
-  chain: Chain,
-  bytes: DataView,
-  frame: { readonly at: number; readonly pageBytes: number },
-): boolean {
-  const { at, pageBytes } = frame;
+function follows(chain: Chain, bytes: DataView, at: number, pageBytes: number): boolean {
   add(chain, bytes, at, 8);
   add(chain, bytes, at + FRAME_HEADER_BYTES, pageBytes);
   const [a, b] = chain.sums;

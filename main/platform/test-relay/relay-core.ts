@@ -54,19 +54,6 @@ export interface RelayFaults {
   authPrefix?: string;
 }
 
-export interface RelayCounters {
-  connections: number;
-  openConnections: number;
-  /** EVENT messages, whatever became of them. */
-  received: number;
-  refused: number;
-  requests: number;
-  /** Frames beyond `framesPerMinute`. */
-  excessFrames: number;
-  /** The most subscriptions that one connection had at a time. */
-  subscriptionsPeak: number;
-}
-
 type Filter = Readonly<Record<string, unknown>>;
 
 interface Client {
@@ -77,16 +64,20 @@ interface Client {
 }
 
 export class RelayCore {
+  /** Assign to these to change the relay's behaviour. */
   readonly faults: RelayFaults;
   /** Stored events in order of arrival, without ephemeral ones. A test may add and remove some. */
   readonly events: NostrEvent[] = [];
-  readonly counters: RelayCounters = {
+  readonly counters = {
     connections: 0,
     openConnections: 0,
+    /** EVENT messages, whatever became of them. */
     received: 0,
     refused: 0,
     requests: 0,
+    /** Frames beyond `framesPerMinute`. */
     excessFrames: 0,
+    /** The most subscriptions that one connection had at a time. */
     subscriptionsPeak: 0,
   };
   readonly #clients = new Set<Client>();

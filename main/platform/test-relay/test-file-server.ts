@@ -42,13 +42,8 @@ interface FileServerHabits {
   bytesPerSecond?: number | undefined;
 }
 
-export interface TestFileServer {
+export interface TestFileServer extends Pick<FileServerCore, 'blobs' | 'habits' | 'requests'> {
   readonly url: string;
-  /** By SHA-256 in hex. A test may add and remove some. */
-  readonly blobs: Map<string, Uint8Array>;
-  /** In order of arrival. The status of an unanswered request is 0. */
-  readonly requests: { readonly method: string; readonly path: string; status: number }[];
-  readonly habits: FileServerHabits;
   readonly close: () => Promise<void>;
 }
 
@@ -83,8 +78,10 @@ export async function startTestFileServer({
 }
 
 class FileServerCore {
+  /** By SHA-256 in hex. A test may add and remove some. */
   readonly blobs = new Map<string, Uint8Array>();
-  readonly requests: TestFileServer['requests'] = [];
+  /** In order of arrival. The status of an unanswered request is 0. */
+  readonly requests: { readonly method: string; readonly path: string; status: number }[] = [];
   readonly habits: FileServerHabits = {};
   readonly #owners = new Map<string, Set<string>>();
 

@@ -2,8 +2,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { WebSocketServer } from 'ws';
-import type { NostrEvent } from '../../peer/mailbox/nostr/event.ts';
-import { RelayCore, type RelayCounters, type RelayFaults } from './relay-core.ts';
+import { RelayCore, type RelayFaults } from './relay-core.ts';
 
 const MESSAGE_BYTES_MAX = 128 * 1024;
 
@@ -12,15 +11,8 @@ export interface TestRelayOptions extends RelayFaults {
   readonly port?: number;
 }
 
-export interface TestRelay {
+export interface TestRelay extends Pick<RelayCore, 'counters' | 'events' | 'faults' | 'lose'> {
   readonly url: string;
-  /** The stored events. */
-  readonly events: NostrEvent[];
-  readonly counters: RelayCounters;
-  /** Assign to these to change the relay's behaviour. */
-  readonly faults: RelayFaults;
-  /** Forgets the stored events that match; all by default. */
-  readonly lose: (isLost?: (event: NostrEvent) => boolean) => void;
   /** Cuts all connections and refuses new ones. It keeps its port and its events. */
   readonly disappear: () => void;
   readonly reappear: () => void;
